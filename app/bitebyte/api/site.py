@@ -6,7 +6,6 @@ joined with what a client sent. Addresses that are no file get the page, which f
 
 import gzip
 import mimetypes
-import re
 from hashlib import blake2b
 from pathlib import Path
 from typing import Final
@@ -14,6 +13,7 @@ from typing import Final
 import msgspec
 from starlette.types import Receive, Scope, Send
 
+from bitebyte.api.http.codings import Coding, takes
 from bitebyte.api.http.edge import send_problem
 from bitebyte.api.http.entity_tags import is_known
 from bitebyte.api.http.errors import problem
@@ -45,7 +45,8 @@ class SiteFile(msgspec.Struct, frozen=True):
     """A file, ready to send."""
 
     body: bytes
-    body_gzip: bytes | None
+    compressed: dict[Coding, bytes]
+    """The smallest first."""
     media_type: bytes
     cache_control: bytes
     etag: bytes
@@ -66,14 +67,17 @@ def load_site(site_dir: Path | None) -> dict[str, SiteFile]:
         return files
     bytes_total = 0
     for path in sorted(site_dir.rglob("*")):
-        if not path.is_file():
+        if not path.is_file() or path.suffix == ".br":
             continue
         body = path.read_bytes()
         bytes_total += len(body)
         if len(files) > FILES_MAX or bytes_total > BYTES_MAX:
             raise SiteError(f"{site_dir} holds more than a site: is it the right folder?")
         address = "/" + path.relative_to(site_dir).as_posix()
-        files[address] = _site_file(address, body)
+        brotli = path.with_name(f"{path.name}.br")  # made by the build: too slow for a start
+        files[address] = _site_file(
+            address, body, brotli.read_bytes() if brotli.is_file() else None
+        )
     return files
 
 
@@ -119,33 +123,26 @@ async def _send_file(scope: Scope, send: Send, file: SiteFile) -> None:
         return
     body = file.body
     accepted = request_headers.get(b"accept-encoding", b"").decode("latin-1")
-    if file.body_gzip is not None and _takes_gzip(accepted):
-        body = file.body_gzip
-        headers.append((b"content-encoding", b"gzip"))
+    coding = next((coding for coding in file.compressed if takes(accepted, coding)), None)
+    if coding is not None:
+        body = file.compressed[coding]
+        headers.append((b"content-encoding", coding.encode()))
     headers.append((b"content-length", b"%d" % len(body)))
     await send({"type": "http.response.start", "status": 200, "headers": headers})
     await send({"type": "http.response.body", "body": body})
 
 
-def _takes_gzip(accept_encoding: str) -> bool:
-    """RFC 9110 §12.5.3: `q=0` means that it does not."""
-    weights = dict[str, str]()
-    for part in accept_encoding.lower().split(","):
-        coding, _, weight = part.partition(";")
-        weights[coding.strip()] = weight.replace(" ", "")
-    weight = weights.get("gzip", weights.get("x-gzip", weights.get("*", "q=0")))
-    return re.fullmatch(r"q=0(\.0*)?", weight) is None
-
-
-def _site_file(address: str, body: bytes) -> SiteFile:
+def _site_file(address: str, body: bytes, brotli: bytes | None = None) -> SiteFile:
     media_type = _media_type(address)
-    compressed = gzip.compress(body, 9, mtime=0) if media_type.startswith(COMPRESSIBLE) else None
-    if compressed is not None and len(compressed) >= len(body):
-        compressed = None
+    compressed: dict[Coding, bytes] = {} if brotli is None else {"br": brotli}
+    if media_type.startswith(COMPRESSIBLE):
+        compressed["gzip"] = gzip.compress(body, 9, mtime=0)
     is_hashed = address.startswith("/assets/")
     return SiteFile(
         body=body,
-        body_gzip=compressed,
+        compressed={
+            coding: short for coding, short in compressed.items() if len(short) < len(body)
+        },
         media_type=media_type.encode(),
         cache_control=IMMUTABLE if is_hashed else REVALIDATE,
         etag=b'W/"%s"' % blake2b(body, digest_size=12).hexdigest().encode(),

@@ -19,6 +19,20 @@ async def _menu(http: Http, bar: str, query: str = "") -> list[dict[str, Any]]:
     return [product for section in menu["sections"] for product in section["products"]]
 
 
+@pytest.mark.parametrize("path", ["menu", "menu/search"])
+async def test_menus_are_compressed_for_whoever_takes_that(http: Http, path: str) -> None:
+    bar = await open_bar(await sign_up(http, "merchant"))
+    plain, packed = [
+        await http.send("GET", f"/bars/{bar.slug}/{path}", headers={"Accept-Encoding": coding})
+        for coding in ("identity", "gzip")
+    ]
+    assert plain.status_code == 200
+    assert "content-encoding" not in plain.headers
+    assert packed.json() == plain.json()
+    assert int(packed.headers["content-length"]) < len(plain.content) * 0.6
+    assert plain.headers["vary"] == packed.headers["vary"] == "Accept-Encoding"
+
+
 async def test_servings_left_follow_the_scarcest_counted_ingredient(http: Http) -> None:
     merchant, customer = await sign_up(http, "merchant"), await sign_up(http, "customer")
     bar = await open_bar(merchant, gin_ml=170)

@@ -2,10 +2,11 @@
 
 from typing import Annotated
 
-from fastapi import Header, Query, Response
+from fastapi import Header, Query, Request, Response
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.answers import JsonAnswer
+from bitebyte.api.http.codings import compress_public
 from bitebyte.api.http.deps import PublicRead, WithServices
 from bitebyte.api.http.entity_tags import is_known
 from bitebyte.api.http.responses import ETAG_DOC
@@ -79,6 +80,7 @@ class MenuAnswer(TypedDict):
     also={304: {"description": "Not changed since that ETag", "headers": ETAG_DOC}},
 )
 async def get_menu(
+    request: Request,
     bar: BarRef,
     intent: PublicRead,
     services: WithServices,
@@ -96,8 +98,11 @@ async def get_menu(
     menu = found.value
     headers = {"ETag": menu.etag, "Cache-Control": "no-cache"}
     if if_none_match is not None and is_known(if_none_match, menu.etag):
-        return Response(status_code=304, headers={"BiteByte-Index": str(found.index), **headers})
-    return JsonAnswer(menu_answer(menu), index=found.index, headers=headers)
+        headers["BiteByte-Index"] = str(found.index)
+        return compress_public(request, Response(status_code=304, headers=headers))
+    return compress_public(
+        request, JsonAnswer(menu_answer(menu), index=found.index, headers=headers)
+    )
 
 
 def menu_answer(menu: Menu) -> MenuAnswer:

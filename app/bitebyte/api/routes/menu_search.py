@@ -2,16 +2,17 @@
 
 from typing import Annotated, Final
 
-from fastapi import Query
+from fastapi import Query, Request
 from typing_extensions import TypedDict
 
+from bitebyte.api.http.answers import JsonAnswer
+from bitebyte.api.http.codings import compress_public
 from bitebyte.api.http.deps import PAGE_LIMIT_DEFAULT, PAGE_LIMIT_MAX, PublicRead, WithServices
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.routes.menu import MenuProductAnswer, menu_product_answer
 from bitebyte.api.schemas.product_details import AllergenName
 from bitebyte.api.schemas.translations import TranslatedTextAnswer, texts_answer
-from bitebyte.service.kernel.reading import At
 from bitebyte.service.menu.menu_search import MenuQuery
 
 router = Routes("menu")
@@ -43,6 +44,7 @@ Value = Annotated[str | None, Query(max_length=VALUE_LENGTH_MAX)]
 
 @router.on("GET /bars/{bar}/menu/search", "Search the menu", "A page of what fits")
 async def search_menu(
+    request: Request,
     bar: BarRef,
     intent: PublicRead,
     services: WithServices,
@@ -68,7 +70,7 @@ async def search_menu(
     cursor: Annotated[
         str | None, Query(pattern="^[0-9]{1,6}$", description="`next_cursor` of the page before.")
     ] = None,
-) -> At[MenuSearchAnswer]:
+) -> JsonAnswer[MenuSearchAnswer]:
     """The same answer on every node that has the same menu."""
     offset = 0 if cursor is None else int(cursor)
     found = await services.menu_search.find(
@@ -89,7 +91,7 @@ async def search_menu(
     )
     menu = found.value
     end = offset + len(menu.items)
-    return At(
+    answer = JsonAnswer(
         MenuSearchAnswer(
             items=[
                 menu_product_answer(
@@ -111,5 +113,6 @@ async def search_menu(
             },
             next_cursor=str(end) if menu.items and end < menu.total else None,
         ),
-        found.index,
+        index=found.index,
     )
+    return compress_public(request, answer)
