@@ -1,6 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { lingui } from "@lingui/vite-plugin";
 import { defineConfig } from "vitest/config";
+import { writePreloads } from "./src/early/preloads.ts";
 import { WORKER_FILE, writeFileList } from "./src/worker/file-list.ts";
 
 const nodeAddress = process.env.BITEBYTE_NODE ?? "http://127.0.0.1:8080";
@@ -8,7 +9,7 @@ const nodeAddress = process.env.BITEBYTE_NODE ?? "http://127.0.0.1:8080";
 const source = fileURLToPath(new URL("./src/", import.meta.url));
 
 export default defineConfig({
-  plugins: [lingui({ macroTransform: true }), writeFileList()],
+  plugins: [lingui({ macroTransform: true }), writePreloads(), writeFileList()],
   resolve: {
     alias: [
       // React has had it since 18; the shim for older ones costs a guest a kilobyte.
@@ -30,9 +31,14 @@ export default defineConfig({
       input: { index: "index.html", worker: "src/worker/worker.ts" },
       output: {
         entryFileNames: ({ name }) => (name === "worker" ? WORKER_FILE : "assets/[name]-[hash].js"),
-        // One file for what every page needs at once: it compresses better than a dozen.
+        // One file for what is needed at one time, with all that it imports: a dozen cost bytes and round trips.
         codeSplitting: {
-          groups: [{ name: "base", tags: ["$initial"], test: /node_modules|src.(lib|client)/ }],
+          groups: [
+            { name: "early", tags: ["$initial"], test: (id) => !id.includes("/src/worker/"), priority: 1 },
+            { name: "base", test: /src.app.start\.tsx/ },
+            { name: "dialog", test: /src.components.dialog-sheet/ },
+            { name: "drink", test: /src.features.menu.(drink-sheet|found)\.tsx/ },
+          ],
         },
       },
       onwarn(warning, warn) {

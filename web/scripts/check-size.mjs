@@ -1,6 +1,6 @@
 // Refuses a build whose first view of the menu is heavier than its budget.
 //
-// That is what a browser must load to show a menu: the page, the entry chunk, the menu's route chunk,
+// That is what a browser must load to show a menu: the page, the chunks that it names,
 // everything that those import statically, and the words of the language that needs most.
 import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
@@ -9,9 +9,10 @@ const BUDGET_BYTES = 140 * 1024;
 
 /** @type {Record<string, { file: string, imports?: string[], css?: string[] }>} */
 const manifest = JSON.parse(readFileSync("dist/.vite/manifest.json", "utf8"));
-const roots = ["index.html", "src/app/routes/menu-route.tsx"];
+const page = readFileSync("dist/index.html", "utf8");
+const roots = Object.keys(manifest).filter((name) => page.includes(manifest[name].file));
 const chunks = new Set();
-const files = new Set();
+const files = new Set(["index.html", "theme.js"]);
 const pending = [...roots];
 while (pending.length > 0) {
   const name = pending.pop();
@@ -30,7 +31,7 @@ const words = Object.entries(manifest)
   .map(([, { file }]) => ({ file, bytes: gzipSync(readFileSync(`dist/${file}`)).length }))
   .toSorted((a, b) => b.bytes - a.bytes)[0];
 if (words === undefined) throw new Error("The build has no words.");
-sizes.push(words, { file: "index.html", bytes: gzipSync(readFileSync("dist/index.html")).length });
+sizes.push(words);
 
 const total = sizes.reduce((sum, { bytes }) => sum + bytes, 0);
 for (const { file, bytes } of sizes) process.stdout.write(`${String(bytes).padStart(8)}  ${file}\n`);

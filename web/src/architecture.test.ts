@@ -45,6 +45,7 @@ describe("the map of the site", () => {
     ["features", ["app"]],
     ["components", ["app", "features", "client"]],
     ["lib", ["app", "features", "components"]],
+    ["early", ["app", "features", "components"]],
     ["client", ["app", "features", "components", "lib"]],
   ])("keeps %s below %s", (layer, above) => {
     expect(imports.filter(({ from, to }) => layerOf(from) === layer && above.includes(layerOf(to)))).toEqual([]);

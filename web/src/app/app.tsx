@@ -1,6 +1,5 @@
 import { QueryClient, QueryClientProvider } from "@tanstack/react-query";
 import { RouterProvider } from "@tanstack/react-router";
-import { useState } from "react";
 import { router } from "~/app/router";
 import { ApiProblem, isProblem } from "~/lib/problem";
 import { useLanguage } from "~/lib/language";
@@ -15,7 +14,7 @@ function shouldRetry(failures: number, error: Error): boolean {
   return failures < RETRIES_MAX && !(error instanceof ApiProblem && !error.isIndefinite);
 }
 
-function createQueryClient(): QueryClient {
+export function createQueryClient(): QueryClient {
   const queryClient = new QueryClient({
     defaultOptions: {
       queries: {
@@ -29,13 +28,10 @@ function createQueryClient(): QueryClient {
     },
   });
   forgetOnSignOut(queryClient);
-  // Of a build that is gone by now, it is missed only without a network.
-  import("~/lib/offline").then(({ workOffline }) => workOffline(queryClient)).catch(() => undefined);
   return queryClient;
 }
 
-export function App() {
-  const [queryClient] = useState(createQueryClient);
+export function App({ queryClient }: { queryClient: QueryClient }) {
   return (
     <QueryClientProvider client={queryClient}>
       <RouterProvider key={useLanguage()} router={router} />

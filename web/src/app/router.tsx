@@ -6,9 +6,10 @@ import { RootLayout } from "~/app/root-layout";
 import { RouteError } from "~/app/route-error";
 import { createOwnerRoutes } from "~/app/owner-routes";
 import { guestPage, page } from "~/app/page-loading";
+import { MenuRoute } from "~/app/routes/menu-route";
 import { createScreenRoutes } from "~/app/screen-routes";
 
-// One chunk a page: a guest loads the menu and nothing of the bar's side.
+// The menu comes with the site, every other page as a chunk: a guest loads nothing of the bar's side.
 const rootRoute = createRootRoute({ component: RootLayout, notFoundComponent: NotFound, errorComponent: RouteError });
 
 const homeRoute = createRoute({
@@ -20,7 +21,7 @@ const homeRoute = createRoute({
 const menuRoute = createRoute({
   getParentRoute: () => rootRoute,
   path: "/bars/$bar",
-  component: lazyRouteComponent(() => import("~/app/routes/menu-route"), "MenuRoute"),
+  component: MenuRoute,
 });
 
 const cartRoute = createRoute({

@@ -1,9 +1,15 @@
-import { i18n, type Messages } from "@lingui/core";
-import { LANGUAGES } from "~/client/languages.gen";
-import { readStored, writeStored } from "~/lib/storage";
+import { i18n } from "@lingui/core";
+import {
+  fetchCatalogue,
+  keepLanguage,
+  PSEUDO,
+  startingLanguage,
+  type Catalogue,
+  type Language,
+} from "~/early/catalogues";
 import { createStore, useStore } from "~/lib/store";
 
-export type Language = (typeof LANGUAGES)[number];
+export { matchLanguage, type Language } from "~/early/catalogues";
 
 /** The languages of the site, as their readers call them. */
 export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = {
@@ -14,41 +20,14 @@ export const LANGUAGE_NAMES: Readonly<Record<Language, string>> = {
   fr: "Français",
 };
 
-/** Longer words with marks, from right to left: whoever looks at it sees what was forgotten. */
-const PSEUDO = "en-XB";
-
-const STORED_AS = "language";
-
-/** What the menu needs; what ordering needs; all else (`lingui.config.ts`). */
-type Catalogue = "first" | "order" | "rest";
-
-function isLanguage(value: unknown): value is Language {
-  return typeof value === "string" && value in LANGUAGE_NAMES;
-}
-
-/** The first of `preferred` that the site speaks, whatever its region; English if there is none. */
-export function matchLanguage(preferred: readonly string[]): Language {
-  for (const tag of preferred) {
-    const [base] = tag.split("-");
-    const found = LANGUAGES.find((known) => known === tag || known.split("-")[0] === base);
-    if (isLanguage(found)) return found;
-  }
-  return "en";
-}
-
-function readChosen(): string | null {
-  return readStored(STORED_AS, (value) => (isLanguage(value) || value === PSEUDO ? value : null));
-}
-
-/** Chosen on this device, or the browser's. */
-const language = createStore<string>(readChosen() ?? matchLanguage(navigator.languages));
+const language = createStore(startingLanguage());
 const loaded = new Set<string>();
 const wanted = new Set<Catalogue>(["first"]);
 
 async function load(locale: string, catalogue: Catalogue): Promise<void> {
   const name = `${locale}/${catalogue}`;
   if (loaded.has(name)) return;
-  const { messages } = (await import(`../locales/${locale}/${catalogue}.po`)) as { messages: Messages };
+  const { messages } = await fetchCatalogue(locale, catalogue);
   loaded.add(name);
   i18n.load(locale, messages);
 }
@@ -68,7 +47,7 @@ export async function startLanguage(): Promise<void> {
 
 /** Speaks `chosen` from now on, on this device. */
 export async function chooseLanguage(chosen: Language): Promise<void> {
-  writeStored(STORED_AS, chosen);
+  keepLanguage(chosen);
   await speak(chosen);
 }
 

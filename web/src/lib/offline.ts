@@ -2,6 +2,8 @@ import type { QueryClient } from "@tanstack/react-query";
 import { accountStore } from "~/lib/account-store";
 import { keepAnswers } from "~/lib/kept-answers";
 
+const WORKER_DELAY_MS = 1_500; // It fetches all pages of guests; the one that is open has the network first.
+
 /** A guest's files are kept for everybody. Who works at a bar gets the others, too, so that an update of the
  * site takes no page away from under them. */
 function keepStaffFiles(): void {
@@ -16,6 +18,8 @@ export function workOffline(queryClient: QueryClient): void {
   navigator.serviceWorker.addEventListener("controllerchange", keepStaffFiles);
   accountStore.subscribe(keepStaffFiles);
   keepStaffFiles();
-  // Refused where storage is forbidden or the certificate is not trusted; the site then needs its network.
-  navigator.serviceWorker.register("/worker.js", { type: "module" }).catch(() => undefined);
+  setTimeout(() => {
+    // Refused where storage is forbidden or the certificate is not trusted; the site then needs its network.
+    navigator.serviceWorker.register("/worker.js", { type: "module" }).catch(() => undefined);
+  }, WORKER_DELAY_MS);
 }

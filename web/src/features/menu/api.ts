@@ -1,4 +1,5 @@
-import { useQuery, useQueryClient } from "@tanstack/react-query";
+import { useQuery, useQueryClient, type QueryClient } from "@tanstack/react-query";
+import { askedBar, takeMenu } from "~/early/menu";
 import { getMenu, listBars } from "~/lib/first-calls";
 import type { MenuAnswer, MenuProductAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
@@ -30,9 +31,19 @@ export function notOlderThanNews(bar: string): { "BiteByte-Min-Index"?: string }
 
 export const menuOptions = (bar: string) => ({
   queryKey: ["menu", bar],
-  queryFn: () => unwrap(getMenu({ path: { bar }, headers: notOlderThanNews(bar) })),
+  queryFn: async () => (await takeMenu(bar)) ?? unwrap(getMenu({ path: { bar }, headers: notOlderThanNews(bar) })),
   meta: { isPublic: true, isKept: true },
 });
+
+const EARLY_WAIT_MS_MAX = 150; // Longer than that, a page that says "loading" is better than an empty one.
+
+/** Waits a moment for the menu that `main.ts` has asked for, so that the page is drawn once, with it. */
+export async function awaitEarlyMenu(queryClient: QueryClient): Promise<void> {
+  const bar = askedBar();
+  if (bar === undefined) return;
+  const late = new Promise((resolve) => void setTimeout(resolve, EARLY_WAIT_MS_MAX));
+  await Promise.race([queryClient.prefetchQuery(menuOptions(bar)), late]);
+}
 
 /** What is in a drink, by the menu as it was last seen; nothing while that is not known. */
 export function useIngredientsOf(bar: string, productId: string): readonly string[] {

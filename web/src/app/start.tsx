@@ -1,26 +1,31 @@
+import { startTransition } from "react";
 import { createRoot } from "react-dom/client";
-import { App } from "~/app/app";
+import { App, createQueryClient } from "~/app/app";
 import { router } from "~/app/router";
 import { prepareDialogs } from "~/components/dialog";
+import { awaitEarlyMenu } from "~/features/menu/api";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
 import { currentLanguage, loadWords, startLanguage, withWords } from "~/lib/language";
+import { workOffline } from "~/lib/offline";
 import { translateProblems } from "~/lib/problem";
 import "~/styles/tokens.css";
 import "~/styles/base.css";
 
-configureClient();
-followNetwork();
-
-const root = document.getElementById("root");
-if (root === null) throw new Error("index.html has no #root");
-const site = createRoot(root);
-
-// The page's own code and its words come at the same time, not one after the other.
-void Promise.all([startLanguage(), router.load()]).then(() => {
-  site.render(<App />);
+/** Draws the page that the address names. */
+export async function startSite(): Promise<void> {
+  configureClient();
+  followNetwork();
+  const root = document.getElementById("root");
+  if (root === null) throw new Error("index.html has no #root");
+  const queryClient = createQueryClient();
+  // The page's own code and its words come at the same time, not one after the other.
+  await Promise.all([startLanguage(), router.load(), awaitEarlyMenu(queryClient)]);
+  // As a transition it is drawn in slices, between which the phone answers.
+  startTransition(() => createRoot(root).render(<App queryClient={queryClient} />));
+  setTimeout(() => workOffline(queryClient));
   setTimeout(prepareRest, 1_000); // By then the menu is there.
-});
+}
 
 /** Loads what the first page does without, before somebody needs it. */
 function prepareRest(): void {
