@@ -21,7 +21,7 @@ from typing import Final
 
 from playwright.sync_api import Page
 
-from bench.long_menu import SLUG, open_long_bar
+from bench.long_menu import DRINKS, SLUG, open_long_bar
 from bitebyte_e2e.browser import PHONE, running_chromium
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import running_cluster
@@ -53,6 +53,12 @@ _FIND = """([row, button]) => {
   const { x, y, width, height } = drink.querySelectorAll("button")[button].getBoundingClientRect();
   return [x + width / 2, y + height / 2];
 }"""
+_FIND_LAST_IN_SHEET = """async () => {
+  await Promise.all(document.getAnimations().map(({ finished }) => finished));
+  const buttons = [...document.querySelectorAll("[role=dialog] button")];
+  const { x, y, width, height } = buttons.at(-1).getBoundingClientRect();
+  return [x + width / 2, y + height / 2];
+}"""
 _OPEN, _ADD = 0, 1
 
 
@@ -66,7 +72,7 @@ def tap(page: Page, row: int, button: int) -> None:
 
 def type_words(page: Page) -> int:
     """Types and clears each search, letter by letter. Returns how many keys were pressed."""
-    search = page.get_by_role("searchbox")
+    search = page.locator("input[type=search]")
     for words in TYPED:
         search.focus()
         for letter in words:
@@ -75,7 +81,7 @@ def type_words(page: Page) -> int:
         for _ in words:
             page.keyboard.press("Backspace")
             page.wait_for_timeout(60)
-        page.get_by_role("navigation", name="Menu sections").wait_for()  # all drinks are back
+        page.locator("main nav").wait_for()  # all drinks are back
         page.evaluate(_REST)
     return 2 * len("".join(TYPED))
 
@@ -89,13 +95,16 @@ def add_drinks(page: Page) -> int:
 
 
 def open_drinks(page: Page) -> int:
-    """Opens drinks all over the menu, and closes them."""
+    """Opens drinks all over the menu, and closes them: by Escape, or into the order."""
     for number in range(REPEATS):
         tap(page, number * 41, _OPEN)
-        page.get_by_role("dialog").wait_for()
+        page.locator("[role=dialog]").wait_for()
         page.evaluate(_REST)
-        page.keyboard.press("Escape")
-        page.get_by_role("dialog").wait_for(state="detached")
+        if number % 2:
+            page.keyboard.press("Escape")
+        else:
+            page.touchscreen.tap(*page.evaluate(_FIND_LAST_IN_SHEET))
+        page.locator("[role=dialog]").wait_for(state="detached")
         page.evaluate(_REST)
     return 2 * REPEATS
 
@@ -117,7 +126,7 @@ def measure(url: str, slower: int) -> dict[str, dict[str, float]]:
         )
         page = context.new_page()
         page.goto(f"{url}/bars/{SLUG}")
-        page.get_by_test_id("drink").first.wait_for()
+        page.get_by_test_id("drink").nth(DRINKS - 1).wait_for(state="attached")
         page.wait_for_load_state("load")
         page.wait_for_timeout(3_000)  # the site prepares the search
         page.evaluate(_OBSERVE)

@@ -90,7 +90,7 @@ def test_an_order_travels_from_a_phone_to_the_board_and_back(visit: Visit, bar: 
     search.fill("lime")
     expect(page.get_by_test_id("drink")).to_have_count(4)
     search.fill("negorni")  # a typing error, which the node forgives
-    expect(page.get_by_test_id("drink")).to_have_count(1)
+    expect(page.get_by_test_id("drink").filter(visible=True)).to_have_count(1)
     add_to_order(page, "Negroni")
     search.fill("")
     add_to_order(page, "Daiquiri")

@@ -6,7 +6,8 @@ from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Browser, Page, expect
+from bench import long_menu
+from playwright.sync_api import Browser, Page, Route, expect
 
 from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
 from bitebyte_e2e.browser import PHONE, Person
@@ -87,12 +88,12 @@ def test_a_guest_reads_and_finds_the_menu_in_their_language(bar: Bar, devices: D
     page = guest.page
     speak(page, "zh-CN")
     page.goto(f"/bars/{bar.slug}")
-    negroni = page.get_by_test_id("drink").filter(has_text="尼格罗尼")
+    negroni = page.get_by_test_id("drink").filter(has_text="尼格罗尼", visible=True)
     expect(negroni.locator("bdi")).to_have_text("Negroni")
     expect(negroni.locator("bdi")).to_have_attribute("lang", "en")
     guest.shoot("menu-in-chinese")
     page.get_by_role("searchbox").fill("尼罗")
-    expect(page.get_by_test_id("drink")).to_have_count(1)
+    expect(page.get_by_test_id("drink").filter(visible=True)).to_have_count(1)
     negroni.get_by_role("button").first.click()
     expect(page.get_by_role("dialog")).to_contain_text("苦中带甜")
     guest.shoot("drink-in-chinese")
@@ -168,3 +169,73 @@ def test_an_earlier_order_comes_again_without_what_is_gone(
     expect(page.get_by_test_id("cart-line")).to_contain_text("Martini")
     expect(page.get_by_text("not to be had right now: Gimlet")).to_be_visible()
     assert guest.complaints == []
+
+
+def test_menu_and_words_travel_while_the_code_is_still_on_its_way(
+    bar: Bar, devices: Devices
+) -> None:
+    page = devices.phone("node-2").page
+    held = list[Route]()
+    page.route("**/assets/base-*.js", lambda route: held.append(route))
+    with page.expect_response("**/menu") as menu, page.expect_response("**/assets/first-*"):
+        page.goto(f"/bars/{bar.slug}", wait_until="commit")
+    assert menu.value.headers["content-encoding"] == "gzip"
+    page.route("**/menu", lambda _route: None)  # no other answer comes
+    with page.expect_response("**/assets/base-*.js") as code:
+        held[0].continue_()
+    assert code.value.headers["content-encoding"] == "br"
+    expect(page.get_by_role("button", name="Add Negroni")).to_be_visible()
+
+
+def test_a_menu_whose_first_answer_is_lost_is_asked_for_again(bar: Bar, devices: Devices) -> None:
+    page = devices.phone("node-2").page
+    page.route("**/menu", lambda route: route.abort(), times=1)
+    page.goto(f"/bars/{bar.slug}")
+    expect(page.get_by_role("button", name="Add Negroni")).to_be_visible()
+
+
+@pytest.fixture
+def long_page(cluster: Cluster, devices: Devices) -> Page:
+    """A phone at a menu of 700 drinks."""
+    with Client(cluster.urls["node-1"]) as owner:
+        long_menu.open_long_bar(owner)
+    page = devices.phone("node-1").page
+    page.goto(f"/bars/{long_menu.SLUG}")
+    return page
+
+
+def test_all_of_a_long_menu_gets_into_the_page_and_only_what_is_near_is_drawn(
+    long_page: Page,
+) -> None:
+    drinks = long_page.get_by_test_id("drink")
+    expect(drinks).to_have_count(long_menu.DRINKS, timeout=60_000)
+    assert drinks.filter(has=long_page.locator("svg")).count() < 30
+    drinks.last.locator("button").first.focus()
+    expect(drinks.last).to_be_in_viewport()
+    expect(drinks.last.locator("svg")).to_have_count(2)
+
+
+def test_who_comes_back_from_the_cart_is_where_they_were_in_a_long_menu(long_page: Page) -> None:
+    long_page.locator("nav button", has_text="Chapter 12").click()
+    section = long_page.locator("section", has=long_page.locator("h2", has_text="Chapter 12"))
+    expect(section.locator("h2")).to_be_in_viewport()
+    drink = section.get_by_test_id("drink").nth(2)
+    drink.locator("button").last.click()
+    long_page.get_by_text("View order").click()
+    expect(long_page.get_by_test_id("cart-line")).to_have_count(1)
+    long_page.go_back()
+    expect(drink).to_be_in_viewport()
+    expect(drink.locator("button").last).to_have_text("1")
+
+
+def test_a_search_from_the_middle_of_a_long_menu_shows_the_best_first(long_page: Page) -> None:
+    long_page.locator("nav button", has_text="Chapter 7").click()
+    search = long_page.locator("input[type=search]")
+    search.press_sequentially("gin")
+    found = long_page.locator("[aria-label='Found drinks']").get_by_test_id("drink")
+    expect(found.first).to_contain_text("Gin")
+    expect(found.first).to_be_in_viewport(ratio=1)
+    search.fill("xyzzy")
+    long_page.get_by_text("Show the whole menu").click()
+    expect(search).to_have_value("")
+    expect(long_page.get_by_test_id("drink").first).to_be_in_viewport()

@@ -22,13 +22,18 @@ function useFocusKept(sheet: RefObject<HTMLElement | null>): void {
   }, [sheet]);
 }
 
+interface SheetProps extends DialogProps {
+  /** All that is seen of it. With the attribute `data-leaving` it is out of sight before it is closed. */
+  scrim?: RefObject<HTMLDivElement | null>;
+}
+
 /** The library keeps the focus inside, closes on Escape or a tap beside the sheet, and gives the focus back. */
-export default function DialogSheet({ title, hasHiddenTitle = false, onClose, children }: DialogProps) {
+export default function DialogSheet({ title, hasHiddenTitle = false, scrim, onClose, children }: SheetProps) {
   const sheet = useRef<HTMLElement>(null);
   useFocusKept(sheet);
   return (
     <AriaLocale>
-      <ModalOverlay isOpen isDismissable className={styles.scrim ?? ""} onOpenChange={onClose}>
+      <ModalOverlay isOpen isDismissable className={styles.scrim ?? ""} ref={scrim} onOpenChange={onClose}>
         <Modal className={styles.dialog ?? ""}>
           <AriaDialog ref={sheet} aria-label={title} className={styles.sheet ?? ""}>
             <header className={styles.header}>

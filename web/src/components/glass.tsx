@@ -2,7 +2,7 @@ import { useId } from "react";
 import { drawGlass, type Garnish, type GlassShape } from "~/lib/glass";
 
 interface Outline {
-  /** The bowl that holds the liquid: also its clip. */
+  /** The bowl that holds the liquid. */
   bowl: string;
   /** Stem, foot or handle. */
   stand?: string;
@@ -89,6 +89,8 @@ function GarnishMark({ garnish, x, y }: { garnish: Garnish; x: number; y: number
   }
 }
 
+const ICE_DEPTH_MIN = 16; // In less liquid the cubes would stand out of the bowl.
+
 interface GlassProps {
   name: string;
   ingredients: readonly string[];
@@ -100,43 +102,32 @@ interface GlassProps {
 
 /** A drawn glass for a drink. Decoration: the drink's name always stands beside it. */
 export function Glass({ name, ingredients, sizePx, level = 1, isEmpty = false }: GlassProps) {
-  const clip = useId();
+  const id = useId();
   const { shape, liquid, depth, garnish, hasIce } = drawGlass({ name, ingredients });
-  const { bowl, stand, top, bottom, rimX } = OUTLINES[shape];
+  const { bowl, stand = "", top, bottom, rimX } = OUTLINES[shape];
   const surface = bottom - (bottom - top) * (isEmpty ? 0 : level);
   const rimY = shape === "rocks" ? 20 : top - 4;
+  // A long menu has hundreds, so it is made of few parts: the liquid is the bowl's own fill, clear above its surface.
   return (
     <svg viewBox="0 0 64 64" width={sizePx} height={sizePx} aria-hidden="true" focusable="false">
-      <defs>
-        <clipPath id={clip}>
-          <path d={bowl} />
-        </clipPath>
-        <linearGradient id={`${clip}-l`} x1="0" y1="0" x2="0" y2="1">
-          <stop offset="0" stopColor={liquid} />
-          <stop offset="1" stopColor={depth} />
-        </linearGradient>
-      </defs>
-      <g clipPath={`url(#${clip})`}>
-        <rect x="4" y={surface} width="56" height={64 - surface} fill={`url(#${clip}-l)`} />
-        {hasIce && !isEmpty && level > 0.4 && (
-          <g fill="#ffffff" fillOpacity="0.34">
-            <rect x="23" y={surface + 2} width="9" height="9" rx="1.6" transform={`rotate(-14 27 ${surface + 6})`} />
-            <rect x="33" y={surface + 6} width="8" height="8" rx="1.6" transform={`rotate(18 37 ${surface + 10})`} />
-          </g>
-        )}
-        <path d={bowl} fill="#ffffff" fillOpacity="0.05" />
-      </g>
-      <g
+      <linearGradient id={id} gradientUnits="userSpaceOnUse" x2="0" y1={surface} y2="64">
+        <stop stopColor="#ffffff0d" />
+        <stop stopColor={liquid} />
+        <stop offset="1" stopColor={depth} />
+      </linearGradient>
+      <path d={bowl} fill={`url(#${id})`} />
+      {hasIce && bottom - surface >= ICE_DEPTH_MIN && (
+        <path d={`M24 ${surface + 3}l8-2 2 8-8 2Zm9.5 3 6.5 2-2 7-6.5-2Z`} fill="#ffffff57" />
+      )}
+      <path
+        d={bowl + stand}
         fill="none"
         stroke="var(--glass-stroke)"
         strokeWidth="1.8"
         strokeLinejoin="round"
         strokeLinecap="round"
         strokeOpacity={isEmpty ? 0.55 : 1}
-      >
-        <path d={bowl} />
-        {stand !== undefined && <path d={stand} />}
-      </g>
+      />
       {!isEmpty && level === 1 && <GarnishMark garnish={garnish} x={rimX} y={rimY} />}
     </svg>
   );

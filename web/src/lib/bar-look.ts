@@ -1,4 +1,4 @@
-import { useEffect } from "react";
+import { useEffect, useLayoutEffect } from "react";
 import type { BarAnswer } from "~/client/types.gen";
 import { accentOf, type Accent } from "~/lib/accent";
 import { createStore, useStore } from "~/lib/store";
@@ -46,7 +46,8 @@ export function useBarLook(bar: BarAnswer | undefined): void {
     worn.set(bar ?? null);
     return () => worn.set(null);
   }, [bar]);
-  useEffect(() => {
+  // Before the page is painted: afterwards it would flash, and be styled twice.
+  useLayoutEffect(() => {
     wear(color);
     return () => wear(null);
   }, [color]);

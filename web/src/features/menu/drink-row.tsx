@@ -9,7 +9,6 @@ import type { MenuWords } from "~/lib/translations";
 import type { Drink } from "./api";
 import { OwnName } from "./own-name";
 import { describeAvailability } from "./search";
-import { useNear } from "./use-near";
 import styles from "./menu.module.css";
 
 export interface InCartProps {
@@ -22,8 +21,8 @@ interface DrinkRowProps {
   drink: Drink;
   InCart: ComponentType<InCartProps>;
   words: MenuWords;
-  /** One of the first that are seen: its glass is drawn with it, not when somebody comes near. */
-  isFirst: boolean;
+  /** Only then it has its drawings, which have more parts than all the words beside them. */
+  isNear: boolean;
   /** Allergens that whoever looks must not have. */
   avoided: readonly string[];
   onOpen(drink: Drink): void;
@@ -31,8 +30,7 @@ interface DrinkRowProps {
 }
 
 export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
-  const { barId, drink, InCart, words, isFirst, avoided, onOpen, onAdd } = props;
-  const { ref, isNear } = useNear<HTMLLIElement>(isFirst); // A drawing has more parts than all the words beside it.
+  const { barId, drink, InCart, words, isNear, avoided, onOpen, onAdd } = props;
   const name = words.nameOf(drink);
   const called = name.text;
   const ingredients = drink.ingredients.map(words.ingredient);
@@ -40,7 +38,7 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
   const availability = describeAvailability(drink);
   const warning = describeAllergens(drink.allergens, avoided);
   return (
-    <li ref={ref} className={styles.row} data-testid="drink" data-available={drink.available}>
+    <div role="listitem" className={styles.row} data-testid="drink" data-available={drink.available}>
       <button type="button" className={styles.open} onClick={() => onOpen(drink)} aria-haspopup="dialog">
         <span className={styles.glass}>
           {isNear && <Glass name={drink.name} ingredients={drink.ingredients} sizePx={60} isEmpty={!drink.available} />}
@@ -71,9 +69,9 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
       </button>
       {drink.available && (
         <button type="button" className={styles.add} aria-label={t`Add ${called}`} onClick={() => onAdd(drink)}>
-          <InCart barId={barId} productId={drink.id} />
+          {isNear && <InCart barId={barId} productId={drink.id} />}
         </button>
       )}
-    </li>
+    </div>
   );
 });

@@ -1,11 +1,12 @@
 import { t } from "@lingui/core/macro";
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { Button } from "~/components/button";
-import { Dialog } from "~/components/dialog";
+import DialogSheet from "~/components/dialog-sheet";
 import { Field } from "~/components/field";
 import { Glass } from "~/components/glass";
 import { Pill } from "~/components/states";
 import { Stepper } from "~/components/stepper";
+import { afterPaint } from "~/lib/after-paint";
 import { describeAllergens } from "~/lib/allergens";
 import { localized } from "~/lib/formats";
 import { formatMoney } from "~/lib/money";
@@ -36,13 +37,20 @@ export default function DrinkSheet({ drink, words, onAdd, onClose }: DrinkSheetP
   const price = formatMoney(drink.price_minor * quantity, drink.currency);
   const quantityMax = Math.min(QUANTITY_MAX, drink.servings_left ?? QUANTITY_MAX);
 
-  const add = () => {
-    onAdd(drink, quantity, note.trim());
-    onClose();
+  // To give the page back to keys and fingers, a browser styles all of it anew. Nobody has to watch that.
+  const scrim = useRef<HTMLDivElement>(null);
+  const leave = (then?: () => void) => {
+    if (scrim.current?.hasAttribute("data-leaving") === true) return; // The second of two quick taps.
+    scrim.current?.toggleAttribute("data-leaving", true);
+    afterPaint(() => {
+      then?.();
+      onClose();
+    });
   };
+  const add = () => leave(() => onAdd(drink, quantity, note.trim()));
 
   return (
-    <Dialog title={name.text} hasHiddenTitle onClose={onClose}>
+    <DialogSheet title={name.text} hasHiddenTitle scrim={scrim} onClose={() => leave()}>
       <Heart productId={drink.id} />
       <div className={styles.portrait}>
         {drink.image === null ? (
@@ -106,7 +114,7 @@ export default function DrinkSheet({ drink, words, onAdd, onClose }: DrinkSheetP
       ) : (
         <p className={styles.soldOut}>{describeAbsence(drink)}</p>
       )}
-    </Dialog>
+    </DialogSheet>
   );
 }
 

@@ -1,12 +1,11 @@
 import { t } from "@lingui/core/macro";
-import { memo, startTransition, useEffect, useRef, useState } from "react";
+import { useEffect } from "react";
 import { Button } from "~/components/button";
 import { EmptyState } from "~/components/states";
-import type { Drink, Menu } from "./api";
+import type { Menu } from "./api";
 import { countFilters, type Search } from "./search";
 import { useFound } from "./use-found";
-import type { DrawRow } from "./whole-menu";
-import styles from "./menu.module.css";
+import { DrinkList, type DrawRow } from "./drink-list";
 
 export { prepareSearch } from "./search-texts";
 
@@ -26,7 +25,8 @@ export default function Found({ bar, menu, search, row, onCount, onShowAll }: Fo
   const { words } = search;
   const count = drinks.length;
   useEffect(() => onCount(count), [count, onCount]);
-  if (count > 0 || isLooking) return <FoundDrinks drinks={drinks} row={row} />;
+  if (count > 0 || isLooking)
+    return <DrinkList edition={JSON.stringify(search)} drinks={drinks} row={row} isFirst label={t`Found drinks`} />;
   return (
     <EmptyState
       title={t`Nothing like that tonight`}
@@ -40,30 +40,3 @@ export default function Found({ bar, menu, search, row, onCount, onShowAll }: Fo
     </EmptyState>
   );
 }
-
-const SHOWN_FIRST = 30; // Three screens of a phone.
-
-/** The best first. Further ones are drawn when somebody comes near their end: most
- * people type another letter instead. */
-const FoundDrinks = memo(function FoundDrinks({ drinks, row }: { drinks: readonly Drink[]; row: DrawRow }) {
-  const [shown, setShown] = useState({ drinks, count: SHOWN_FIRST });
-  const count = shown.drinks === drinks ? shown.count : SHOWN_FIRST;
-  const end = useRef<HTMLLIElement>(null);
-  useEffect(() => {
-    if (end.current === null) return undefined;
-    const observer = new IntersectionObserver(
-      ([entry]) => {
-        if (entry?.isIntersecting === true) startTransition(() => setShown({ drinks, count: count + SHOWN_FIRST }));
-      },
-      { rootMargin: "1000px" },
-    );
-    observer.observe(end.current);
-    return () => observer.disconnect();
-  }, [drinks, count]);
-  return (
-    <ul className={styles.drinks} aria-label={t`Found drinks`}>
-      {drinks.slice(0, count).map(row)}
-      {count < drinks.length && <li ref={end} className={styles.more} aria-hidden="true" />}
-    </ul>
-  );
-});

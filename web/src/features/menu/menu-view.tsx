@@ -7,20 +7,21 @@ import {
   useDeferredValue,
   useEffect,
   useMemo,
+  useRef,
   useState,
   type ComponentType,
 } from "react";
 import { useDocumentTitle } from "~/components/page";
-import { Icon } from "~/components/icon";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { Button } from "~/components/button";
 import { useAvoided } from "~/lib/session";
 import { wordsOf } from "~/lib/translations";
 import type { Drink, Menu, useMenu } from "./api";
 import { DrinkRow, type InCartProps } from "./drink-row";
-import { countDrinks, countFilters, isWholeMenu, WHOLE_MENU, type Sections } from "./search";
+import { countDrinks, countFilters, isWholeMenu, WHOLE_MENU, type Search, type Sections } from "./search";
 import { useFavouritesFirst } from "./favourites";
 import { Hero } from "./hero";
+import { SearchField } from "./search-field";
 import { SectionNav } from "./section-nav";
 import { WholeMenu } from "./whole-menu";
 import styles from "./menu.module.css";
@@ -39,7 +40,7 @@ const DrinkSheet = lazy(loadSheet);
 const loadFound = () => import("./found");
 const Found = lazy(loadFound);
 const Filters = lazy(() => import("./filters"));
-const FIRST_ROWS = 8; // Of a section, on a tall phone.
+const PREPARE_DELAY_MS = 500; // The first screen is painted by then, and no thumb has found its drink.
 const NO_SECTIONS: Sections = [];
 
 /** Loads and reads what somebody needs who opens a drink or searches, once the menu is there. */
@@ -48,22 +49,40 @@ function usePreparation(menu: Menu | undefined): void {
     if (menu === undefined) return undefined;
     let end: (() => void) | undefined;
     let isOver = false;
-    void Promise.all([loadFound(), loadSheet()])
-      .then(([{ prepareSearch }]) => {
-        if (!isOver) end = prepareSearch(menu);
-      })
-      .catch(() => undefined); // Whoever needs it asks again.
+    const timer = setTimeout(() => {
+      void Promise.all([loadFound(), loadSheet()])
+        .then(([{ prepareSearch }]) => {
+          if (!isOver) end = prepareSearch(menu);
+        })
+        .catch(() => undefined); // Whoever needs it asks again.
+    }, PREPARE_DELAY_MS);
     return () => {
+      clearTimeout(timer);
       isOver = true;
       end?.();
     };
   }, [menu]);
 }
 
+/** Goes back up to the element when the search changes: the best that is found stands there. */
+function useTopOnSearch(search: Search) {
+  const top = useRef<HTMLDivElement>(null);
+  const before = useRef(search);
+  useEffect(() => {
+    if (search === before.current) return;
+    before.current = search;
+    if (top.current !== null && top.current.getBoundingClientRect().top < 0)
+      top.current.scrollIntoView({ behavior: "instant" });
+  }, [search]);
+  return top;
+}
+
 /** The menu of a bar: sections, search, and a sheet for each drink. */
 export function MenuView({ bar, menu, InCart, onAdd }: MenuViewProps) {
   const [typed, setSearch] = useState(WHOLE_MENU);
-  const search = useDeferredValue(typed); // The letter first, then the drinks.
+  const search = useDeferredValue(typed); // A filter's mark first, then the drinks.
+  const top = useTopOnSearch(search);
+  const field = useRef<HTMLInputElement>(null);
   const [isChoosing, setIsChoosing] = useState(false);
   const [openId, setOpenId] = useState<string | null>(null);
   const sections = menu.data?.sections ?? NO_SECTIONS;
@@ -79,14 +98,14 @@ export function MenuView({ bar, menu, InCart, onAdd }: MenuViewProps) {
   const words = useMemo(() => wordsOf(menu.data), [menu.data]);
   const avoided = useAvoided();
   const row = useCallback(
-    (drink: Drink, index: number) => (
+    (drink: Drink, isNear: boolean) => (
       <DrinkRow
         key={drink.id}
         barId={barId}
         drink={drink}
         InCart={InCart}
         words={words}
-        isFirst={index < FIRST_ROWS}
+        isNear={isNear}
         avoided={avoided}
         onOpen={openSheet}
         onAdd={addOne}
@@ -115,24 +134,21 @@ export function MenuView({ bar, menu, InCart, onAdd }: MenuViewProps) {
   }
   const isWhole = isWholeMenu(search);
   const filterCount = countFilters(typed);
+  const showAll = () => {
+    if (field.current !== null) field.current.value = "";
+    setSearch(WHOLE_MENU);
+  };
 
   return (
     <>
       <Hero bar={menu.data.bar} drinkCount={total} />
-      <div className={styles.layout}>
+      <div ref={top} className={styles.layout}>
         <div className={styles.tools}>
           <div className={styles.looking}>
-            <search className={styles.search}>
-              <Icon name="search" />
-              <input
-                type="search"
-                aria-label={t`Search the menu`}
-                placeholder={t`Drink or ingredient`}
-                value={typed.words}
-                maxLength={100}
-                onChange={(event) => setSearch({ ...typed, words: event.currentTarget.value })}
-              />
-            </search>
+            <SearchField
+              ref={field}
+              onWords={(now) => startTransition(() => setSearch((old) => ({ ...old, words: now })))}
+            />
             <Button aria-expanded={isChoosing} aria-controls="menu-filters" onClick={() => setIsChoosing(!isChoosing)}>
               {filterCount > 0 ? t`Filter (${filterCount})` : t`Filter`}
             </Button>
@@ -148,27 +164,19 @@ export function MenuView({ bar, menu, InCart, onAdd }: MenuViewProps) {
           </p>
         </div>
         <div>
-          {isWhole ? (
+          <Suspense>
+            {!isWhole && (
+              <Found bar={bar} menu={menu.data} search={search} row={row} onCount={setFoundCount} onShowAll={showAll} />
+            )}
+          </Suspense>
+          <div className={isWhole ? undefined : styles.away}>
             <WholeMenu sections={shown} words={words} row={row} />
-          ) : (
-            <Suspense>
-              <Found
-                bar={bar}
-                menu={menu.data}
-                search={search}
-                row={row}
-                onCount={setFoundCount}
-                onShowAll={() => setSearch(WHOLE_MENU)}
-              />
-            </Suspense>
-          )}
+          </div>
         </div>
       </div>
-      {open !== undefined && (
-        <Suspense>
-          <DrinkSheet drink={open} words={words} onAdd={onAdd} onClose={() => setOpenId(null)} />
-        </Suspense>
-      )}
+      <Suspense>
+        {open !== undefined && <DrinkSheet drink={open} words={words} onAdd={onAdd} onClose={() => setOpenId(null)} />}
+      </Suspense>
     </>
   );
 }

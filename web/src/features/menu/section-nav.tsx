@@ -9,6 +9,7 @@ import styles from "./section-nav.module.css";
 /** Jumps between the sections, and shows which one is being read. */
 export function SectionNav({ sections, words }: { sections: Sections; words: MenuWords }) {
   const [current, setCurrent] = useState(0);
+  const centred = useRef(current);
   const list = useRef<HTMLUListElement>(null);
 
   useEffect(() => {
@@ -28,6 +29,8 @@ export function SectionNav({ sections, words }: { sections: Sections; words: Men
   }, [sections]);
 
   useEffect(() => {
+    if (current === centred.current) return; // To measure is to lay the page out.
+    centred.current = current;
     const chip = list.current?.children[current] as HTMLElement | undefined;
     if (chip === undefined || list.current === null) return;
     list.current.scrollTo({ left: chip.offsetLeft - list.current.clientWidth / 2 + chip.clientWidth / 2 });
@@ -42,7 +45,7 @@ export function SectionNav({ sections, words }: { sections: Sections; words: Men
               type="button"
               className={styles.chip}
               aria-current={index === current ? "true" : undefined}
-              onClick={() => document.getElementById(sectionId(index))?.scrollIntoView()}
+              onClick={() => document.getElementById(sectionId(index))?.scrollIntoView({ behavior: "instant" })}
             >
               <SectionName name={words.nameOf(section)} />
             </button>

@@ -1,15 +1,15 @@
-import { useEffect, useRef, useState } from "react";
+import { startTransition, useEffect, useRef, useState } from "react";
 
 const listeners = new WeakMap<Element, () => void>();
 let observer: IntersectionObserver | undefined;
 
-/** One for all rows: 700 of their own would cost more than they spare. */
+/** One for all: a hundred of their own would cost more than they spare. */
 function observe(element: Element, onNear: () => void): () => void {
   observer ??= new IntersectionObserver(
     (entries) => {
       for (const { isIntersecting, target } of entries) if (isIntersecting) listeners.get(target)?.();
     },
-    { rootMargin: "800px" }, // A screen ahead of a thumb.
+    { rootMargin: "300px" }, // Three drinks ahead of a thumb.
   );
   listeners.set(element, onNear);
   observer.observe(element);
@@ -22,7 +22,7 @@ export function useNear<T extends Element>(isNearAtFirst: boolean) {
   const [isNear, setIsNear] = useState(isNearAtFirst);
   useEffect(() => {
     if (isNear || ref.current === null) return undefined;
-    return observe(ref.current, () => setIsNear(true));
+    return observe(ref.current, () => startTransition(() => setIsNear(true)));
   }, [isNear]);
   return { ref, isNear };
 }

@@ -1,10 +1,8 @@
-import { memo, type ReactNode } from "react";
+import { memo } from "react";
 import type { MenuWords, ShownName } from "~/lib/translations";
-import type { Drink } from "./api";
+import { DrinkList, type DrawRow } from "./drink-list";
 import { sectionId, type Sections } from "./search";
 import styles from "./menu.module.css";
-
-export type DrawRow = (drink: Drink, index: number) => ReactNode;
 
 interface WholeMenuProps {
   sections: Sections;
@@ -25,7 +23,7 @@ export const WholeMenu = memo(function WholeMenu({ sections, words, row }: Whole
       <h2 id={`${sectionId(index)}-title`} className={styles.heading}>
         <SectionName name={words.nameOf(section)} />
       </h2>
-      <ul className={styles.drinks}>{section.products.map(row)}</ul>
+      <DrinkList drinks={section.products} row={row} isFirst={index === 0} />
     </section>
   ));
 });

@@ -1,12 +1,13 @@
 import { t } from "@lingui/core/macro";
 import { Link } from "@tanstack/react-router";
+import { useDeferredValue } from "react";
 import { Icon } from "~/components/icon";
 import { countInCart, useCart } from "./cart";
 import styles from "./cart-bar.module.css";
 
 /** The way to the cart, always at hand while something is in it. */
 export function CartBar({ barId, bar }: { barId: string; bar: string }) {
-  const count = countInCart(useCart(barId));
+  const count = useDeferredValue(countInCart(useCart(barId))); // The number under the thumb comes first.
   if (count === 0) return null;
   return (
     <div className={styles.place}>
