@@ -25,12 +25,7 @@ def bar(cluster: Cluster) -> Bar:
     with Client(cluster.urls["node-1"]) as owner:
         opened = open_bar(owner, slug=SLUG)
         look = {"accent_color": YELLOW, "language": "en"}
-        # A new cluster takes it as soon as its leader has heard that all members know what it is.
-        wait_until(
-            lambda: owner.request("PATCH", f"/bars/{SLUG}", json=look).status == 200,
-            what="the look of the bar",
-            timeout_s=20,
-        )
+        owner.expect(200, "PATCH", f"/bars/{SLUG}", json=look)
         product = f"/products/{opened.products['Negroni']}"
         version = owner.expect(200, "GET", product)["version"]
         said = [{"locale": "zh-CN", "name": "尼格罗尼", "description": "苦中带甜"}]

@@ -159,6 +159,14 @@ class ClusterKeeper:
         """Whether that member was removed from the cluster."""
         return self._membership.is_removed(member_id)
 
+    def has_member_below(self, level: int) -> bool:
+        """Whether this member, or another one by what it last said, does not know that level."""
+        others = self._membership.others(self._applier.conf_state)
+        return self._options.level_known < level or any(
+            report is not None and report.level_known < level
+            for report in map(self._membership.last_report_of, others)
+        )
+
     # For people -----------------------------------------------------------------------------
 
     def members(self, *, applied_index: int, flushed_index: int) -> tuple[MemberStatus, ...]:

@@ -18,6 +18,7 @@ from bitebyte.node.proposal_traces import note_of
 from bitebyte.node.types import (
     NodeSizes,
     NodeStatus,
+    NodeStopped,
     NoLeader,
     NotYetSupported,
     PositionedEvents,
@@ -33,6 +34,12 @@ from bitebyte.telemetry.tracing import Tracer
 
 LAG_ENTRIES_MAX = 1000
 """A member that has applied less than this behind the commit index counts as caught up."""
+
+LEVEL_WAIT_S_MAX = 3.0
+"""An election and three looks of the leader: all have reported, are described, have their level."""
+
+LEVEL_WAIT_SHARE_MAX = 0.6
+"""Of a caller's time. The rest is for the command, whose outcome would else be unknown."""
 
 
 class Node:
@@ -99,11 +106,7 @@ class Node:
         """
         try:
             if type(command) in HANDLINGS and level_of(command) > self.cluster.cluster_version:
-                raise NotYetSupported(
-                    f"{type(command).__name__} needs level {level_of(command)}, and not every"
-                    f" member knows more than level {self.cluster.cluster_version}: upgrade them"
-                    " all first"
-                )
+                timeout_s -= await self._wait_for_level(command, timeout_s=timeout_s)
             self._check_belongs()
             traces = self._loop.traces
             span = None if traces is None else traces.proposals.begin(command)
@@ -122,6 +125,29 @@ class Node:
             raise
         self.meter.note_answer(command, proposal.times, proposed.result)
         return proposed
+
+    async def _wait_for_level(self, command: AnyCommand, *, timeout_s: float) -> float:
+        """Waits until the cluster's row allows the command, and returns how many seconds that took.
+
+        A new cluster begins at the first level, and its leader raises it when all have reported.
+        Reports only decide whether waiting is worth it. Raises NotYetSupported, at once if a
+        member is known to be older; NoLeader if nobody could have raised the level; NodeStopped.
+        """
+        level, started_s = level_of(command), self._loop.now_s()
+        deadline_s = started_s + min(LEVEL_WAIT_S_MAX, timeout_s * LEVEL_WAIT_SHARE_MAX)
+        while level > self.cluster.cluster_version:
+            is_late = self._loop.now_s() >= deadline_s
+            if self.keeper.has_member_below(level) or (is_late and self.leader_id != NONE_ID):
+                raise NotYetSupported(
+                    f"{type(command).__name__} needs level {level}, and not every member knows"
+                    f" more than level {self.cluster.cluster_version}: upgrade them all first"
+                )
+            if is_late:
+                raise NoLeader("no leader has said yet which commands all members know")
+            if self._loop.is_stopping:
+                raise NodeStopped("this member is stopping")
+            await asyncio.sleep(self.options.tick_s)
+        return self._loop.now_s() - started_s
 
     async def change_configuration(
         self, parts: Sequence[SingleChange], command: ChangeMembers, *, timeout_s: float

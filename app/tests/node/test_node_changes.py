@@ -1,5 +1,6 @@
 """What changes about a member while its cluster goes on: its disk, its program, its address."""
 
+import asyncio
 import shutil
 from pathlib import Path
 
@@ -11,6 +12,7 @@ from node_commands import register
 
 from bitebyte.domain.cluster.membership import Checkpoint
 from bitebyte.domain.cluster.roster import LEVEL_NEWEST
+from bitebyte.node.node import LEVEL_WAIT_S_MAX
 from bitebyte.node.types import NodeOptions, NoLeader, NotYetSupported
 from bitebyte.repository.errors import ForeignDatabase
 from bitebyte_e2e.ports import free_ports
@@ -50,6 +52,34 @@ def test_a_member_without_its_disk_is_refused_and_never_votes_under_its_id(
     run_cluster(tmp_path, 3, scenario)
 
 
+def test_a_new_cluster_takes_newer_commands_as_soon_as_its_last_member_is_there(
+    tmp_path: Path,
+) -> None:
+    """Until then that one may be older."""
+
+    async def whole() -> None:
+        cluster = Cluster(tmp_path, 3)
+        try:
+            first = await cluster.start(1, bootstrap=True)
+            with pytest.raises(NoLeader):
+                await first.propose(first.keeper.commands.new(Checkpoint), timeout_s=0.2)
+            await cluster.start(2, bootstrap=True)
+            await first.propose(register("early@example.org"), timeout_s=TIMEOUT_S)
+            with pytest.raises(NotYetSupported):
+                await first.propose(first.keeper.commands.new(Checkpoint), timeout_s=0.2)
+            await cluster.start(3, bootstrap=True)
+            await asyncio.gather(
+                *(
+                    node.propose(node.keeper.commands.new(Checkpoint), timeout_s=TIMEOUT_S)
+                    for node in cluster.nodes
+                )
+            )
+        finally:
+            await cluster.stop_all()
+
+    uvloop.run(whole())
+
+
 def test_one_older_program_holds_the_level_back_until_it_is_upgraded(tmp_path: Path) -> None:
     async def whole() -> None:
         cluster = Cluster(tmp_path, 3)
@@ -63,8 +93,10 @@ def test_one_older_program_holds_the_level_back_until_it_is_upgraded(tmp_path: P
             await until(lambda: len(leader.healthy_ids()) == 3, "all to be heard")
             assert leader.cluster.cluster_version == 1
             with pytest.raises(NotYetSupported, match="upgrade them all first"):
-                await cluster.nodes[0].propose(
-                    cluster.nodes[0].keeper.commands.new(Checkpoint), timeout_s=TIMEOUT_S
+                # Nobody is kept waiting for an upgrade.
+                await asyncio.wait_for(
+                    leader.propose(leader.keeper.commands.new(Checkpoint), timeout_s=TIMEOUT_S),
+                    LEVEL_WAIT_S_MAX / 2,
                 )
             await cluster.leader.propose(register("mixed@example.org"), timeout_s=TIMEOUT_S)
             await cluster.stop(3)
