@@ -33,3 +33,12 @@ writeFileSync(
 export const LANGUAGES = [${document["x-languages"].map((language) => JSON.stringify(language)).join(", ")}] as const;
 `,
 );
+writeFileSync(
+  join(folder, "fault-codes.gen.ts"),
+  `${HEAD}/** What can be wrong with a field, and the values that are said with it. */
+interface Faults {
+${rowsOf(document["x-fault-codes"])}}
+export type FaultCode = keyof Faults;
+export type FaultValues = { [Code in FaultCode]: Faults[Code][number] };
+`,
+);

@@ -39,6 +39,7 @@ from bitebyte.api.routes import (
     translations,
     webhooks,
 )
+from bitebyte.api.schemas.faults import values_by_code
 from bitebyte.api.schemas.fields import REQUIRED_MARK
 from bitebyte.domain.money.currencies import EXPONENTS
 from bitebyte.domain.orders.status import RECALLS, OrderStatus, next_statuses
@@ -52,7 +53,8 @@ Ids are UUIDv7 strings; `{bar}` is the id or the slug of a bar. Money is an inte
 which for some differs from what browsers and phones print. `x-order-states` says what each
 status of an order means, where it may go from
 there, where the bar can take it back to (`recall`), and whether whoever ordered is told.
-`x-languages` are those that the site speaks.
+`x-languages` are those that the site speaks. `x-fault-codes` are the `code`s that a field at fault
+may have beside its English `message`, each with the names of its `values`; more may come.
 Quantities go in as a decimal string and a unit and come out the same, with the exact base quantity.
 Every answer carries `BiteByte-Index`; send it back as `BiteByte-Min-Index` to read your own writes
 at any node. Errors are `application/problem+json` (RFC 9457) with a stable `code`.
@@ -124,6 +126,7 @@ def openapi_document() -> dict[str, Any]:
         for status in OrderStatus
     ]
     document["x-languages"] = list(LANGUAGES)
+    document["x-fault-codes"] = values_by_code()
     schemas = document["components"]["schemas"]
     problem = TypeAdapter(ProblemAnswer).json_schema(
         ref_template="#/components/schemas/{model}", mode="serialization"

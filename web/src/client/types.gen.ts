@@ -583,6 +583,10 @@ export type FacetValueAnswer = {
  */
 export type FaultAnswer = {
     /**
+     * Code
+     */
+    code?: string;
+    /**
      * In
      */
     in?: 'path' | 'query' | 'header';
@@ -594,6 +598,12 @@ export type FaultAnswer = {
      * Pointer
      */
     pointer: string;
+    /**
+     * Values
+     */
+    values?: {
+        [key: string]: string;
+    };
 };
 
 /**
@@ -3070,9 +3080,14 @@ export type ReadingAnswer = {
 /**
  * ReadingErrorAnswer
  *
- * What a save would be refused for, by JSON pointer into the request.
+ * What a save would be refused for, by JSON pointer into the request. `message` is English;
+ * `code`, one of `x-fault-codes`, and `values` say the same for other languages.
  */
 export type ReadingErrorAnswer = {
+    /**
+     * Code
+     */
+    code?: string;
     /**
      * Message
      */
@@ -3081,6 +3096,12 @@ export type ReadingErrorAnswer = {
      * Pointer
      */
     pointer: string;
+    /**
+     * Values
+     */
+    values?: {
+        [key: string]: string;
+    };
 };
 
 /**

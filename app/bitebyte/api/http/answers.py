@@ -17,9 +17,16 @@ Content = TypeVar("Content")
 
 FaultAnswer = TypedDict(
     "FaultAnswer",
-    {"pointer": str, "message": str, "in": NotRequired[Literal["path", "query", "header"]]},
+    {
+        "pointer": str,
+        "message": str,
+        "code": NotRequired[str],
+        "values": NotRequired[dict[str, str]],
+        "in": NotRequired[Literal["path", "query", "header"]],
+    },
 )
-"""A field at fault, by JSON pointer (RFC 6901). `in` is absent for the body."""
+"""A field at fault, by JSON pointer (RFC 6901). `in` is absent for the body; the rest is as in
+`FieldFault`."""
 
 
 class AffectedOrderAnswer(TypedDict):

@@ -9,6 +9,7 @@ from typing import Any, Final
 
 import msgspec
 
+from bitebyte.api.schemas.faults import field_fault
 from bitebyte.api.schemas.shortages import shortage_answer
 from bitebyte.node.types import (
     NodeError,
@@ -180,9 +181,7 @@ def problem_of_denied(denied: Denied, request_id: str) -> Problem:
     members: dict[str, Any] = {}
     headers: list[tuple[bytes, bytes]] = []
     if denied.errors:
-        members["errors"] = [
-            {"pointer": fault.pointer, "message": fault.message} for fault in denied.errors
-        ]
+        members["errors"] = [field_fault(fault.pointer, fault.message) for fault in denied.errors]
     if denied.shortages:
         members["shortages"] = [shortage_answer(shortage) for shortage in denied.shortages]
     if denied.orders:

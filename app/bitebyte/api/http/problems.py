@@ -22,6 +22,7 @@ from bitebyte.api.http.errors import (
     problem_of_unforeseen,
 )
 from bitebyte.api.http.strict_json import pointer_of
+from bitebyte.api.schemas.faults import field_fault
 from bitebyte.node.types import NodeError
 from bitebyte.repository.errors import DatabaseUnavailable, InvalidCursor
 from bitebyte.service.kernel.errors import Busy, Denied
@@ -127,7 +128,7 @@ async def _on_validation_error(request: Request, error: Exception) -> Response:
     )
 
 
-def _fault(fault: dict[str, Any], route: object) -> dict[str, str]:
+def _fault(fault: dict[str, Any], route: object) -> dict[str, object]:
     """One fault, without what was sent: it may be a password, or nothing that JSON can say."""
     where, *path = fault["loc"]
     message = str(fault["msg"]).removeprefix("Value error, ")
@@ -136,7 +137,7 @@ def _fault(fault: dict[str, Any], route: object) -> dict[str, str]:
         message = "unknown field" + _suggestion(path, route)
     # A union names its members in the path; they are no fields.
     fields = tuple(part for part in path if not _is_union_member(part))
-    described = {"pointer": pointer_of(fields), "message": message}
+    described = dict(field_fault(pointer_of(fields), message))
     if where != "body":
         described["in"] = str(where)
     return described

@@ -9,6 +9,7 @@ from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.routes.products import Recipe, RecipeLineRequest, recipe_entries
+from bitebyte.api.schemas.faults import FieldFault, field_fault
 from bitebyte.api.schemas.fields import RequestModel
 from bitebyte.api.schemas.prices import Price
 from bitebyte.api.schemas.quantities import QuantityAnswer
@@ -37,11 +38,9 @@ class ReadLineAnswer(TypedDict):
     cost_minor: int | None
 
 
-class ReadingErrorAnswer(TypedDict):
-    """What a save would be refused for, by JSON pointer into the request."""
-
-    pointer: str
-    message: str
+class ReadingErrorAnswer(FieldFault):
+    """What a save would be refused for, by JSON pointer into the request. `message` is English;
+    `code`, one of `x-fault-codes`, and `values` say the same for other languages."""
 
 
 class ReadingAnswer(TypedDict):
@@ -81,9 +80,7 @@ def _answer(reading: DrinkReading) -> ReadingAnswer:
         if price_minor is None or cost_minor is None
         else price_minor - cost_minor,
         "lines": [_line_answer(line) for line in reading.recipe.lines],
-        "errors": [
-            {"pointer": error.pointer, "message": error.message} for error in reading.errors
-        ],
+        "errors": [field_fault(error.pointer, error.message) for error in reading.errors],
     }
 
 

@@ -1,0 +1,140 @@
+"""A field at fault going out: in English, and as a code with values for any other language.
+
+The code is found by the message. It cannot travel with it: refusals are stored in the replicated
+state, to be replayed, and what is stored gets no new field. Whoever rewords one of these messages
+is told by a test.
+"""
+
+import re
+from typing import Final, NotRequired
+
+from typing_extensions import TypedDict
+
+MESSAGES: Final[dict[str, tuple[str, ...]]] = {
+    "required": (
+        "field required",
+        "is missing",
+        "must not be empty",
+        "string should have at least 1 character",
+    ),
+    "too_short": ("string should have at least {min} characters",),
+    "too_long": (
+        "string should have at most {max} characters",
+        "must have at most {max} characters, has {}",
+    ),
+    "length_out_of_range": ("must have {min} to {max} characters",),
+    "hidden_character": ("must not contain {} (U+{})", "must not contain control characters"),
+    "too_many": ("list should have at most {max} items after validation, not {}",),
+    "too_small": (
+        "input should be greater than or equal to {min}",
+        "must be at least {min} {unit}",
+    ),
+    "too_large": (
+        "input should be less than or equal to {max}",
+        "must be at most {max}",
+        "must be at most {max} {unit}",
+    ),
+    "out_of_range": ("must be {min} to {max}",),
+    "negative": ("must not be negative", "`{}`: an amount must not be negative"),
+    "taken": ("is taken",),
+    "email_invalid": ("must be an e-mail address, for example `{example}`",),
+    "slug_invalid": ("must be {min} to {max} lower-case letters, {} for example `{example}`",),
+    "password_common": ("is one of the most common passwords: choose another",),
+    "password_is_email": ("must not be your e-mail address",),
+    "password_wrong": ("is not your password",),
+    "one_time_code_wrong": ("is not the code of this moment",),
+    "table_code_wrong": ("is not the table's code",),
+    "price_invalid": (
+        "must be a price such as `{example}`{}",
+        "`{}` looks like a date that a spreadsheet made of a price.{} such as `{example}`",
+    ),
+    "price_too_fine": (
+        "must have at most {max} digits after the point in {currency}, such as `{example}`",
+    ),
+    "price_in_other_currency": (
+        "is in {}: write what it costs in {currency}, such as `{example}`",
+    ),
+    "number_ambiguous": (
+        "`{}` could be {}: write `{one}` or `{other}`",
+        "`{}`: {} could be {one} or {other}: write one of them",
+    ),
+    "number_invalid": ("must be a decimal number such as {}, with at most {max} decimals",),
+    "unit_mismatch": (
+        "must convert to {unit}",
+        "must be one that converts to {unit}, like all of {}",
+    ),
+    "not_one_of": ("must be one of {choices}",),
+    "unit_without_size": (
+        "{} differ: give the content, {}",
+        "a{}: give ml{}",
+        "`{}`: {} or say at the upload how much {}",
+    ),
+    "amount_invalid": ("`{}`: {}", "no amount is given. {}"),
+    "barcode_invalid": (
+        "must be the 8, 12, 13 or 14 digits of {}",
+        "must not be all zeros",
+        "must end with its check digit: {}",
+    ),
+    "barcode_taken": ("is that of {name}",),
+    "url_invalid": (
+        "is no URL",
+        "must begin with https://",
+        "names no host",
+        "names a port that does not exist",
+        "must have neither a password nor a #",
+    ),
+    "url_not_found": ("has a name that {}",),
+    "url_not_public": ("leads to one that {}",),
+    "picture_invalid": ("must be a JPEG, PNG or WebP file",),
+    "picture_damaged": ("is damaged: open it in a picture viewer and save it anew",),
+    "picture_too_small": ("must be at least {min} pixels wide and high",),
+    "picture_too_large": ("has {} pixels; {max} million are allowed",),
+}
+"""By code; the first that fits counts. `{name}` is a value, `{}` anything."""
+
+MESSAGE_LENGTH_MAX: Final = 400
+"""Messages quote what was typed. None of the above is longer, and no longer one is searched."""
+
+_NUMBER: Final = r"-?\d+(?:\.\d+)?"
+_VALUE_PATTERNS: Final = {"min": _NUMBER, "max": _NUMBER, "unit": r"\w+"}
+
+
+class FieldFault(TypedDict):
+    """`message` is English. What people can cause in a form also has a stable `code`, one of
+    `x-fault-codes`, and `values` that say what is allowed, such as `min`, `max` or `example`."""
+
+    pointer: str
+    message: str
+    code: NotRequired[str]
+    values: NotRequired[dict[str, str]]
+
+
+def _pattern(message: str) -> re.Pattern[str]:
+    def hole(found: re.Match[str]) -> str:
+        name = found[1]
+        return f"(?P<{name}>{_VALUE_PATTERNS.get(name, '.+?')})" if name else ".*?"
+
+    return re.compile(re.sub(r"\\{(\w*)\\}", hole, re.escape(message)))
+
+
+_PATTERNS: Final = tuple(
+    (code, _pattern(message)) for code, messages in MESSAGES.items() for message in messages
+)
+
+
+def values_by_code() -> dict[str, list[str]]:
+    """For the API's document: each code, and the values that always come with it."""
+    return {
+        code: sorted(set[str].intersection(*(set(_pattern(one).groupindex) for one in messages)))
+        for code, messages in MESSAGES.items()
+    }
+
+
+def field_fault(pointer: str, message: str) -> FieldFault:
+    """The fault as JSON; without a code where the message has none."""
+    fault: FieldFault = {"pointer": pointer, "message": message}
+    if len(message) <= MESSAGE_LENGTH_MAX:
+        for code, pattern in _PATTERNS:
+            if found := pattern.fullmatch(message):
+                return {**fault, "code": code, "values": found.groupdict()}
+    return fault
