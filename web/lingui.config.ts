@@ -9,7 +9,7 @@ const FIRST = [
   "app/*.{ts,tsx}", // Not the folder: what is excluded below would be all pages.
   "app/routes/{home,menu}-route.tsx",
   "components/**",
-  "lib/!(order-status).ts",
+  "lib/!(order-status|quantity|substitutions).ts",
   "features/menu/**",
   "features/{inbox/bell,ordering/cart-bar}.tsx",
 ].map(inSource);
@@ -19,7 +19,7 @@ const ORDER = [
   "app/routes/{cart,notifications,orders}-route.tsx",
   "features/inbox/!(bell).{ts,tsx}",
   "features/ordering/!(cart-bar).{ts,tsx}",
-  "lib/order-status.ts",
+  "lib/{order-status,quantity,substitutions}.ts",
 ].map(inSource);
 
 const TESTS = "**/*.test.{ts,tsx}";

@@ -21,7 +21,7 @@ YELLOW = "#ffe600"
 
 @pytest.fixture(scope="module")
 def bar(cluster: Cluster) -> Bar:
-    """Its menu is in English, in yellow, and knows the Chinese name of one drink."""
+    """Its menu is in English, in yellow, and knows the Chinese name of a drink and of gin."""
     with Client(cluster.urls["node-1"]) as owner:
         opened = open_bar(owner, slug=SLUG)
         look = {"accent_color": YELLOW, "language": "en"}
@@ -31,7 +31,9 @@ def bar(cluster: Cluster) -> Bar:
         said = [{"locale": "zh-CN", "name": "尼格罗尼", "description": "苦中带甜"}]
         match = {"If-Match": f'"{version}"'}
         owner.expect(200, "PATCH", product, json={"translations": said}, headers=match)
-        register_customers(owner, slug=SLUG, count=2)
+        gin = {"text": "gin", "translations": [{"locale": "zh-CN", "name": "金酒"}]}
+        owner.expect(200, "PUT", f"/bars/{SLUG}/translations", json={"items": [gin]})
+        register_customers(owner, slug=SLUG, count=3)
     return opened
 
 
@@ -92,6 +94,65 @@ def test_a_guest_reads_and_finds_the_menu_in_their_language(bar: Bar, devices: D
     expect(page.get_by_role("dialog")).to_contain_text("苦中带甜")
     guest.shoot("drink-in-chinese")
     assert guest.complaints == []
+
+
+def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
+    bar: Bar, devices: Devices
+) -> None:
+    guest, bartender = devices.phone("node-2"), devices.phone("node-3")
+    page, board = guest.page, bartender.page
+    sign_in(page, f"guest-2@{bar.slug}.example")
+    speak(page, "zh-CN")
+    page.goto(f"/bars/{bar.slug}")
+    page.get_by_role("button", name=re.compile(r"添加.*尼格罗尼")).click()
+    page.get_by_role("link", name="去下单").click()
+    expect(page.get_by_test_id("cart-line")).to_contain_text("尼格罗尼 Negroni")
+    guest.shoot("cart-in-chinese")
+    page.get_by_role("button", name="下单", exact=True).click()
+    receipt = page.get_by_role("region", name="你点的")
+    expect(receipt).to_contain_text("尼格罗尼 Negroni")
+
+    sign_in(board, bar.merchant_email)
+    speak(board, "zh-CN")
+    board.goto(f"/work/{bar.slug}")
+    expect(board.get_by_test_id("totals")).to_contain_text("尼格罗尼")
+    card = board.get_by_test_id("board-order").filter(has_text="尼格罗尼")
+    card.get_by_role("button", name="1 尼格罗尼", exact=True).click()
+    expect(board.get_by_test_id("recipe")).to_contain_text("金酒 Gin")
+    bartender.shoot("recipe-in-chinese")
+    board.keyboard.press("Escape")
+    for step in ("preparing", "ready"):
+        card.locator(f"[data-step={step}]").click()
+    expect(page.get_by_test_id("order-status")).to_have_attribute("data-status", "ready")
+    guest.shoot("ready-in-chinese")
+    card.locator("[data-step=completed]").click()
+
+    page.get_by_role("link", name="全部订单").click()
+    ordered = page.get_by_test_id("history-order").filter(has_text="尼格罗尼")
+    expect(ordered).to_be_visible()
+    assert guest.complaints == bartender.complaints == []
+    is_kept = "navigator.serviceWorker.controller && localStorage['bitebyte.answers.own']"
+    wait_until(lambda: page.evaluate(is_kept), what="the site to be kept", timeout_s=30)
+    page.context.set_offline(True)
+    page.reload()
+    expect(ordered).to_be_visible()
+    guest.shoot("orders-in-chinese")
+    ordered.click()
+    expect(receipt).to_contain_text("尼格罗尼 Negroni")
+
+
+def test_a_field_says_what_is_wrong_in_the_language_just_chosen(devices: Devices) -> None:
+    guest = devices.phone("node-1")
+    page = guest.page
+    page.goto("/register")
+    page.get_by_label("Language").select_option("zh-CN")
+    password = page.get_by_label("密码")
+    password.fill("password")
+    page.get_by_role("textbox").first.fill("小明")
+    page.get_by_label("邮箱").fill("ming@example.org")
+    password.press("Enter")
+    expect(password).to_have_accessible_description(re.compile("这个密码太常见了"))
+    guest.shoot("fault-in-chinese")
 
 
 def test_the_bars_colour_is_worn_on_its_pages_only(bar: Bar, devices: Devices) -> None:

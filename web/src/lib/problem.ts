@@ -4,7 +4,10 @@ import { t } from "@lingui/core/macro";
 
 export interface FieldProblem {
   pointer: string;
+  /** In the language of the page where there is a `code`. */
   message: string;
+  code?: string;
+  values?: Readonly<Record<string, string>>;
 }
 
 /** An answer of the server that is not a success. `code` is stable, `detail` is for people. */
@@ -67,11 +70,12 @@ export function quoteLiterals(message: string): string {
   return message.replaceAll(/`([^`]+)`/g, "“$1”");
 }
 
-function parseFieldProblems(value: unknown): FieldProblem[] {
+/** The fields at fault that an answer names, for reading. */
+export function parseFieldProblems(value: unknown): FieldProblem[] {
   if (!Array.isArray(value)) return [];
   return value.flatMap((item: unknown) =>
     isRecord(item) && typeof item.pointer === "string" && typeof item.message === "string"
-      ? [{ pointer: item.pointer, message: quoteLiterals(item.message) }]
+      ? [{ ...item, pointer: item.pointer, message: translate(item) ?? quoteLiterals(item.message) }]
       : [],
   );
 }
@@ -89,7 +93,7 @@ export function parseProblem(status: number, body: unknown): ApiProblem {
   );
 }
 
-let translate: (code: string) => string | undefined = () => undefined;
+let translate: (said: ApiProblem | Partial<FieldProblem>) => string | undefined = () => undefined;
 
 /** Has problems told in the language of the page, where it is not the server's. */
 export function translateProblems(wordsForCode: typeof translate): void {
@@ -98,7 +102,7 @@ export function translateProblems(wordsForCode: typeof translate): void {
 
 /** A sentence that a person can act on. */
 export function describeError(error: unknown): string {
-  if (error instanceof ApiProblem) return translate(error.code) ?? error.message;
+  if (error instanceof ApiProblem) return translate(error) ?? error.message;
   if (error instanceof ConnectionLost || error instanceof ChangedMeanwhile) return error.message;
   return t`Something on this page went wrong. Reloading it usually helps.`;
 }

@@ -9,6 +9,9 @@ import { SecurityView } from "~/features/account/security-view";
 import { RegisterForm } from "~/features/account/register-form";
 import { SignInForm } from "~/features/account/sign-in-form";
 import { useAccount } from "~/lib/session";
+import { tellProblemsInOwnWords } from "~/features/problems/words";
+
+tellProblemsInOwnWords();
 
 const signInRoute = getRouteApi("/sign-in");
 const registerRoute = getRouteApi("/register");

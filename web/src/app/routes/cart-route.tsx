@@ -5,6 +5,7 @@ import { Page } from "~/components/page";
 import { ErrorState, Skeleton } from "~/components/states";
 import { useMenu } from "~/features/menu/api";
 import { useBarLook } from "~/lib/bar-look";
+import { orderNamesOf } from "~/lib/order-names";
 import { CartView } from "~/features/ordering/cart-view";
 
 const route = getRouteApi("/bars/$bar/cart");
@@ -22,6 +23,7 @@ export function CartRoute() {
       ),
     [menu.data],
   );
+  const names = useMemo(() => orderNamesOf(menu.data, offered), [menu.data, offered]);
   return (
     <Page
       title={t`Your order`}
@@ -37,7 +39,13 @@ export function CartRoute() {
       {menu.isPending && <Skeleton rows={3} label={t`Loading your order`} />}
       {menu.isError && menu.data === undefined && <ErrorState error={menu.error} onRetry={() => void menu.refetch()} />}
       {menu.data !== undefined && (
-        <CartView barId={menu.data.bar.id} bar={bar} offered={offered} currency={menu.data.bar.currency} />
+        <CartView
+          barId={menu.data.bar.id}
+          bar={bar}
+          offered={offered}
+          names={names}
+          currency={menu.data.bar.currency}
+        />
       )}
     </Page>
   );

@@ -6,6 +6,9 @@ import { ButtonLink } from "~/components/button";
 import { CopyButton } from "~/components/copy-button";
 import { Page } from "~/components/page";
 import { FirstCode } from "~/features/tables/first-code";
+import { tellProblemsInOwnWords } from "~/features/problems/words";
+
+tellProblemsInOwnWords();
 
 const route = getRouteApi("/work/$bar");
 

@@ -4,6 +4,9 @@ import { Page } from "~/components/page";
 import { SitDownForm } from "~/features/tables/sit-down-form";
 import { TablesView } from "~/features/tables/tables-view";
 import { useIsOwner } from "~/lib/session";
+import { tellProblemsInOwnWords } from "~/features/problems/words";
+
+tellProblemsInOwnWords();
 
 const tablesRoute = getRouteApi("/work/$bar");
 const tableRoute = getRouteApi("/bars/$bar/tables/$tableId");

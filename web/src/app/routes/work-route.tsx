@@ -12,6 +12,9 @@ import { BoardView } from "~/features/board/board-view";
 import { ClusterLine } from "~/features/cluster/cluster-panel";
 import { BarsToday } from "~/features/own-bars/bars-today";
 import { useIsOwner, useProfile } from "~/lib/session";
+import { tellProblemsInOwnWords } from "~/features/problems/words";
+
+tellProblemsInOwnWords();
 
 const route = getRouteApi("/work/$bar");
 const BarSwitch = lazy(() => import("~/features/own-bars/bar-switch")); // Few people have two bars.

@@ -16,7 +16,7 @@ import type { IngredientAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { lookOf } from "~/lib/bar-look";
 import type { Language } from "~/lib/language";
-import { ApiProblem, quoteLiterals } from "~/lib/problem";
+import { ApiProblem, parseFieldProblems, quoteLiterals } from "~/lib/problem";
 import type { Classic } from "./classics";
 import { classicsMenu, classicsTexts, type VolumeUnit } from "./classics-menu";
 
@@ -115,7 +115,7 @@ async function addTranslations(bar: string, texts: ReturnType<typeof classicsTex
 
 async function readPrice(bar: string, price: string): Promise<number> {
   const { price_minor: minor, errors } = await unwrap(readRecipe({ path: { bar }, body: { price, recipe: [] } }));
-  if (minor === null) throw new UnreadablePrice(price, quoteLiterals(errors[0]?.message ?? t`is no price`));
+  if (minor === null) throw new UnreadablePrice(price, parseFieldProblems(errors)[0]?.message ?? t`is no price`);
   return minor;
 }
 

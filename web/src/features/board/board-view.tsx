@@ -18,6 +18,7 @@ import { OptionsButton } from "./options-dialog";
 import { pedalMove } from "./pedal";
 import { useArrivals } from "./use-arrivals";
 import { RecipeDialog, type OpenRecipe } from "./recipe-dialog";
+import { useBoardNames } from "./recipes-api";
 import { TotalsBar } from "./totals-bar";
 import { useBatch } from "./use-batch";
 import { useBoardKeys } from "./use-board-keys";
@@ -41,6 +42,7 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
   const { printTicket, printer } = useTickets(bar, orders.data ?? NOTHING);
   const newCount = orders.data?.filter(({ status }) => ORDER_STATES[status].phase === "waiting").length ?? 0;
   const { density, isWide } = useRoom(orders.data?.length ?? 0, newCount);
+  const names = useBoardNames(bar);
   const batch = useBatch(bar, orders.data ?? NOTHING);
   const [recipe, setRecipe] = useState<OpenRecipe | null>(null);
   const [showsKeys, setShowsKeys] = useState(false);
@@ -63,6 +65,7 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
     movingIds,
     marked: batch.marked,
     isTight: density === "tight",
+    names,
     now,
     onMove: move,
     onPrint: printTicket,
@@ -96,7 +99,12 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
         {orders.isError && orders.data === undefined && (
           <ErrorState error={orders.error} onRetry={() => void orders.refetch()} />
         )}
-        <TotalsBar batch={batch} onMove={move} onRecipe={(line) => setRecipe({ lines: [line], first: 0 })} />
+        <TotalsBar
+          batch={batch}
+          names={names}
+          onMove={move}
+          onRecipe={(line) => setRecipe({ lines: [line], first: 0 })}
+        />
         {orders.data !== undefined && <ColumnLinks orders={orders.data} board={cards} />}
         {orders.data !== undefined && (
           <div ref={cards} className={styles.board} data-testid="board" data-density={density} data-wide={isWide}>
@@ -107,7 +115,7 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
         )}
         {printer}
         {showsKeys && <KeysDialog onClose={() => setShowsKeys(false)} />}
-        {recipe !== null && <RecipeDialog bar={bar} {...recipe} onClose={() => setRecipe(null)} />}
+        {recipe !== null && <RecipeDialog bar={bar} names={names} {...recipe} onClose={() => setRecipe(null)} />}
       </div>
     </Main>
   );

@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { useState, type MouseEvent } from "react";
 import { Button } from "~/components/button";
 import { Icon, type IconName } from "~/components/icon";
+import type { OrderNames } from "~/lib/order-names";
 import { nextOf, textsOf } from "~/lib/order-status";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Move, Order } from "./api";
@@ -16,6 +17,7 @@ export interface OnBoard {
   /** What somebody makes in one go. */
   marked: readonly Order[];
   isTight: boolean;
+  names: OrderNames;
   now: number;
   onMove(move: Move): void;
   onPrint(order: Order): void;
@@ -33,7 +35,7 @@ interface OrderCardProps {
 export function OrderCard({ order, column, board }: OrderCardProps) {
   const [isOpen, setIsOpen] = useState(false);
   const { id, number, status } = order;
-  const { arrivals, marked, isTight, now, onMove, onPrint, onRecipe } = board;
+  const { arrivals, marked, isTight, now, onMove, onPrint } = board;
   const urgency = urgencyOf(order, now);
   return (
     <li
@@ -61,7 +63,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
         <Who order={order} />
         <Wait urgency={urgency} time={formatWait(order, now)} />
       </header>
-      <Drinks order={order} onRecipe={onRecipe} />
+      <Drinks order={order} board={board} />
       <Steps order={order} column={column} board={board} />
       {/* A key without a button in sight: the dialog has it. */}
       <button type="button" hidden aria-label={t`Print a ticket`} data-key="p" onClick={() => onPrint(order)} />
@@ -123,21 +125,22 @@ function Wait({ urgency, time }: { urgency: Urgency; time: string }) {
   );
 }
 
-/** One target for a wet finger, however many drinks there are; it opens at the drink that was touched. */
-function Drinks({ order, onRecipe }: { order: Order; onRecipe: OnBoard["onRecipe"] }) {
+/** One target for a wet finger, however many drinks there are; it opens at the drink that was touched. There is
+ * room for one name of each, the reader's; the recipe has the bar's own, too. */
+function Drinks({ order, board: { names, onRecipe } }: { order: Order; board: OnBoard }) {
   const open = ({ target }: MouseEvent) => {
     const line = target instanceof Element ? target.closest<HTMLElement>("[data-line]")?.dataset.line : undefined;
     onRecipe(order, Number(line ?? 0));
   };
   return (
     <button type="button" className={styles.drinks} aria-haspopup="dialog" data-key="r" onClick={open}>
-      {order.lines.map(({ name, note, quantity, substitutions }, index) => (
+      {order.lines.map(({ product_id: id, name, note, quantity, substitutions }, index) => (
         <span key={index} className={styles.drink} data-line={index}>
           <span className={`${styles.quantity} number`}>{quantity}</span>{" "}
           <span className={styles.words}>
-            {name}
+            {names.drink(id, name).text}
             {substitutions !== undefined && substitutions.length > 0 && (
-              <strong className={styles.note}>{describeSubstitutions(substitutions, quantity)}</strong>
+              <strong className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</strong>
             )}
             {note !== "" && <strong className={styles.note}>{note}</strong>}
           </span>

@@ -1,9 +1,11 @@
 import { t } from "@lingui/core/macro";
 import { useState } from "react";
+import { BothNames } from "~/components/both-names";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { ErrorState, Notice, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
+import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Order } from "./api";
@@ -22,32 +24,35 @@ export interface OpenRecipe {
 
 interface RecipeDialogProps extends OpenRecipe {
   bar: string;
+  names: OrderNames;
   onClose(): void;
 }
 
 /** How a drink is made, for as many as were ordered. The order's other drinks are one tap away. */
-export function RecipeDialog({ bar, lines, first, onClose }: RecipeDialogProps) {
+export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialogProps) {
   const [shown, setShown] = useState(first);
   const recipes = useRecipes(bar);
   const line = lines[shown];
   if (line === undefined) return null;
-  const { name, quantity, note, substitutions } = line;
+  const { quantity, note, substitutions } = line;
+  const { text: name, own } = names.drink(line.product_id, line.name);
   const product = recipes.data?.products.get(line.product_id);
   return (
     <Dialog title={t`${quantity} × ${name}`} onClose={onClose}>
       <div className={styles.recipe} data-testid="recipe">
+        {own !== null && <p lang={own.lang}>{own.text}</p>}
         {lines.length > 1 && (
           <div className={styles.others} role="group" aria-label={t`Drinks of this order`}>
             {lines.map((other, index) => (
               <Button key={index} aria-pressed={index === shown} onClick={() => setShown(index)}>
-                {t`${other.quantity} × ${other.name}`}
+                {t`${other.quantity} × ${names.drink(other.product_id, other.name).text}`}
               </Button>
             ))}
           </div>
         )}
         {note !== "" && <p className={styles.note}>{note}</p>}
         {substitutions !== undefined && substitutions.length > 0 && (
-          <p className={styles.note}>{describeSubstitutions(substitutions, quantity)}</p>
+          <p className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</p>
         )}
         {recipes.isPending && <Skeleton rows={3} label={t`Loading the recipe`} />}
         {recipes.isError && recipes.data === undefined && (
@@ -58,8 +63,8 @@ export function RecipeDialog({ bar, lines, first, onClose }: RecipeDialogProps) 
         )}
         {recipes.data !== undefined && product !== undefined && (
           <>
-            <Recipe product={product} quantity={quantity} names={recipes.data.names} />
-            <SellOut bar={bar} product={product} />
+            <Recipe product={product} quantity={quantity} ingredients={recipes.data.names} names={names} />
+            <SellOut bar={bar} product={product} name={name} />
           </>
         )}
       </div>
@@ -67,16 +72,24 @@ export function RecipeDialog({ bar, lines, first, onClose }: RecipeDialogProps) 
   );
 }
 
-function Recipe({ product, quantity, names }: { product: Product; quantity: number; names: Recipes["names"] }) {
+interface RecipeProps {
+  product: Product;
+  quantity: number;
+  ingredients: Recipes["names"];
+  names: OrderNames;
+}
+
+function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
+  const say = (name: string) => names.ingredient(name).text;
   const { glass, method } = product;
   return (
     <>
       <ul className={styles.ingredients}>
-        {scaledRecipe(product.recipe, quantity, names).map(({ id, amount, name, detail }) => (
+        {scaledRecipe(product.recipe, quantity, ingredients, say).map(({ id, amount, name, detail }) => (
           <li key={id}>
             <strong className="number">{amount}</strong>
             <span>
-              {name}
+              <BothNames name={names.ingredient(name)} />
               {detail !== "" && <small>{detail}</small>}
             </span>
           </li>
@@ -89,9 +102,9 @@ function Recipe({ product, quantity, names }: { product: Product; quantity: numb
   );
 }
 
-function SellOut({ bar, product }: { bar: string; product: Product }) {
+function SellOut({ bar, product, name }: { bar: string; product: Product; name: string }) {
   const sellOut = useSellOut(bar);
-  const { name, eighty_sixed: isSoldOut } = product;
+  const { eighty_sixed: isSoldOut } = product;
   const set = (becomesSoldOut: boolean) =>
     sellOut.mutate(
       { product, isSoldOut: becomesSoldOut },

@@ -1,7 +1,10 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
-import { getProduct, listIngredients, listProducts, updateProduct } from "~/client/sdk.gen";
+import { useMemo } from "react";
+import { getProduct, listIngredients, listProducts, listTranslations, updateProduct } from "~/client/sdk.gen";
 import type { ProductAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
+import { useBar } from "~/lib/bar";
+import { orderNamesOf, type OrderNames } from "~/lib/order-names";
 import { saveChange } from "~/lib/save-change";
 
 export type Product = ProductAnswer;
@@ -35,6 +38,27 @@ export function useRecipes(bar: string) {
       };
     },
   });
+}
+
+/** Drinks and ingredients in the language of whoever stands at this board, as far as the bar has them in it. */
+export function useBoardNames(bar: string): OrderNames {
+  const about = useBar(bar).data;
+  const recipes = useRecipes(bar).data;
+  const texts = useQuery({
+    queryKey: ["recipes", bar, "translations"],
+    staleTime: FRESH_MS,
+    queryFn: () => unwrap(listTranslations({ path: { bar } })),
+  }).data?.items;
+  return useMemo(() => {
+    if (about === undefined || recipes === undefined) return orderNamesOf();
+    // As for the menu, the case of a translated text does not matter.
+    const byText = new Map(texts?.map(({ text, translations }) => [text.toLowerCase(), translations]));
+    const ingredients = [...recipes.names.values()].map((text) => ({
+      text,
+      translations: byText.get(text.toLowerCase()) ?? [],
+    }));
+    return orderNamesOf({ bar: about, ingredient_translations: ingredients }, recipes.products);
+  }, [about, recipes, texts]);
 }
 
 /** Takes a drink off the menu for tonight, or puts it back on. */

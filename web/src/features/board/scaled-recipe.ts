@@ -11,10 +11,15 @@ export interface ScaledLine {
   detail: string;
 }
 
-/** A recipe for `quantity` drinks in one go, in words. */
-export function scaledRecipe(recipe: Product["recipe"], quantity: number, names: Recipes["names"]): ScaledLine[] {
+/** A recipe for `quantity` drinks in one go, in words. `say` gives the reader's name of a substitute. */
+export function scaledRecipe(
+  recipe: Product["recipe"],
+  quantity: number,
+  names: Recipes["names"],
+  say = (name: string) => name,
+): ScaledLine[] {
   return recipe.map(({ ingredient_id: id, amount, unit, garnish, optional, substitutes }) => {
-    const others = joinNames(substitutes.flatMap((other) => names.get(other) ?? []));
+    const others = joinNames(substitutes.flatMap((other) => names.get(other) ?? []).map(say));
     const details = [
       garnish ? t`as garnish` : "",
       optional ? t`if there is any` : "",

@@ -1,5 +1,6 @@
 import { plural, t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
+import type { OrderNames } from "~/lib/order-names";
 import type { Move } from "./api";
 import type { RecipeLine } from "./recipe-dialog";
 import { batchSteps, type Total } from "./totals";
@@ -8,14 +9,17 @@ import styles from "./totals.module.css";
 
 interface TotalsBarProps {
   batch: Batch;
+  names: OrderNames;
   onMove(...moves: Move[]): void;
   onRecipe(line: RecipeLine): void;
 }
 
 /** What is to be made in all. Choosing one marks its orders, and one more tap takes all of them on. */
-export function TotalsBar({ batch, onMove, onRecipe }: TotalsBarProps) {
+export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
   const { drinks, shared, chosen, marked } = batch;
   if (drinks.length === 0) return null;
+  const toMake = drinks.map((total) => ({ ...total, name: names.drink(total.id, total.name).text }));
+  const toFetch = shared.map((total) => ({ ...total, name: names.ingredient(total.name).text }));
   return (
     <section className={styles.bar} aria-label={t`To make in all`} data-testid="totals">
       {batchSteps(marked).map((moves) => (
@@ -31,8 +35,8 @@ export function TotalsBar({ batch, onMove, onRecipe }: TotalsBarProps) {
         </Button>
       )}
       <div className={styles.row}>
-        <Row label={t`To make`} totals={drinks} batch={batch} />
-        {shared.length > 0 && <Row label={t`Drinks with`} totals={shared} batch={batch} />}
+        <Row label={t`To make`} totals={toMake} batch={batch} />
+        {shared.length > 0 && <Row label={t`Drinks with`} totals={toFetch} batch={batch} />}
       </div>
     </section>
   );

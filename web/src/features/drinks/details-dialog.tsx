@@ -71,7 +71,10 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           pattern="\d{1,3}([.,]\d)?"
           value={typed.abv}
           hint={t`0 for a drink without alcohol`}
-          error={problem?.messageAt("/abv_permille")}
+          error={
+            // The server's bound is in thousandths.
+            problem?.messageAt("/abv_permille") === undefined ? undefined : t`From 0 to 100 %.`
+          }
           onChange={(event) => edit({ abv: event.currentTarget.value })}
         />
         <Field
@@ -79,7 +82,7 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           value={typed.tags}
           placeholder={t`sour, classic`}
           hint={t`Separated by commas`}
-          error={problem?.messageAt("/tags")}
+          error={problem?.errors.find(({ pointer }) => pointer.startsWith("/tags"))?.message}
           onChange={(event) => edit({ tags: event.currentTarget.value })}
         />
         <fieldset className={styles.allergens}>

@@ -11,7 +11,7 @@ import {
 } from "~/client/sdk.gen";
 import type { ReadingAnswer, ReadingRequest } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
-import { quoteLiterals } from "~/lib/problem";
+import { parseFieldProblems } from "~/lib/problem";
 import { saveChange } from "~/lib/save-change";
 import type { Product } from "./api";
 import { drinkRequest, recipeRequest, type DrinkChange, type Names, type TypedDrink } from "./typed";
@@ -72,7 +72,7 @@ export function useReading(bar: string, typed: TypedDrink, names: Names) {
       return {
         reading: {
           ...reading,
-          errors: errors.map(({ pointer, message }) => ({ pointer, message: quoteLiterals(message) })),
+          errors: parseFieldProblems(errors),
         },
         keys,
       };

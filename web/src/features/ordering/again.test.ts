@@ -6,12 +6,12 @@ import { sortByOffer } from "./again";
 const lines = ["Negroni", "Martini", "Zombie", "Martini"].map((name) => ({ product_id: name, name, quantity: 1 }));
 const products = [
   { id: "Negroni", available: true },
-  { id: "Martini", available: false },
+  { id: "Martini", available: false, translations: [{ locale: "en", name: "Dry Martini" }] },
 ];
 
-it("takes what can be had, and names each other drink once", () => {
+it("takes what can be had, and names each other drink once, as the guest reads it", () => {
   const menu = { sections: [{ name: "", products }] } as unknown as MenuAnswer;
   const { offered, missing } = sortByOffer({ lines } as unknown as Order, menu);
   expect(offered.map(({ name }) => name)).toEqual(["Negroni"]);
-  expect(missing).toEqual(["Martini", "Zombie"]);
+  expect(missing).toEqual(["Dry Martini", "Zombie"]);
 });

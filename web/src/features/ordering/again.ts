@@ -2,23 +2,25 @@ import { t } from "@lingui/core/macro";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { useNavigate } from "@tanstack/react-router";
 import { showToast } from "~/components/toasts";
-import { getMenu } from "~/client/sdk.gen";
 import type { MenuAnswer } from "~/client/types.gen";
-import { unwrap } from "~/lib/api";
 import { localized } from "~/lib/formats";
 import { describeError } from "~/lib/problem";
 import { addToCart } from "./cart";
+import { menuOfBar, namesOnMenu } from "./menu-names";
 import type { Order } from "./orders-api";
 
 const list = localized((locale) => new Intl.ListFormat(locale, { type: "conjunction" }));
 
 /** The lines of an order that can be had now, and the names of the drinks that cannot. */
-export function sortByOffer({ lines }: Pick<Order, "lines">, { sections }: Pick<MenuAnswer, "sections">) {
+export function sortByOffer({ lines }: Pick<Order, "lines">, menu: MenuAnswer) {
+  const names = namesOnMenu(menu);
   const available = new Set(
-    sections.flatMap(({ products }) => products.filter((drink) => drink.available)).map(({ id }) => id),
+    menu.sections.flatMap(({ products }) => products.filter((drink) => drink.available)).map(({ id }) => id),
   );
   const offered = lines.filter(({ product_id: id }) => available.has(id));
-  const missing = lines.filter(({ product_id: id }) => !available.has(id)).map(({ name }) => name);
+  const missing = lines
+    .filter(({ product_id: id }) => !available.has(id))
+    .map(({ product_id: id, name }) => names.drink(id, name).text);
   return { offered, missing: [...new Set(missing)] };
 }
 
@@ -29,12 +31,7 @@ export function useOrderAgain() {
   const navigate = useNavigate();
   return useMutation({
     mutationFn: async (order: Order) => {
-      const { bar_id: bar } = order;
-      const menu = await queryClient.fetchQuery({
-        queryKey: ["menu", bar],
-        queryFn: () => unwrap(getMenu({ path: { bar } })),
-        meta: { isPublic: true },
-      });
+      const menu = await queryClient.fetchQuery(menuOfBar(order.bar_id));
       return { order, slug: menu.bar.slug, ...sortByOffer(order, menu) };
     },
     onSuccess: ({ order, slug, offered, missing }) => {

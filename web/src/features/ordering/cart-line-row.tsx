@@ -2,9 +2,11 @@ import { joinNames } from "~/lib/lists";
 import { t } from "@lingui/core/macro";
 import { Trans } from "@lingui/react/macro";
 import type { ReactNode } from "react";
+import { BothNames } from "~/components/both-names";
 import { Glass } from "~/components/glass";
 import { Stepper } from "~/components/stepper";
 import { formatMoney } from "~/lib/money";
+import type { OrderNames } from "~/lib/order-names";
 import { LINE_QUANTITY_MAX, type CartLine } from "./cart";
 import styles from "./cart.module.css";
 import type { OfferedDrink } from "./ways-out";
@@ -13,6 +15,7 @@ interface CartLineRowProps {
   line: CartLine;
   /** Undefined: it is no longer on the menu. */
   drink: OfferedDrink | undefined;
+  names: OrderNames;
   short: readonly string[];
   /** What is replaced because it has run out; empty: nothing. */
   replaced: string;
@@ -28,6 +31,7 @@ interface CartLineRowProps {
 export function CartLineRow({
   line,
   drink,
+  names,
   short,
   replaced,
   warning,
@@ -37,18 +41,22 @@ export function CartLineRow({
   children,
 }: CartLineRowProps) {
   const isGone = drink === undefined || !drink.available;
+  const name = names.drink(line.productId, line.name);
+  const lacking = short.map((own) => names.ingredient(own).text);
   return (
     <li className={styles.line} data-testid="cart-line">
       <Glass name={line.name} ingredients={drink?.ingredients ?? []} sizePx={48} isEmpty={isGone} />
       <div className={styles.words}>
-        <span className={styles.name}>{line.name}</span>
+        <span className={styles.name}>
+          <BothNames name={name} />
+        </span>
         {line.note !== "" && <span className={styles.note}>“{line.note}”</span>}
         {isGone && (
           <span className={styles.problem}>
             {drink === undefined ? t`No longer on the menu` : t`Sold out meanwhile`}
           </span>
         )}
-        {short.length > 0 && <span className={styles.problem}>{t`Not enough ${joinNames(short)}`}</span>}
+        {short.length > 0 && <span className={styles.problem}>{t`Not enough ${joinNames(lacking)}`}</span>}
         {children}
         {warning !== "" && (
           <span className={styles.problem} data-testid="allergens">
@@ -82,7 +90,7 @@ export function CartLineRow({
       {isLocked ? (
         <span className="number">× {line.quantity}</span>
       ) : (
-        <Stepper label={line.name} value={line.quantity} min={0} max={LINE_QUANTITY_MAX} onChange={onChange} />
+        <Stepper label={name.text} value={line.quantity} min={0} max={LINE_QUANTITY_MAX} onChange={onChange} />
       )}
     </li>
   );

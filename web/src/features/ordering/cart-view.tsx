@@ -7,6 +7,7 @@ import { EmptyState, Notice, Skeleton } from "~/components/states";
 import type { QuoteLineAnswer } from "~/client/types.gen";
 import { describeAllergens } from "~/lib/allergens";
 import { formatMoney } from "~/lib/money";
+import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
 import { useAccount, useAvoided } from "~/lib/session";
 import { CartLineRow } from "./cart-line-row";
@@ -26,6 +27,7 @@ interface CartViewProps {
   bar: string;
   /** What the menu says now about the drinks, by id. */
   offered: ReadonlyMap<string, OfferedDrink>;
+  names: OrderNames;
   currency: string;
 }
 
@@ -33,13 +35,13 @@ interface CartViewProps {
 function warn(line: QuoteLineAnswer | undefined, avoided: readonly string[]): string {
   if (line === undefined || avoided.length === 0) return "";
   const isReplaced = line.substitutions.length > 0;
-  return [describeAllergens(line.allergens, avoided), isReplaced ? "Ask the bar what the substitute contains" : ""]
+  return [describeAllergens(line.allergens, avoided), isReplaced ? t`Ask the bar what the substitute contains` : ""]
     .filter(Boolean)
     .join(". ");
 }
 
 /** The order before it is placed: last changes, the total, and one button. */
-export function CartView({ barId, bar, offered, currency }: CartViewProps) {
+export function CartView({ barId, bar, offered, names, currency }: CartViewProps) {
   const cart = useCart(barId);
   const account = useAccount();
   const avoided = useAvoided();
@@ -97,9 +99,10 @@ export function CartView({ barId, bar, offered, currency }: CartViewProps) {
               key={`${line.productId} ${line.note}`}
               line={line}
               drink={drink}
+              names={names}
               isLocked={isLocked}
               short={short}
-              replaced={describeSubstitutions(quoted?.substitutions, line.quantity)}
+              replaced={describeSubstitutions(quoted?.substitutions, line.quantity, names)}
               warning={warn(quoted, avoided)}
               onChange={(quantity) => change(index, quantity)}
               onAllowSubstitutes={(isAllowed) => {
@@ -115,6 +118,7 @@ export function CartView({ barId, bar, offered, currency }: CartViewProps) {
                   short={short}
                   servingsLeft={quoted?.servings_left ?? drink?.servings_left ?? null}
                   offered={offered}
+                  names={names}
                   onChange={(quantity) => change(index, quantity)}
                   onReplace={({ id, name }) => {
                     reset();
@@ -142,13 +146,16 @@ export function CartView({ barId, bar, offered, currency }: CartViewProps) {
               </Trans>
             </p>
             <ul className={styles.shortages} data-testid="shortages">
-              {shortages.map(({ name, needed, available }) => (
-                <li key={name}>
-                  <Trans>
-                    <strong>{name}</strong>: this order needs {needed}, {available} left
-                  </Trans>
-                </li>
-              ))}
+              {shortages.map(({ name: own, needed, available }) => {
+                const name = names.ingredient(own).text;
+                return (
+                  <li key={own}>
+                    <Trans>
+                      <strong>{name}</strong>: this order needs {needed}, {available} left
+                    </Trans>
+                  </li>
+                );
+              })}
             </ul>
           </Notice>
         )}

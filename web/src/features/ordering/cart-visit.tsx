@@ -12,6 +12,7 @@ import * as hooks from "react";
 import { act } from "react";
 import { createRoot } from "react-dom/client";
 import { expect } from "vitest";
+import { orderNamesOf } from "~/lib/order-names";
 import { createStore, useStore } from "~/lib/store";
 import { CartView } from "./cart-view";
 import type { OfferedDrink } from "./ways-out";
@@ -26,12 +27,12 @@ const button = (name: string) =>
   [...document.querySelectorAll("button")].find(({ textContent }) => textContent === name);
 
 /** For tests: the site with the cart and, in place of all other pages, their addresses. */
-export function visitCart(bar: string) {
+export function visitCart(bar: string, names = orderNamesOf()) {
   const root = createRootRoute();
   const cart = createRoute({
     getParentRoute: () => root,
     path: "/bars/$bar/cart",
-    component: () => <CartView barId={bar} bar="bar" offered={useStore(visitedMenu)} currency="EUR" />,
+    component: () => <CartView barId={bar} bar="bar" offered={useStore(visitedMenu)} names={names} currency="EUR" />,
   });
   const others = createRoute({ getParentRoute: () => root, path: "$", component: () => null });
   const router = createRouter({

@@ -7,6 +7,7 @@ import { formatMoney } from "~/lib/money";
 import { formatRelative, useNow } from "~/lib/time";
 import { hasEnded, textsOf } from "~/lib/order-status";
 import { useOrderAgain } from "./again";
+import { useMenuNames } from "./menu-names";
 import { useMyOrders, type Order } from "./orders-api";
 import styles from "./history.module.css";
 
@@ -51,6 +52,11 @@ function HistoryRow({ order, now }: { order: Order; now: number }) {
   const text = textsOf(order.status);
   const again = useOrderAgain();
   const { number } = order;
+  const names = useMenuNames(order.bar_id);
+  const drinks = order.lines.map(({ product_id: id, name, quantity }) => {
+    const called = names.drink(id, name).text;
+    return quantity > 1 ? `${quantity} × ${called}` : called;
+  });
   return (
     <li className={styles.card}>
       <Link
@@ -64,9 +70,7 @@ function HistoryRow({ order, now }: { order: Order; now: number }) {
           <strong className="number">{t`Order ${number}`}</strong>
           <Pill tone={text.tone}>{text.short}</Pill>
         </span>
-        <span className={styles.drinks}>
-          {joinNames(order.lines.map(({ name, quantity }) => (quantity > 1 ? `${quantity} × ${name}` : name)))}
-        </span>
+        <span className={styles.drinks}>{joinNames(drinks)}</span>
         <span className={styles.bottom}>
           <span>{formatRelative(order.placed_at, now)}</span>
           <span className="number">{formatMoney(order.total_minor, order.currency)}</span>

@@ -1,11 +1,14 @@
 import { t } from "@lingui/core/macro";
+import { BothNames } from "~/components/both-names";
 import { formatMoney } from "~/lib/money";
+import { useMenuNames } from "./menu-names";
 import type { Order } from "./orders-api";
 import { describeSubstitutions } from "~/lib/substitutions";
 import styles from "./tracking.module.css";
 
 /** What was ordered, at the prices that it was ordered at. */
 export function OrderLines({ order }: { order: Order }) {
+  const names = useMenuNames(order.bar_id);
   return (
     <section aria-label={t`What you ordered`} className={styles.receipt}>
       <ul>
@@ -13,9 +16,11 @@ export function OrderLines({ order }: { order: Order }) {
           <li key={index} className={styles.receiptLine}>
             <span className="number">{line.quantity} ×</span>
             <span className={styles.receiptName}>
-              {line.name}
+              <BothNames name={names.drink(line.product_id, line.name)} />
               {line.substitutions !== undefined && (
-                <em className={styles.receiptNote}>{describeSubstitutions(line.substitutions, line.quantity)}</em>
+                <em className={styles.receiptNote}>
+                  {describeSubstitutions(line.substitutions, line.quantity, names)}
+                </em>
               )}
               {line.note !== undefined && line.note !== "" && <em className={styles.receiptNote}>{line.note}</em>}
             </span>

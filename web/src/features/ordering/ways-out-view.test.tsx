@@ -2,8 +2,10 @@ import { waitFor } from "@testing-library/react";
 import { act } from "react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
+import type { MenuAnswer } from "~/client/types.gen";
 import { addToCart, cartOf } from "./cart";
 import { visitCart, visitedMenu } from "./cart-visit";
+import { namesOnMenu } from "./menu-names";
 import type { OfferedDrink } from "./ways-out";
 
 const drink = (name: string, ingredients: string[]): OfferedDrink => ({
@@ -51,6 +53,24 @@ afterEach(() => {
   client.setConfig({ baseUrl: "" });
   vi.unstubAllGlobals();
   document.body.replaceChildren();
+});
+
+const inEnglish = (name: string) => ({ translations: [{ locale: "en", name }] });
+
+it("says what is short, and what else there is, by the names that the guest has read on the menu", async () => {
+  const products = [
+    { id: "id-Negroni", ...inEnglish("The Count") },
+    { id: "id-Martini", ...inEnglish("Silver Bullet") },
+  ];
+  const menu = { sections: [{ products }], ingredient_translations: [{ text: "Bitter", ...inEnglish("Red liqueur") }] };
+  page.close();
+  page = visitCart(bar, namesOnMenu(menu as MenuAnswer));
+  await page.has("The Count Negroni");
+  runShort();
+  await page.has("Not enough Red liqueur");
+  await page.has("Red liqueur: this order needs 90 ml");
+  await page.tap("Silver Bullet instead, €10.00");
+  await page.has("Silver Bullet Martini");
 });
 
 it.each([

@@ -1,6 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { Button } from "~/components/button";
 import { formatMoney } from "~/lib/money";
+import type { OrderNames } from "~/lib/order-names";
 import { useAvoided } from "~/lib/session";
 import { useCart } from "./cart";
 import styles from "./cart.module.css";
@@ -9,15 +10,16 @@ import { findLess, findSimilar, type OfferedDrink, type Trouble } from "./ways-o
 interface WaysOutProps extends Trouble {
   barId: string;
   offered: ReadonlyMap<string, OfferedDrink>;
+  names: OrderNames;
   onChange(quantity: number): void;
   onReplace(drink: OfferedDrink): void;
 }
 
 /** What a tap can do about a drink that the bar can't make: fewer of it, another one like it, or none. */
-export function WaysOut({ barId, offered, onChange, onReplace, ...trouble }: WaysOutProps) {
+export function WaysOut({ barId, offered, names, onChange, onReplace, ...trouble }: WaysOutProps) {
   const { lines } = useCart(barId);
   const avoided = useAvoided();
-  const { name } = trouble.line;
+  const name = names.drink(trouble.line.productId, trouble.line.name).text;
   const less = findLess(trouble);
   const similar = findSimilar(trouble, offered.values(), lines, avoided);
   return (
@@ -25,7 +27,7 @@ export function WaysOut({ barId, offered, onChange, onReplace, ...trouble }: Way
       {less > 0 && <Button onClick={() => onChange(less)}>{t`Only ${less}`}</Button>}
       {similar !== undefined && (
         <Button onClick={() => onReplace(similar)}>
-          {t`${similar.name} instead, ${formatMoney(similar.price_minor, similar.currency)}`}
+          {t`${names.drink(similar.id, similar.name).text} instead, ${formatMoney(similar.price_minor, similar.currency)}`}
         </Button>
       )}
       <Button look="quiet" onClick={() => onChange(0)}>

@@ -1,4 +1,7 @@
 import { t } from "@lingui/core/macro";
+import { currentLanguage } from "~/lib/language";
+import { ApiProblem, translateProblems, type FieldProblem } from "~/lib/problem";
+import { wordsForFault } from "./fault-words";
 
 /** What the server refuses with, for readers of another language than its own. By the code, which is stable. */
 const WORDS: Readonly<Record<string, () => string>> = {
@@ -50,13 +53,26 @@ const WORDS: Readonly<Record<string, () => string>> = {
   table_full: () => t`Too many people have used this code. Ask the bar for a new one.`,
   table_limit_reached: () => t`The bar has as many tables as it can.`,
   table_not_found: () => t`This table does not exist.`,
+  too_many_attempts: () => t`Too many tries. Wait a little, then try again.`,
   too_many_requests: () => t`Too many tries. Wait a little, then try again.`,
   unit_mismatch: () => t`These units measure different things.`,
   validation_failed: () => t`Something of what you typed is not allowed.`,
   webhook_limit_reached: () => t`The bar has as many webhooks as it can. Remove one first.`,
 };
 
-/** Undefined for a code that has no words here: what the server says in English is better than nothing. */
-export function wordsForCode(code: string): string | undefined {
-  return WORDS[code]?.();
+/** For a refusal, or one field of it. Undefined in English, which the server says more exactly, and for a code that
+ * has no words here: English is better than nothing. */
+export function wordsForCode(said: ApiProblem | Partial<FieldProblem>): string | undefined {
+  if (currentLanguage() === "en") return undefined;
+  if (!(said instanceof ApiProblem)) return wordsForFault(said.code ?? "", said.values ?? {});
+  const words = WORDS[said.code]?.();
+  if (words !== undefined && said.code !== "validation_failed") return words;
+  // Not every form has a place beside each field.
+  const faults = new Set(said.errors.flatMap((fault) => wordsForCode(fault) ?? []));
+  return faults.size > 0 ? [...faults].join(" ") : words;
+}
+
+/** For pages with forms: from their first moment, and whichever language the visit began in. */
+export function tellProblemsInOwnWords(): void {
+  translateProblems(wordsForCode);
 }

@@ -1,0 +1,30 @@
+import { afterEach, beforeEach, expect, it } from "vitest";
+import { chooseLanguage, loadWords } from "~/lib/language";
+import { describeError, parseProblem } from "~/lib/problem";
+import { tellProblemsInOwnWords } from "./words";
+
+const TOO_LARGE = { code: "too_large", values: { max: "5000", unit: "ml" } };
+const refusal = (fault: object) =>
+  parseProblem(422, { code: "validation_failed", errors: [{ pointer: "/amount", message: "is too much", ...fault }] });
+
+beforeEach(async () => {
+  tellProblemsInOwnWords();
+  await loadWords("rest");
+  await chooseLanguage("de");
+});
+
+afterEach(() => chooseLanguage("en"));
+
+it("says what is allowed in the reader's words and numbers, beside the field or below the form", () => {
+  expect(refusal(TOO_LARGE).messageAt("/amount")).toBe("Das Maximum ist 5.000 ml.");
+  expect(describeError(refusal(TOO_LARGE))).toBe("Das Maximum ist 5.000 ml.");
+});
+
+it.each([{}, { code: "of_a_newer_server" }])("shows the server's English where it has no words: %o", (fault) => {
+  expect(refusal(fault).messageAt("/amount")).toBe("is too much");
+});
+
+it("leaves English to the server", async () => {
+  await chooseLanguage("en");
+  expect(refusal(TOO_LARGE).messageAt("/amount")).toBe("is too much");
+});
