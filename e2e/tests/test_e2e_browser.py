@@ -88,7 +88,7 @@ def test_an_order_travels_from_a_phone_to_the_board_and_back(visit: Visit, bar: 
     page.goto(f"/bars/{bar.slug}")
     search = page.get_by_role("searchbox", name="Search the menu")
     search.fill("lime")
-    expect(page.get_by_test_id("drink")).to_have_count(4)
+    expect(page.get_by_test_id("drink").filter(visible=True)).to_have_count(4)
     search.fill("negorni")  # a typing error, which the node forgives
     expect(page.get_by_test_id("drink").filter(visible=True)).to_have_count(1)
     add_to_order(page, "Negroni")

@@ -6,9 +6,8 @@ import { prepareDialogs } from "~/components/dialog";
 import { awaitEarlyMenu } from "~/features/menu/api";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
-import { currentLanguage, loadWords, startLanguage, withWords } from "~/lib/language";
+import { currentLanguage, loadWords, onLanguageChosen, startLanguage, withWords } from "~/lib/language";
 import { workOffline } from "~/lib/offline";
-import { translateProblems } from "~/lib/problem";
 import "~/styles/tokens.css";
 import "~/styles/base.css";
 
@@ -16,6 +15,7 @@ import "~/styles/base.css";
 export async function startSite(): Promise<void> {
   configureClient();
   followNetwork();
+  onLanguageChosen(prepareProblems);
   const root = document.getElementById("root");
   if (root === null) throw new Error("index.html has no #root");
   const queryClient = createQueryClient();
@@ -31,8 +31,12 @@ export async function startSite(): Promise<void> {
 function prepareRest(): void {
   prepareDialogs();
   void loadWords("order").catch(() => undefined); // Whoever orders asks again.
+  prepareProblems();
+}
+
+function prepareProblems(): void {
   if (currentLanguage() === "en") return;
   void withWords(() => import("~/features/problems/words"))()
-    .then(({ wordsForCode }) => translateProblems(wordsForCode))
+    .then(({ tellProblemsInOwnWords }) => tellProblemsInOwnWords())
     .catch(() => undefined); // Problems are then told in English.
 }

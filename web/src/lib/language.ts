@@ -68,6 +68,11 @@ export function loadWords(catalogue: Catalogue): Promise<void> {
   return load(language.get(), catalogue);
 }
 
+/** Calls `listener` whenever the page begins to speak another language. */
+export function onLanguageChosen(listener: () => void): void {
+  language.subscribe(listener);
+}
+
 export function useLanguage(): string {
   return useStore(language);
 }
