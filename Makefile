@@ -73,6 +73,10 @@ dashboards: .venv/.installed ## Write dashboards and alerts anew from their defi
 bench: setup ## Compare orders per second and latency with the obvious alternative
 	PYTHONPATH=e2e $(BIN)/python -m bench
 
+.PHONY: profile
+profile: .venv/.installed ## Say where the microseconds of one order go (root, to look into the nodes)
+	PYTHONPATH=e2e $(BIN)/python -m bench.waterfall
+
 .PHONY: e2e
 e2e: setup images ## Try the operator on a real API server, and a bar on a Kubernetes of three nodes (root)
 	PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster build cluster helm > /dev/null
