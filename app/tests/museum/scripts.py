@@ -48,7 +48,7 @@ def figure_eight(plan: Plan) -> Plan:
     member 2. (d) Member 5 is elected once more.
     """
     a_s = 2.0
-    b_s = a_s + ELECTION_S + 0.12
+    b_s = a_s + ELECTION_S - 0.04  # its request arrives as the others stop trusting member 1
     isolated_s = b_s + ELECTED_S
     c_s = isolated_s + 0.35
     # The first append is refused, the second brings the old entry, the third would bring the new.
@@ -58,6 +58,8 @@ def figure_eight(plan: Plan) -> Plan:
         Fault(at_s=a_s, kind="partition", members=(1, 2), duration_s=isolated_s - a_s),
         Fault(at_s=b_s, kind="campaign", members=(5,)),
         Fault(at_s=isolated_s, kind="partition", members=(5,), duration_s=cut_s - isolated_s),
+        # From the refusals of a first campaign it learns the term.
+        Fault(at_s=c_s - 3 * HOP_S, kind="campaign", members=(1,)),
         Fault(at_s=c_s, kind="campaign", members=(1,)),
         Fault(at_s=cut_s, kind="partition", members=(1, 2), duration_s=4.0),
     )
