@@ -123,10 +123,11 @@ async def _send_file(scope: Scope, send: Send, file: SiteFile) -> None:
         return
     body = file.body
     accepted = request_headers.get(b"accept-encoding", b"").decode("latin-1")
-    coding = next((coding for coding in file.compressed if takes(accepted, coding)), None)
-    if coding is not None:
-        body = file.compressed[coding]
-        headers.append((b"content-encoding", coding.encode()))
+    for coding, compressed in file.compressed.items():
+        if takes(accepted, coding):
+            body = compressed
+            headers.append((b"content-encoding", coding.encode()))
+            break
     headers.append((b"content-length", b"%d" % len(body)))
     await send({"type": "http.response.start", "status": 200, "headers": headers})
     await send({"type": "http.response.body", "body": body})
