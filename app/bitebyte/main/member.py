@@ -273,8 +273,9 @@ async def build_node(
 
     async def load_seen_keys() -> SeenKeys:
         seen_keys = SeenKeys()
-        async for parts in database.state.idempotency_keys():
-            seen_keys.add(parts)
+        async for page in database.state.idempotency_keys():
+            for parts in page:
+                seen_keys.add(parts)
         return seen_keys
 
     source = random.SystemRandom()

@@ -32,8 +32,14 @@ UPDATE raft_state SET term = $1, vote = $2, "commit" = $3, has_lost_log = $4
 """
 _INSERT: Final = """
 INSERT INTO raft_log (index, term, kind, data)
-SELECT * FROM unnest($1::bigint[], $2::bigint[], $3::smallint[], $4::bytea[])
+SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::smallint[]), unnest($4::bytea[])
 """
+_INSERT_RUN: Final = """
+INSERT INTO raft_log (index, term, kind, data)
+SELECT generate_series($1::bigint, $2::bigint), $3, $4, unnest($5::bytea[])
+"""
+"""Entries of one term and kind, as nearly all are: one array instead of four."""
+
 _INSERT_ONE: Final = "INSERT INTO raft_log (index, term, kind, data) VALUES ($1, $2, $3, $4)"
 """For a member that is not busy: an entry alone needs no arrays on either side."""
 
@@ -220,6 +226,12 @@ class LogStore:
             entry = tail[0]
             await self._connection.execute(
                 _INSERT_ONE, entry.index, entry.term, entry.kind, entry.data
+            )
+            return
+        if hard_state is None and len({(entry.term, entry.kind) for entry in tail}) == 1:
+            first, data = tail[0], [entry.data for entry in tail]
+            await self._connection.execute(
+                _INSERT_RUN, first.index, tail[-1].index, first.term, first.kind, data
             )
             return
         columns = (

@@ -32,7 +32,7 @@ SELECT applied_index, (SELECT min(index) FROM applied_entry) FROM applied_state
 """
 _INSERT_APPLIED_ENTRIES: Final = """
 INSERT INTO applied_entry (index, state_hash, events)
-SELECT * FROM unnest($1::bigint[], $2::bytea[], $3::bytea[])
+SELECT generate_series($1::bigint, $4::bigint), unnest($2::bytea[]), unnest($3::bytea[])
 """
 _MOVE_APPLIED_STATE: Final = """
 UPDATE applied_state SET applied_index = $4, state_hash = $5, log_time_ms = $6,
@@ -61,6 +61,8 @@ SELECT index, state_hash, events FROM applied_entry
 WHERE index > $1 AND events IS NOT NULL ORDER BY index LIMIT $2
 """
 _ALL_ROWS_PREFETCH: Final = 500
+_KEYS_PAGE_ROWS: Final = 4000
+"""Some milliseconds of work, between which the loop turns."""
 
 
 class _Dated(msgspec.Struct):
@@ -176,7 +178,7 @@ class StateStore:
         with self.guard.writing():
             status = await self._connection.execute(
                 self._flush_statement(kinds, forgets=bool(forgotten)),
-                [entry.index for entry in batch.applied],
+                batch.applied[0].index,
                 [entry.state_hash for entry in batch.applied],
                 [_encode_events(entry) for entry in batch.applied],
                 batch.applied_index,
@@ -238,12 +240,13 @@ class StateStore:
         it when done; it has a connection of its own. Raises DatabaseUnavailable."""
         return await StateDigest.open(self._connect)
 
-    async def idempotency_keys(self) -> AsyncIterator[tuple[str, ...]]:
-        """The key parts of every idempotency record that is kept, in no order. For the start,
-        before anything is flushed. Iterate to the end, or close the iterator."""
+    async def idempotency_keys(self) -> AsyncIterator[list[tuple[str, ...]]]:
+        """The key parts of every idempotency record that is kept, page by page, in no order. For
+        the start, before anything is flushed. Iterate to the end, or close the iterator."""
         async with self._readers.acquire() as connection, connection.transaction(readonly=True):
-            async for row in connection.cursor(_IDEMPOTENCY_KEYS, prefetch=_ALL_ROWS_PREFETCH):
-                yield (row[0], row[1])
+            cursor = await connection.cursor(_IDEMPOTENCY_KEYS)
+            while rows := await cursor.fetch(_KEYS_PAGE_ROWS):
+                yield list(map(tuple, rows))
 
     def _flush_statement(self, kinds: tuple[str, ...], *, forgets: bool) -> str:
         """All of a flush as one statement, so that it is one round trip and one commit. Its

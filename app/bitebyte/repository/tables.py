@@ -108,15 +108,20 @@ class Table:
             values[position] = decode(values[position])
         return self.entity(*values)  # pyright: ignore[reportReturnType]  the union of all kinds
 
-    def to_columns(self, entities: Sequence[Entity]) -> list[Sequence[Any]]:
-        """One array per column, in the order of `columns`; `entities` are of this kind."""
+    def to_columns(self, entities: Sequence[Entity]) -> list[str | Sequence[Any]]:
+        """One parameter per column, in the order of `columns`; `entities` are of this kind.
+
+        All but bytes go as one JSON array, which is encoded in one call: of a list, the driver asks
+        each element whether it is a list itself, and that costs more than sending it.
+        """
         if self._order_rows is not None:
             entities = sorted(entities, key=self._order_rows)
         columns: list[Sequence[Any]] = list(zip(*map(self._values, entities), strict=True))
-        for position, _ in self._json_decoders:
-            columns[position] = [_json_encoder.encode(v).decode() for v in columns[position]]
-        derived = [[column.compute(entity) for entity in entities] for column in self._derived]
-        return [*columns, *derived]
+        columns += [list(map(column.compute, entities)) for column in self._derived]
+        return [
+            values if pg_type == "bytea" else _json_encoder.encode(values).decode()
+            for values, pg_type in zip(columns, self.columns.values(), strict=True)
+        ]
 
     def to_key_columns(self, keys: Iterable[Key]) -> list[list[str]]:
         """One array per key part. Keys that no row can have (malformed ids) are left out, so
@@ -125,10 +130,10 @@ class Table:
         return [[parts[n] for parts in possible] for n in range(len(self.key))]
 
     def build_upsert(self, first_parameter: int) -> str:
-        """INSERT … ON CONFLICT DO UPDATE of arrays bound from $`first_parameter` on."""
+        """INSERT … ON CONFLICT DO UPDATE of `to_columns`, bound from $`first_parameter` on."""
         names = ", ".join(f'"{name}"' for name in self.columns)
         arrays = ", ".join(
-            f"${number}::{pg_type}[]"
+            _elements_of(number, pg_type)
             for number, pg_type in enumerate(self.columns.values(), first_parameter)
         )
         key = ", ".join(f'"{name}"' for name in self.key)
@@ -136,7 +141,7 @@ class Table:
             f'"{name}" = EXCLUDED."{name}"' for name in self.columns if name not in self.key
         )
         return (
-            f"INSERT INTO {self.name} ({names}) SELECT * FROM unnest({arrays})"
+            f"INSERT INTO {self.name} ({names}) SELECT {arrays}"
             f" ON CONFLICT ({key}) DO UPDATE SET {updates}"
         )
 
@@ -171,6 +176,15 @@ class Table:
             f"SELECT {self.select_list} FROM unnest({arrays}) AS wanted ({aliases})"
             f" JOIN {self.name} ON {matches}"
         )
+
+
+def _elements_of(parameter: int, pg_type: str) -> str:
+    """The values of one column. Side by side in a select list, such functions go in step."""
+    if pg_type == "bytea":
+        return f"unnest(${parameter}::bytea[])"
+    if pg_type == "json":
+        return f"json_array_elements(${parameter}::json)"
+    return f"json_array_elements_text(${parameter}::json)::{pg_type}"
 
 
 def _pg_type(annotation: Any) -> str:

@@ -64,6 +64,23 @@ async def test_every_kind_of_entity_comes_back_equal(database: Database) -> None
     assert [row async for row in database.state.all_rows()] == list(ONE_OF_EACH)
 
 
+async def test_any_text_comes_back_as_it_was_each_in_its_own_row(database: Database) -> None:
+    texts = ["", "null", "NULL", '"]', "\\u0000", "{a,b}", " \n\t\x01\\", "尼格罗尼 🍸\u2028"]
+    order, replace = build_order(), msgspec.structs.replace
+    orders = [
+        replace(
+            order,
+            id=numbered_id(100 + n),
+            total_minor=2**63 - 1 - n,
+            table_name=text,
+            lines=(replace(order.lines[0], note=f"{text}\0"),),
+        )
+        for n, text in enumerate(texts)
+    ]
+    await database.state.flush(batch_of(orders, first=1, last=1))
+    assert [row async for row in database.state.all_rows()] == orders
+
+
 async def test_every_kind_of_entity_comes_back_as_it_was_written_last(
     database: Database,
 ) -> None:
