@@ -94,11 +94,11 @@ class HotOrders:
         match = _PATH.fullmatch(path)
         if match is None:
             return None
-        headers = dict[bytes, bytes]()
-        for name, value in raw_headers:
-            if name in _LONG_WAY_HEADERS or (name in _READ_HEADERS and name in headers):
-                return None
-            headers[name] = value
+        headers = dict(raw_headers)
+        if not _LONG_WAY_HEADERS.isdisjoint(headers) or (
+            len(headers) < len(raw_headers) and _repeats_what_is_read(raw_headers)
+        ):
+            return None
         length = headers.get(b"content-length", b"")
         if (
             headers.get(b"content-type", b"").lower() not in _JSON_TYPES
@@ -154,11 +154,11 @@ class HotOrders:
             (b"content-length", b"%d" % body_bytes),
             (b"bitebyte-index", b"%d" % placed.index),
             (b"cache-control", b"no-store"),
+            (b"location", b"/api/v1/orders/" + placed.value.id.encode()),
+            (b"etag", etag_of_version(placed.value.version).encode()),
         ]
-        headers.extend(
-            (name.lower().encode(), value.encode())
-            for name, value in _placed_headers(placed).items()
-        )
+        if placed.is_replay:
+            headers.append((b"idempotent-replayed", b"true"))
         if has_cookie:
             cookie = index_cookie(
                 self._cluster_id,
@@ -168,6 +168,11 @@ class HotOrders:
             )
             headers.append((b"set-cookie", cookie.encode()))
         return headers
+
+
+def _repeats_what_is_read(headers: Sequence[Header]) -> bool:
+    names = [name for name, _ in headers if name in _READ_HEADERS]
+    return len(set(names)) < len(names)
 
 
 def decode_lines(body: bytes) -> tuple[OrderLineInput, ...] | None:
@@ -211,14 +216,3 @@ def _is_plain(note: str) -> bool:
         and note.isprintable()
         and note == note.strip()
     )
-
-
-def _placed_headers(placed: Done[Order]) -> dict[str, str]:
-    """Headers of a placed order."""
-    headers = {
-        "Location": f"/api/v1/orders/{placed.value.id}",
-        "ETag": etag_of_version(placed.value.version),
-    }
-    if placed.is_replay:
-        headers["Idempotent-Replayed"] = "true"
-    return headers

@@ -11,6 +11,7 @@ the start; both ways give the same answers, and a test compares them.
 import asyncio
 from functools import partial
 from http import HTTPStatus
+from itertools import chain
 from typing import Any, Final, cast
 
 import structlog
@@ -87,6 +88,7 @@ class JoinedWrites:
         self._loop = loop
         self._parts: list[bytes] = []
         self._bytes = 0
+        self.is_closing = transport.is_closing  # asked for each request: `__getattr__` is slow
 
     def write(self, data: bytes) -> None:
         """Sends `data` at the end of this turn of the loop, after what was written before."""
@@ -210,7 +212,7 @@ class NodeHttpProtocol(HttpToolsProtocol):
         self._is_in_body = True
         self._loose_bytes = 0
         self._forget_head_deadline()
-        size = sum(len(name) + len(value) for name, value in self.headers)
+        size = sum(map(len, chain.from_iterable(self.headers)))
         if size > HEAD_BYTES_MAX or len(self.headers) > HEADERS_MAX:
             raise HeadTooLarge
         if len(self.pipeline) >= PIPELINED_MAX:
@@ -394,17 +396,8 @@ class NodeHttpProtocol(HttpToolsProtocol):
     def _write(self, answer: Answer, request_id: str) -> None:
         status, headers, body = answer
         finished = self._edge.finish_headers(_API_SCOPE, headers, request_id)
-        self.transport.write(
-            b"".join(
-                [
-                    _STATUS_LINES[status],
-                    *(b"%s: %s\r\n" % header for header in self.server_state.default_headers),
-                    *(b"%s: %s\r\n" % header for header in finished),
-                    b"\r\n",
-                    body,
-                ]
-            )
-        )
+        head = b"\r\n".join(map(b": ".join, self.server_state.default_headers + finished))
+        self.transport.write(b"%b%b\r\n\r\n%b" % (_STATUS_LINES[status], head, body))
 
 
 def _fail(error: Exception, request_id: str) -> Answer:

@@ -108,7 +108,7 @@ class NodeProcess:
         self._certificates_every_s = certificates_every_s
         self._founding = Founding()
         self._admin_app = CurrentApp()
-        self._metrics = Metrics(exemplar=trace_labels)
+        self._metrics = Metrics(exemplar=None if tracing is None else trace_labels)
         self._readings = Readings(self._metrics, lines or LogLines(config.name), tracing)
 
     async def run(self) -> int:

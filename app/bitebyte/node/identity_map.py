@@ -5,6 +5,7 @@ not here is in the database, in its newest version: rows that were changed stay 
 flushed. That makes every answer from here equal to what a query after the flush would say.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Mapping
 
 from bitebyte.domain.kernel.entity import Entity, Key
@@ -63,19 +64,17 @@ class IdentityMap:
         self._seen_keys = seen_keys
         self._rows_per_kind_max = rows_per_kind_max
         self._rows_per_other_kind_max = rows_per_other_kind_max
-        self._rows: dict[str, dict[tuple[str, ...], Entity | None]] = {}
+        self._rows = defaultdict[str, dict[tuple[str, ...], Entity | None]](dict)
         self._dirty: dict[Key, Entity] = {}
         self._flushing: dict[Key, Entity] = {}
         self._loads: list[LoadTicket] = []
 
     def get(self, key: Key) -> Entity | None:
         """The row, or None where it is known not to exist. Raises NotLoaded."""
-        rows = self._rows.get(key.kind)
-        if rows is not None:
-            try:
-                return rows[key.parts]
-            except KeyError:
-                pass
+        rows = self._rows[key.kind]
+        row = rows.get(key.parts)
+        if row is not None or key.parts in rows:
+            return row
         if self._is_certainly_new(key):
             return None
         raise NotLoaded((key,))
@@ -102,7 +101,7 @@ class IdentityMap:
         dirty = self._dirty
         for row in changes:
             key = row.key
-            rows = self._rows.setdefault(key.kind, {})
+            rows = self._rows[key.kind]
             # Re-inserting moves the row to the young end, so eviction takes the oldest first.
             rows.pop(key.parts, None)
             rows[key.parts] = row
@@ -121,7 +120,7 @@ class IdentityMap:
         self._loads.remove(ticket)
         # In a fixed order, because rows leave memory in the order in which they came.
         for key in sorted(ticket.keys, key=_in_order):
-            rows = self._rows.setdefault(key.kind, {})
+            rows = self._rows[key.kind]
             if key.parts not in rows and key not in ticket.tainted:
                 rows[key.parts] = found.get(key)
 

@@ -2,9 +2,13 @@
 
 import time
 from datetime import UTC, datetime, timedelta
+from functools import lru_cache
 from typing import Final, Protocol
 
 _EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
+
+SECONDS_CACHED_MAX: Final = 256
+"""Nearly all times that are told are of the last minutes, and each order tells three."""
 
 
 class Clock(Protocol):
@@ -31,5 +35,9 @@ class SystemClock:
 
 def time_text(at_ms: int) -> str:
     """RFC 3339 in UTC with milliseconds, as everybody outside is told a time."""
-    at = _EPOCH + timedelta(milliseconds=at_ms)
-    return f"{at:%Y-%m-%dT%H:%M:%S}.{at_ms % 1000:03d}Z"
+    return f"{_second_text(at_ms // 1000)}.{at_ms % 1000:03d}Z"
+
+
+@lru_cache(maxsize=SECONDS_CACHED_MAX)
+def _second_text(at_s: int) -> str:
+    return f"{_EPOCH + timedelta(seconds=at_s):%Y-%m-%dT%H:%M:%S}"
