@@ -27,6 +27,7 @@ from bitebyte.node.envelope import open_envelope
 from bitebyte.node.identity_map import IdentityMap, LoadTicket
 from bitebyte.node.index_waiters import IndexWaiters
 from bitebyte.node.meter import NodeMeter
+from bitebyte.node.pace import Pace
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.types import NodeStopped, PositionedEvents
 from bitebyte.raft.types import ConfState, Entry, EntryKind
@@ -99,6 +100,7 @@ class Applier:
         self._loop = asyncio.get_running_loop()
         self._meter = meter
         self._pumped_s = 0.0
+        self.pace = Pace(self._loop.time)
         self.rows = IdentityMap(seen_keys=seen_keys)
         self.applied_index = applied_index
         self.flushed = IndexWaiters(applied_index)
@@ -264,6 +266,7 @@ class Applier:
             if self._is_at_checkpoint:
                 break
         if self.applied_index != before:
+            self.pace.note_applied(self.applied_index - before)
             self._on_events(events)
             self._flush_needed.set()
             self.applied.advance(self.applied_index)
@@ -392,7 +395,7 @@ class Applier:
             await self._flush_needed.wait()
             if not self._is_stopping:
                 try:
-                    async with asyncio.timeout(FLUSH_INTERVAL_S):
+                    async with asyncio.timeout(self.pace.stretch(FLUSH_INTERVAL_S)):
                         await self._flush_wanted.wait()
                 except TimeoutError:
                     pass

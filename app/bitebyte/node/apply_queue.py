@@ -4,6 +4,7 @@ and together."""
 import asyncio
 from collections.abc import Callable, Sequence
 
+from bitebyte.node.pace import Pace
 from bitebyte.raft.types import Entry
 
 APPLY_DELAY_S = 0.004
@@ -16,9 +17,10 @@ APPLY_ENTRIES_MAX = 64
 class ApplyQueue:
     """`submit` gives entries to the applier, in order."""
 
-    def __init__(self, submit: Callable[[Sequence[Entry]], None]) -> None:
+    def __init__(self, submit: Callable[[Sequence[Entry]], None], pace: Pace) -> None:
         self._loop = asyncio.get_running_loop()
         self._submit = submit
+        self._pace = pace
         self._waiting: list[Sequence[Entry]] = []
         self._timer: asyncio.TimerHandle | None = None
         self._is_stopped = False
@@ -45,7 +47,7 @@ class ApplyQueue:
     def apply_later(self) -> None:
         """Nobody waits: many entries applied together cost a third of each alone."""
         if self._timer is None:
-            self._timer = self._loop.call_later(APPLY_DELAY_S, self.apply)
+            self._timer = self._loop.call_later(self._pace.stretch(APPLY_DELAY_S), self.apply)
 
     def apply_soon(self) -> None:
         """After what the loop has to do first."""
@@ -59,8 +61,8 @@ class ApplyQueue:
         if self._is_stopped:
             return
         waiting, self._waiting = self._waiting, []
-        for entries in waiting:
-            self._submit(entries)
+        if waiting:
+            self._submit([entry for entries in waiting for entry in entries])
 
     def clear(self) -> None:
         """A snapshot brings what waits here."""

@@ -137,7 +137,7 @@ class NodeLoop:
             on_checkpoint=self.checkpoints.begin,
             meter=meter,
         )
-        self._apply_queue = ApplyQueue(self.applier.submit)
+        self._apply_queue = ApplyQueue(self.applier.submit, self.applier.pace)
         self.progress = Progress(self.applier, self._apply_queue)
         self._fetches = LogFetches(
             log_storage, own_id=own_id, on_read=self._deliver, on_fatal=self._on_fatal
@@ -377,7 +377,8 @@ class NodeLoop:
         else:
             self._apply_queue.apply()
         if self._notice is None and raw.role == Role.LEADER and raw.has_untold:
-            self._notice = self._loop.call_later(COMMIT_NOTICE_S, self._tell_followers)
+            delay_s = self.applier.pace.stretch(COMMIT_NOTICE_S)
+            self._notice = self._loop.call_later(delay_s, self._tell_followers)
 
     def _may_apply_later(self) -> bool:
         """Whether nobody here waits for anything to be applied: then many entries are applied
