@@ -276,6 +276,8 @@ def test_who_comes_back_from_the_cart_is_where_they_were_in_a_long_menu(long_pag
     section = long_page.locator("section", has=long_page.locator("h2", has_text="Chapter 12"))
     expect(section.locator("h2")).to_be_in_viewport()
     drink = section.get_by_test_id("drink").nth(2)
+    expect(drink.locator("svg")).to_have_count(2)
+    expect(long_page.locator("main nav [aria-current]")).to_have_text("Chapter 12")
     drink.locator("button").last.click()
     long_page.get_by_text("View order").click()
     expect(long_page.get_by_test_id("cart-line")).to_have_count(1)

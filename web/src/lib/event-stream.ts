@@ -128,6 +128,7 @@ export async function followEventStream(
           ...(lastEventId === undefined ? {} : { "last-event-id": lastEventId }),
         },
         cache: "no-store",
+        priority: "low", // It never ends, and nothing that a page needs to load shall wait behind it.
         credentials,
         signal: attempt.signal,
       });

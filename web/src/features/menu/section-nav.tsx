@@ -1,6 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useEffect, useRef, useState } from "react";
 import type { MenuWords } from "~/lib/translations";
+import { jumpTo } from "./jump";
 import { SectionName } from "./whole-menu";
 import type { Sections } from "./search";
 import { sectionId } from "./search";
@@ -19,7 +20,7 @@ export function SectionNav({ sections, words }: { sections: Sections; words: Men
           if (entry.isIntersecting) setCurrent(Number((entry.target as HTMLElement).dataset.index));
         }
       },
-      { rootMargin: "-25% 0px -70% 0px" },
+      { rootMargin: "-32% 0px -67% 0px" },
     );
     sections.forEach((_, index) => {
       const section = document.getElementById(sectionId(index));
@@ -45,7 +46,7 @@ export function SectionNav({ sections, words }: { sections: Sections; words: Men
               type="button"
               className={styles.chip}
               aria-current={index === current ? "true" : undefined}
-              onClick={() => document.getElementById(sectionId(index))?.scrollIntoView({ behavior: "instant" })}
+              onClick={() => jumpTo(document.getElementById(sectionId(index)))}
             >
               <SectionName name={words.nameOf(section)} />
             </button>

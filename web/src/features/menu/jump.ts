@@ -1,0 +1,15 @@
+const HOLD_MS_MAX = 2_000; // A slow phone has drawn the neighbours by then.
+const OWN_MOVES = ["pointerdown", "wheel", "keydown", "focusin"];
+
+/** Scrolls to a section, and keeps it there while the guessed heights around it become real ones. */
+export function jumpTo(section: Element | null): void {
+  if (!section?.parentElement) return;
+  const scroll = () => section.scrollIntoView({ behavior: "instant" });
+  const observer = new ResizeObserver(scroll);
+  const letGo = () => observer.disconnect();
+  const signal = AbortSignal.timeout(HOLD_MS_MAX);
+  signal.addEventListener("abort", letGo);
+  for (const move of OWN_MOVES) addEventListener(move, letGo, { signal, passive: true });
+  observer.observe(section.parentElement);
+  scroll();
+}
