@@ -52,9 +52,12 @@ async def _fill_menu(
     )
     products = {plan.name: uuid.uuid4() for plan in BAR_PRODUCTS}
     await connection.executemany(
-        "INSERT INTO product (id, bar_id, name, price_minor, status)"
-        " VALUES ($1, $2, $3, $4, 'active')",
-        [(products[plan.name], bar_id, plan.name, plan.price_minor) for plan in BAR_PRODUCTS],
+        "INSERT INTO product (id, bar_id, name, section, description, price_minor, status)"
+        " VALUES ($1, $2, $3, $4, $3 || ', as the house makes it.', $5, 'active')",
+        [
+            (products[plan.name], bar_id, plan.name, plan.section, plan.price_minor)
+            for plan in BAR_PRODUCTS
+        ],
     )
     await connection.executemany(
         "INSERT INTO recipe_line (product_id, ingredient_id, quantity) VALUES ($1, $2, $3)",

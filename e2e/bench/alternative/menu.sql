@@ -33,10 +33,13 @@ CREATE TABLE product (
     id uuid PRIMARY KEY,
     bar_id uuid NOT NULL REFERENCES bar,
     name text NOT NULL,
+    section text NOT NULL,
+    description text NOT NULL,
     price_minor bigint NOT NULL,
     status text NOT NULL,
     recipe_version bigint NOT NULL DEFAULT 1
 );
+CREATE INDEX product_by_bar ON product (bar_id);
 CREATE TABLE recipe_line (
     product_id uuid NOT NULL REFERENCES product,
     ingredient_id uuid NOT NULL REFERENCES ingredient,

@@ -1,4 +1,4 @@
-"""The obvious alternative's server: one route, as a competent team writes it first.
+"""The obvious alternative's server, as a competent team writes it first.
 
 One transaction an order, one statement a step, rows locked in one order, pydantic for the answer.
 Nothing is left out that an order needs, and nothing is slow on purpose. What BiteByte also does
@@ -17,6 +17,7 @@ from fastapi import FastAPI, Header, Request, Response
 from pydantic import BaseModel
 
 from bench.alternative.obvious import statements
+from bench.alternative.obvious.menu import MenuAnswer, read_menu
 from bench.alternative.served import NewOrder, Refusal, pooled_app, uuid7
 
 
@@ -88,13 +89,10 @@ def create_app() -> FastAPI:
     ) -> OrderAnswer:
         if not idempotency_key:
             raise Refusal(400, "idempotency_key_required")
-        token_hash = hashlib.sha256(authorization.removeprefix("Bearer ").encode()).digest()
         request_hash = hashlib.sha256(bar_id.bytes + await request.body()).digest()
         async with app.state.pool.acquire() as connection:
-            account = await connection.fetchrow(statements.SESSION, token_hash)
-            if account is None:
-                raise Refusal(401, "unauthenticated")
-            attempt = Attempt(bar_id, account["id"], idempotency_key, request_hash)
+            account_id = await _signed_in(connection, authorization)
+            attempt = Attempt(bar_id, account_id, idempotency_key, request_hash)
             async with connection.transaction():
                 outcome = await _place(connection, attempt, order)
         if outcome.refusal is not None:
@@ -104,7 +102,30 @@ def create_app() -> FastAPI:
             response.headers["Idempotent-Replayed"] = "true"
         return outcome.order
 
+    @app.get("/api/v1/orders/{order_id}")
+    async def get_order(
+        order_id: uuid.UUID, authorization: Annotated[str, Header()] = ""
+    ) -> OrderAnswer:
+        async with app.state.pool.acquire() as connection:
+            return await _read_order(
+                connection, await _signed_in(connection, authorization), order_id
+            )
+
+    @app.get("/api/v1/bars/{bar_id}/menu")
+    async def get_menu(bar_id: uuid.UUID) -> MenuAnswer:
+        async with app.state.pool.acquire() as connection:
+            return await read_menu(connection, bar_id)
+
     return app
+
+
+async def _signed_in(connection: Any, authorization: str) -> uuid.UUID:
+    """The id of the account."""
+    token_hash = hashlib.sha256(authorization.removeprefix("Bearer ").encode()).digest()
+    account = await connection.fetchrow(statements.SESSION, token_hash)
+    if account is None:
+        raise Refusal(401, "unauthenticated")
+    return account["id"]
 
 
 async def _place(connection: Any, attempt: Attempt, order: NewOrder) -> Outcome:
@@ -255,12 +276,18 @@ async def _replay(connection: Any, attempt: Attempt) -> Outcome:
     if found["refusal"] is not None:
         body = json.loads(found["refusal"])
         return Outcome(refusal=Refusal(**body), is_replay=True)
-    order_id = found["order_id"]
+    order = await _read_order(connection, attempt.account_id, found["order_id"])
+    return Outcome(order, is_replay=True)
+
+
+async def _read_order(connection: Any, account_id: uuid.UUID, order_id: uuid.UUID) -> OrderAnswer:
+    """An order of that account."""
     order = await connection.fetchrow(statements.ORDER, order_id)
+    if order is None or order["customer_id"] != account_id:
+        raise Refusal(404, "order_not_found")
     lines = await connection.fetch(statements.LINES, order_id)
     history = await connection.fetch(statements.HISTORY, order_id)
-    answer = OrderAnswer.model_validate(
+    return OrderAnswer.model_validate(
         dict(order)
         | {"lines": [dict(line) for line in lines], "history": [dict(step) for step in history]}
     )
-    return Outcome(answer, is_replay=True)

@@ -88,3 +88,14 @@ FROM order_line WHERE order_id = $1 ORDER BY position
 """
 
 HISTORY = "SELECT status, at FROM order_status WHERE order_id = $1 ORDER BY position"
+
+MENU = """
+SELECT p.id, p.section, p.name, p.description, p.price_minor,
+       array_agg(i.name) AS ingredients,
+       min((i.on_hand - i.reserved) / r.quantity) FILTER (WHERE i.is_exact) AS servings_left
+FROM product p
+JOIN recipe_line r ON r.product_id = p.id
+JOIN ingredient i ON i.id = r.ingredient_id
+WHERE p.bar_id = $1 AND p.status = 'active'
+GROUP BY p.id ORDER BY p.section, p.name
+"""
