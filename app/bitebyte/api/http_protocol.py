@@ -38,8 +38,8 @@ from bitebyte.telemetry.tracing import Span
 JOINED_BYTES_MAX: Final = 64 * 1024
 """More than this is sent without waiting for the end of the loop's turn."""
 
-CONNECTIONS_MAX: Final = 4_096
-"""Four for each event stream that a node serves. Each takes 8 KiB while nothing happens. One more
+CONNECTIONS_MAX: Final = 12_000
+"""Two for each event stream that a node serves. Each takes 8 KiB while nothing happens. One more
 takes the place of the one that has been idle for longest, if there is any."""
 
 HEADERS_MAX: Final = 100

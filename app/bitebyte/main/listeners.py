@@ -16,6 +16,7 @@ from bitebyte.api.app import App
 from bitebyte.api.health import health_without_member
 from bitebyte.api.http.edge import send_problem
 from bitebyte.api.http.errors import problem
+from bitebyte.api.http.settings import STREAMS_MAX
 from bitebyte.api.http_protocol import CONNECTIONS_MAX
 from bitebyte.config import Address, NodeConfig
 from bitebyte.main.tls_door import TlsDoor, ToHttps
@@ -185,10 +186,22 @@ def listen(address: Address) -> socket.socket:
     return listening
 
 
+def streams_max() -> int:
+    """Streams get half of the connections at most: whoever watches also wants to order."""
+    return min(STREAMS_MAX, _connections_max() // 2)
+
+
 def _connections_max() -> int:
     """Strangers get three quarters of the files that this process may open: peers and the database
-    need some, too."""
-    files_max, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
+    need some, too. Most systems begin with 1,024 and let a process ask for more, so it asks."""
+    files_max, allowed = resource.getrlimit(resource.RLIMIT_NOFILE)
+    wanted = CONNECTIONS_MAX * 4 // 3
+    if allowed != resource.RLIM_INFINITY:
+        wanted = min(wanted, allowed)
+    if files_max < wanted:
+        with contextlib.suppress(ValueError, OSError):
+            resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, allowed))
+            files_max = wanted
     return min(CONNECTIONS_MAX, files_max * 3 // 4)
 
 

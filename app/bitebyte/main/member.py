@@ -18,6 +18,7 @@ from bitebyte.api.app import App, create_app
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.config import NodeConfig
 from bitebyte.main.certificates import Certificates
+from bitebyte.main.listeners import streams_max
 from bitebyte.node.applier import HASH_HISTORY_ENTRIES
 from bitebyte.node.configuration import ids_of
 from bitebyte.node.loop import NodeLoop
@@ -129,7 +130,9 @@ async def open_member(
             node=node,
             queries=database.queries,
             settings=ApiSettings(
-                cookie_secure=not config.insecure_cookie, proxies=config.http_proxies
+                streams_max=streams_max(),
+                cookie_secure=not config.insecure_cookie,
+                proxies=config.http_proxies,
             ),
             site_dir=config.site_dir,
             tracer=tracer,

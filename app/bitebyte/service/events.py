@@ -5,9 +5,9 @@ stream that broke on one node goes on from another without gap or repeat.
 """
 
 from collections import OrderedDict
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Iterable
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any, Final, Literal
 
 import msgspec
 
@@ -50,12 +50,32 @@ class SeenEvent(msgspec.Struct, frozen=True, gc=False):
     payload: dict[str, Any]
 
 
-def seen_by_staff(event: Event, bar_id: str) -> SeenEvent | None:
-    """Whoever works at the bar sees all that happens there."""
-    return SeenEvent(event.kind, event.payload) if event.bar_id == bar_id else None
+class Audience(msgspec.Struct, frozen=True, gc=False):
+    """All who see the same: the staff or the guests of the bar `id`, or that account's owner."""
+
+    viewer: Literal["staff", "guest", "owner"]
+    id: str
 
 
-def seen_by_guest(event: Event, bar_id: str) -> SeenEvent | None:
+def audiences_of(events: Iterable[Event]) -> set[Audience]:
+    """Nobody else sees any of these."""
+    audiences = set[Audience]()
+    for event in events:
+        audiences.add(Audience("staff", event.bar_id))
+        audiences.add(Audience("guest", event.bar_id))
+        audiences.add(Audience("owner", event.account_id))
+    return audiences
+
+
+def seen_by(audience: Audience, event: Event) -> SeenEvent | None:
+    """Whoever works at a bar sees all that happens there, and everybody what is their own."""
+    if audience.viewer == "guest":
+        return _seen_by_guest(event, audience.id)
+    concerned = event.bar_id if audience.viewer == "staff" else event.account_id
+    return SeenEvent(event.kind, event.payload) if concerned == audience.id else None
+
+
+def _seen_by_guest(event: Event, bar_id: str) -> SeenEvent | None:
     """Guests see what is public, that the menu may have changed, but not by how much, and that some
     order is being made, ready or gone, but not which."""
     if event.bar_id != bar_id:
@@ -80,6 +100,11 @@ class Events:
     def newest_index(self) -> int:
         """From here on a new stream is told what happens."""
         return self._backend.node.applied_index
+
+    @property
+    def newest_event_index(self) -> int:
+        """No event is known after this index."""
+        return self._backend.node.newest_event_index
 
     async def can_resume(self, after_index: int) -> bool:
         """Whether this node knows the position, or soon does. A position far ahead was given by
@@ -107,31 +132,36 @@ class Events:
             return False
         return await self._bars.is_staff(caller, bar_id, ReadIntent())
 
+    def is_staff_at_once(self, caller: Caller, bar_id: str) -> bool:
+        """The same, if that can be said without waiting; False says nothing."""
+        node = self._backend.node
+        account = node.row_in_memory(Key(Account.KIND, (caller.account_id,)))
+        member = node.row_in_memory(Key(BarMember.KIND, (bar_id, caller.account_id)))
+        is_merchant = isinstance(account, Account) and account.role == Role.MERCHANT
+        return is_merchant and isinstance(member, BarMember) and bool(member.role)
+
     async def is_merchant(self, caller: Caller) -> bool:
         """Only merchants work at bars."""
         account = await self._backend.row(Account, (caller.account_id,), ReadIntent())
         return account is not None and account.role == Role.MERCHANT
 
-    def personal_view(self, caller: Caller, *, is_merchant: bool) -> "PersonalView":
-        """What the caller may see of everything."""
-        return PersonalView(self._backend, caller.account_id, is_merchant=is_merchant)
+    def workplaces(self, merchant: Caller) -> "Workplaces":
+        """What a merchant sees beside their own events."""
+        return Workplaces(self._backend, merchant.account_id)
 
 
-class PersonalView:
-    """One account's view: its own events, and the notifications of the bars where it works."""
+class Workplaces:
+    """The notifications of the bars where one account works."""
 
-    def __init__(self, backend: Backend, account_id: str, *, is_merchant: bool) -> None:
+    def __init__(self, backend: Backend, account_id: str) -> None:
         self._backend = backend
         self._account_id = account_id
-        self._is_merchant = is_merchant
         self._memberships: OrderedDict[str, tuple[float, bool]] = OrderedDict()
         """By bar: until when it is remembered, and whether the account works there."""
 
     async def seen(self, event: Event) -> SeenEvent | None:
-        """The event, if this account may see it."""
-        if event.account_id == self._account_id:
-            return SeenEvent(event.kind, event.payload)
-        if self._is_merchant and event.kind == NOTIFICATION and await self._works_at(event.bar_id):
+        """The event, if it is one of them."""
+        if event.kind == NOTIFICATION and await self._works_at(event.bar_id):
             return SeenEvent(event.kind, {"bar_id": event.bar_id, **event.payload})
         return None
 

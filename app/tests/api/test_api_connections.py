@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import os
+import resource
 import socket
 import time
 from collections.abc import AsyncGenerator
@@ -159,6 +160,16 @@ async def served_to(
         finally:
             server.should_exit = True
             await serving
+
+
+async def test_a_node_asks_for_the_files_that_its_streams_need() -> None:
+    before = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (1_024, before[1]))
+    try:
+        streams_max = listeners.streams_max()
+        assert 1_024 < streams_max < resource.getrlimit(resource.RLIMIT_NOFILE)[0] // 2
+    finally:
+        resource.setrlimit(resource.RLIMIT_NOFILE, before)
 
 
 async def ask(connection: Connection) -> None:

@@ -1,14 +1,14 @@
-"""One open stream: a pump that picks what its viewer may see, and a writer.
+"""Open streams: each a bounded queue, which the hub fills, and a writer.
 
-The pump follows the node's events and puts what may be seen on a bounded queue; the writer
-sends, keeps the connection awake, looks again whether the viewer still may see all this, and
-drops a client that does not read.
+A stream to which nothing happens is not woken. Rounds over many of them keep connections awake,
+look again whether each viewer still may see all this, and drop a client that does not read.
 """
 
 import asyncio
 import contextlib
 import time
-from collections.abc import Awaitable, Callable
+from collections import deque
+from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any, Final
 
 import msgspec
@@ -16,17 +16,14 @@ import structlog
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
+from bitebyte.api.http.event_hub import EventHub, Frame, Group, encode_event
 from bitebyte.api.http.request_meter import IS_STREAM
 from bitebyte.domain.kernel.results import Event
 from bitebyte.node.types import EventsExpired, NodeError
-from bitebyte.service.events import (
-    HINTS,
-    Events,
-    SeenEvent,
-    seen_by_guest,
-    seen_by_staff,
-)
+from bitebyte.service.events import Audience, SeenEvent, Workplaces, seen_by
+from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
+from bitebyte.service.services import Services
 from bitebyte.telemetry.catalogue.orders import OrderMetrics
 
 HEARTBEAT_S: Final = 10.0
@@ -34,7 +31,14 @@ HEARTBEAT_S: Final = 10.0
 
 PERMISSION_CHECK_S: Final = 0.8
 """A session or a right that ended is felt by its streams within a second, the check included. It
-reads two rows in memory."""
+reads three rows in memory."""
+
+ROUND_STREAMS_MAX: Final = 250
+"""Looked at in one turn of the loop: a millisecond."""
+
+WOKEN_AT_ONCE_MAX: Final = 100
+"""Writers in one turn of the loop, some milliseconds: while thousands are told, orders and peers
+have their turns in between."""
 
 SEND_TIMEOUT_S: Final = 20.0
 """A client that takes nothing for so long is gone."""
@@ -47,9 +51,58 @@ HINT_INTERVAL_S: Final = 1.0
 
 RETRY_MS: Final = 1_000
 
-View = Callable[[Event], Awaitable[SeenEvent | None]]
-
 log = structlog.get_logger()
+
+
+class Viewer(msgspec.Struct, frozen=True):
+    """Who watches, and by what right."""
+
+    services: Services
+    audience: Audience
+    caller: Caller | None
+    workplaces: Workplaces | None = None
+    """Of a merchant's own stream. They may have to be read from the database, for which the hub
+    must not wait: such a stream reads alone."""
+
+    async def seen(self, event: Event) -> SeenEvent | None:
+        """The event, as far as this viewer may see it."""
+        seen = seen_by(self.audience, event)
+        if seen is None and self.workplaces is not None:
+            return await self.workplaces.seen(event)
+        return seen
+
+    async def is_allowed(self) -> bool:
+        """Whether the right lasts. Raises Denied if the session is over, NodeError if nobody can
+        say."""
+        if self.caller is None:
+            return True
+        await self.services.sessions.check(self.caller)
+        if self.audience.viewer != "staff":
+            return True
+        return await self.services.events.is_staff(self.caller, self.audience.id)
+
+    def is_allowed_at_once(self) -> bool:
+        """The same, if that can be said without waiting; False says nothing."""
+        if self.caller is None:
+            return True
+        return self.services.sessions.check_at_once(self.caller) and (
+            self.audience.viewer != "staff"
+            or self.services.events.is_staff_at_once(self.caller, self.audience.id)
+        )
+
+
+class _Round:
+    """Calls all of `looks` every PERMISSION_CHECK_S, until there are none."""
+
+    def __init__(self) -> None:
+        self.looks = set[Callable[[], None]]()
+        asyncio.get_running_loop().call_later(PERMISSION_CHECK_S, self._go)
+
+    def _go(self) -> None:
+        if self.looks:
+            asyncio.get_running_loop().call_later(PERMISSION_CHECK_S, self._go)
+        for look in self.looks:
+            look()
 
 
 class OpenStreams:
@@ -60,13 +113,37 @@ class OpenStreams:
         self._streams_max = streams_max
         self._tasks = set[asyncio.Task[None]]()
         self._is_closed = False
+        self._round: _Round | None = None
+        self._to_wake = deque[asyncio.Future[None]]()
+        self.hub = EventHub()
 
     @property
     def count(self) -> int:
         """How many are open."""
         return len(self._tasks)
 
-    def note_sent(self, frame: "_Frame") -> None:
+    def look_regularly(self, look: Callable[[], None]) -> set[Callable[[], None]]:
+        """Has `look` called in each round, for as long as it is in the set."""
+        if self._round is None or not 0 < len(self._round.looks) < ROUND_STREAMS_MAX:
+            self._round = _Round()
+        self._round.looks.add(look)
+        return self._round.looks
+
+    def wake(self, writer: asyncio.Future[None]) -> None:
+        """In its turn."""
+        if not self._to_wake:
+            writer.get_loop().call_soon(self._wake_some)
+        self._to_wake.append(writer)
+
+    def _wake_some(self) -> None:
+        for _ in range(min(WOKEN_AT_ONCE_MAX, len(self._to_wake))):
+            writer = self._to_wake.popleft()
+            if not writer.done():
+                writer.set_result(None)
+        if self._to_wake:
+            asyncio.get_running_loop().call_soon(self._wake_some)
+
+    def note_sent(self, frame: Frame) -> None:
         """A viewer was sent what just happened."""
         if frame.applied_s:
             delay_s = time.perf_counter() - frame.applied_s
@@ -97,51 +174,24 @@ class OpenStreams:
             task.result()
 
 
-class _Frame(msgspec.Struct, frozen=True, gc=False):
-    """Bytes to send, and the position after them."""
-
-    data: bytes
-    index: int
-    kinds: frozenset[str] = frozenset()
-    applied_s: float = 0.0
-    """See PositionedEvents."""
-
-
 class EventStream(Response):
     """An answer that goes on until its viewer leaves, may no longer watch, or falls behind."""
 
     media_type = "text/event-stream"
 
-    def __init__(
-        self,
-        events: Events,
-        view: View,
-        *,
-        viewer: str,
-        streams: OpenStreams,
-        is_allowed: Callable[[], Awaitable[bool]],
-        after_index: int | None,
-    ) -> None:
+    def __init__(self, viewer: Viewer, *, streams: OpenStreams, after_index: int | None) -> None:
         streams.admit()
         super().__init__(
             headers={
-                "BiteByte-Index": str(events.newest_index),
+                "BiteByte-Index": str(viewer.services.events.newest_index),
                 "Cache-Control": "no-store, no-transform",
                 "X-Accel-Buffering": "no",
             }
         )
         del self.headers["content-length"]
-        self._events = events
-        self._view = view
         self._viewer = viewer
         self._streams = streams
-        self._is_allowed = is_allowed
         self._after_index = after_index
-        self._queue = asyncio.Queue[_Frame](QUEUE_MAX)
-        self._position = 0
-        self._sent_index = 0
-        self._hints_due: dict[str, int] = {}
-        """By kind, with the index of the newest change that each is about."""
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         scope[IS_STREAM] = True
@@ -153,169 +203,184 @@ class EventStream(Response):
             }
         )
         if not scope.get("bitebyte.is_head"):
-            await self._streams.run(self._serve(receive, send))
+            stream = _Stream(self._viewer, self._streams)
+            await self._streams.run(stream.serve(self._after_index, receive, send))
         with contextlib.suppress(OSError):
             await send({"type": "http.response.body", "body": b"", "more_body": False})
 
-    async def _serve(self, receive: Receive, send: Send) -> None:
-        pump = asyncio.create_task(self._pump())
-        gone = asyncio.create_task(_disconnected(receive))
-        writer = asyncio.create_task(self._write(send))
-        tasks = {pump, gone, writer}
-        try:
-            await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
-        finally:
-            for task in tasks:
-                task.cancel()
-            results = await asyncio.gather(*tasks, return_exceptions=True)
-        for result in results:
-            if isinstance(result, (NodeError, Denied, TimeoutError, OSError, asyncio.QueueFull)):
-                log.debug("events.stream_ended", reason=type(result).__name__)
-            elif isinstance(result, Exception):
-                raise result
 
-    async def _pump(self) -> None:
-        """Ends with QueueFull when the client is too slow."""
-        after_index = self._after_index
+class _Stream:
+    """The body of an EventStream, and the hub's Listener."""
+
+    def __init__(self, viewer: Viewer, streams: OpenStreams) -> None:
+        self.position = 0
+        self._viewer = viewer
+        self._events = viewer.services.events
+        self._streams = streams
+        self._loop = asyncio.get_running_loop()
+        self._group = Group()
+        self._has_joined = False
+        self._queue = [Frame(b"retry: %d\n\n" % RETRY_MS)]
+        self._has_overflowed = False
+        self._woken: asyncio.Future[None] | None = None
+        self._is_sending = False
+        self._is_in_doubt = False
+        self._silent_rounds = 0
+        self._hints_due: dict[str, int] = {}
+        """By kind, with the newest change that a group before this one knew of."""
+        self._hints_at_s: dict[str, float] = {}
+        self._writer: asyncio.Task[Any] | None = None
+        self._helpers: list[asyncio.Task[None]] = []
+        self._error: BaseException | None = None
+
+    async def serve(self, after_index: int | None, receive: Receive, send: Send) -> None:
+        """In a task of its own, which is cancelled when the client is gone."""
+        self._writer = asyncio.current_task()
+        self._help(self._begin(after_index))
+        self._help(self._await_leaving(receive))
+        looks = self._streams.look_regularly(self._look)
+        try:
+            await self._write(send)
+        except (NodeError, Denied, OSError) as error:
+            log.debug("events.stream_ended", reason=type(error).__name__)
+        finally:
+            self._writer = None
+            looks.remove(self._look)
+            self._group.remove(self)
+            if self._has_joined:
+                self._streams.hub.leave(self._viewer.audience, self)
+            for helper in self._helpers:
+                helper.cancel()
+
+    def _help(self, work: Coroutine[None, None, None]) -> None:
+        helper = asyncio.create_task(work)
+        helper.add_done_callback(self._note_helped)
+        self._helpers.append(helper)
+
+    def _note_helped(self, helper: asyncio.Task[None]) -> None:
+        self._helpers.remove(helper)
+        if not helper.cancelled() and helper.exception() is not None:
+            self._error = helper.exception()
+            self._wake()
+
+    async def _await_leaving(self, receive: Receive) -> None:
+        while (await receive())["type"] != "http.disconnect":
+            pass
+        self._drop()
+
+    def _drop(self) -> None:
+        if self._writer is not None:
+            self._writer.cancel()
+
+    # Until the hub tells it.
+
+    async def _begin(self, after_index: int | None) -> None:
         if after_index is None:
-            after_index = self._events.newest_index
-            self._put(
-                _encode("hello", after_index, {"viewer": self._viewer}, is_last=True), after_index
-            )
-        elif not await self._events.can_resume(after_index):
-            after_index = self._reset()
+            self._go_on_from_now("hello", {"viewer": self._viewer.audience.viewer})
+        else:
+            self.position = after_index
+            if not await self._events.can_resume(after_index):
+                self._go_on_from_now("reset", {})
+        if not self._join():
+            await self._read_alone()
+
+    def _go_on_from_now(self, kind: str, payload: dict[str, Any]) -> None:
+        index = self.position = self._events.newest_index
+        self.put(Frame(encode_event(kind, index, payload, position=index)))
+
+    async def _read_alone(self) -> None:
+        self._group.add(self)
         while True:
             try:
-                await self._follow(after_index)
+                async for entry in self._events.follow(self.position):
+                    self._group.tell(entry, [await self._viewer.seen(one) for one in entry.events])
+                    self.position = entry.index
+                    if self._has_overflowed or self._join():
+                        return
             except EventsExpired:
-                after_index = self._reset()
+                self._go_on_from_now("reset", {})
 
-    def _reset(self) -> int:
-        index = self._events.newest_index
-        self._put(_encode("reset", index, {}, is_last=True), index)
-        return index
+    def _join(self) -> bool:
+        if self._viewer.workplaces is None:
+            group = self._streams.hub.join(self._events, self._viewer.audience, self)
+            if group is not None:
+                self._move_to(group)
+                self._has_joined = True
+        return self._has_joined
 
-    async def _follow(self, after_index: int) -> None:
-        self._position = after_index
-        async for entry in self._events.follow(after_index):
-            seen = list[SeenEvent]()
-            for event in entry.events:
-                one = await self._view(event)
-                if one is None:
-                    continue
-                if one.kind in HINTS:
-                    self._note_hint(one.kind, entry.index)
-                else:
-                    seen.append(one)
-            if seen:
-                last = len(seen) - 1
-                self._put(
-                    b"".join(
-                        _encode(one.kind, entry.index, one.payload, is_last=number == last)
-                        for number, one in enumerate(seen)
-                    ),
-                    entry.index,
-                    kinds=frozenset(one.kind.partition(".")[0] for one in seen),
-                    applied_s=entry.applied_s,
-                )
-            self._position = entry.index
+    def _move_to(self, group: Group) -> None:
+        for kind, index in self._hints_due.items():
+            self._hints_due[kind] = max(index, self._group.hinted_index(kind))
+        self._group = group
 
-    def _note_hint(self, kind: str, index: int) -> None:
-        """Many changes become one event a second; an empty frame wakes the writer."""
+    def go_alone(self) -> None:
+        self.position = self._told_up_to()
+        self._has_joined = False
+        self._move_to(Group())
+        self._help(self._read_alone())
+
+    # What is to be sent.
+
+    def put(self, frame: Frame) -> None:
+        # Nothing may follow a frame that was left out: the client resumes before it.
+        if self._has_overflowed or len(self._queue) >= QUEUE_MAX:
+            self._has_overflowed = True
+        else:
+            self._queue.append(frame)
+            self._wake()
+
+    def note_hint(self, kind: str) -> None:
         if kind not in self._hints_due:
-            self._put(b"", index)
-        self._hints_due[kind] = index
+            self._hints_due[kind] = 0
+            self._loop.call_at(self._hints_at_s.get(kind, 0.0), self._put_hint, kind)
 
-    def _put(
-        self,
-        data: bytes,
-        index: int,
-        *,
-        kinds: frozenset[str] = frozenset(),
-        applied_s: float = 0.0,
-    ) -> None:
-        self._queue.put_nowait(_Frame(data, index, kinds, applied_s))
+    def _put_hint(self, kind: str) -> None:
+        if self._writer is not None:
+            self._hints_at_s[kind] = self._loop.time() + HINT_INTERVAL_S
+            index = max(self._hints_due.pop(kind), self._group.take_hint(self, kind))
+            self.put(Frame(encode_event(kind, index, {}, position=self._told_up_to())))
+
+    def _told_up_to(self) -> int:
+        """The position that a client may resume from after all that was put."""
+        return max(self.position, self._streams.hub.position) if self._has_joined else self.position
+
+    def _look(self) -> None:
+        if not self._viewer.is_allowed_at_once():
+            self._is_in_doubt = True
+            self._wake()
+        self._silent_rounds += 1
+        silent_s = self._silent_rounds * PERMISSION_CHECK_S
+        if self._is_sending:
+            if silent_s >= SEND_TIMEOUT_S:
+                self._drop()
+        elif silent_s + PERMISSION_CHECK_S > HEARTBEAT_S and not self._queue:
+            self.put(Frame(b": still here\nid: %d\n\n" % self._told_up_to()))
+
+    # The writer.
+
+    def _wake(self) -> None:
+        if self._woken is not None:
+            self._streams.wake(self._woken)
+            self._woken = None
 
     async def _write(self, send: Send) -> None:
-        """Ends by TimeoutError or OSError when the client is gone, by Denied or NodeError when
-        it may no longer watch, or when nobody can say whether it may."""
-        loop = asyncio.get_running_loop()
-        await _send(send, b"retry: %d\n\n" % RETRY_MS)
-        heartbeat_at_s = loop.time() + HEARTBEAT_S
-        check_at_s = loop.time() + PERMISSION_CHECK_S
-        hints_at_s = dict.fromkeys(HINTS, loop.time())
-        while True:
-            hint_at_s = min((hints_at_s[kind] for kind in self._hints_due), default=check_at_s)
-            wake_at_s = min(heartbeat_at_s, check_at_s, hint_at_s)
-            frame = await self._next_frame(wake_at_s)
-            now_s = loop.time()
-            if frame is not None and frame.data:
-                await _send(send, frame.data)
-                self._streams.note_sent(frame)
-                self._sent_index = frame.index
-                self._events.note_sent(frame.index)
-                heartbeat_at_s = now_s + HEARTBEAT_S
-            elif frame is not None:
-                # More of its index may be waiting behind it, but nothing of those before.
-                self._sent_index = max(self._sent_index, frame.index - 1)
-            for kind in [kind for kind in self._hints_due if now_s >= hints_at_s[kind]]:
-                hints_at_s[kind] = now_s + HINT_INTERVAL_S
-                # The position to resume from may be older, if more is waiting to be sent.
-                hint = _encode(kind, self._hints_due.pop(kind), {}, is_last=False)
-                await _send(send, b"id: %d\n%s" % (self._sent_up_to(), hint))
-            if now_s >= check_at_s:
-                if not await self._is_allowed():
+        """Ends when the client has fallen behind or may no longer watch. Nothing is sent while the
+        latter is in doubt."""
+        while self._error is None:
+            if self._is_in_doubt:
+                self._is_in_doubt = False
+                if not await self._viewer.is_allowed():
                     return
-                check_at_s = now_s + PERMISSION_CHECK_S
-            if now_s >= heartbeat_at_s:
-                await _send(send, b": still here\nid: %d\n\n" % self._sent_up_to())
-                heartbeat_at_s = now_s + HEARTBEAT_S
-
-    async def _next_frame(self, wake_at_s: float) -> _Frame | None:
-        try:
-            async with asyncio.timeout_at(wake_at_s):
-                return await self._queue.get()
-        except TimeoutError:
-            return None
-
-    def _sent_up_to(self) -> int:
-        """The position that a client may resume from after all that was sent."""
-        return self._position if self._queue.empty() else self._sent_index
-
-
-def staff_view(bar_id: str) -> View:
-    """What those see who work at the bar."""
-
-    async def seen(event: Event) -> SeenEvent | None:
-        return seen_by_staff(event, bar_id)
-
-    return seen
-
-
-def guest_view(bar_id: str) -> View:
-    """What everybody may see of the bar."""
-
-    async def seen(event: Event) -> SeenEvent | None:
-        return seen_by_guest(event, bar_id)
-
-    return seen
-
-
-def _encode(kind: str, index: int, payload: dict[str, Any], *, is_last: bool) -> bytes:
-    """An event; the last one of an index names it as the position. A payload that has a `kind`
-    of its own (a notification's) keeps it beside the stream's as `about`."""
-    data = {**payload, "kind": kind, "index": index}
-    if "kind" in payload:
-        data["about"] = payload["kind"]
-    head = b"id: %d\n" % index if is_last else b""
-    return b"%sevent: %s\ndata: %s\n\n" % (head, kind.encode(), msgspec.json.encode(data))
-
-
-async def _send(send: Send, data: bytes) -> None:
-    async with asyncio.timeout(SEND_TIMEOUT_S):
-        await send({"type": "http.response.body", "body": data, "more_body": True})
-
-
-async def _disconnected(receive: Receive) -> None:
-    while (await receive())["type"] != "http.disconnect":
-        pass
+            elif self._queue:
+                frame = self._queue.pop(0)
+                self._is_sending, self._silent_rounds = True, 0
+                await send({"type": "http.response.body", "body": frame.data, "more_body": True})
+                self._is_sending = False
+                self._streams.note_sent(frame)
+                self._events.note_sent(frame.index)
+            elif self._has_overflowed:
+                return
+            else:
+                self._woken = self._loop.create_future()
+                await self._woken
+        raise self._error

@@ -1,6 +1,11 @@
 """What the HTTP side can be told. Values come from the composition root."""
 
+from typing import Final
+
 import msgspec
+
+STREAMS_MAX: Final = 6_000
+"""Each is a connection and 17 KiB; together they take about what a node needs without them."""
 
 
 class ApiSettings(msgspec.Struct, frozen=True):
@@ -14,5 +19,5 @@ class ApiSettings(msgspec.Struct, frozen=True):
     """Proxies that each request comes through; as many addresses at the end of `X-Forwarded-For`
     are their word, and the first of these is the client's."""
 
-    streams_max: int = 1_000
-    """Event streams at once on this node. Each is a connection and a few KiB."""
+    streams_max: int = STREAMS_MAX
+    """Event streams at once on this node."""

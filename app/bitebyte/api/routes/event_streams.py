@@ -11,10 +11,11 @@ from typing import Annotated, Final
 from fastapi import Header, Query, Response
 
 from bitebyte.api.http.deps import MaybeSignedIn, PublicRead, SignedIn, WithState
-from bitebyte.api.http.event_stream import EventStream, guest_view, staff_view
+from bitebyte.api.http.event_stream import EventStream, Viewer
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.domain.kernel.results import FieldError
+from bitebyte.service.events import Audience
 from bitebyte.service.kernel.errors import Denied
 
 router = Routes("events")
@@ -59,22 +60,8 @@ async def stream_bar_events(
     bar_id = found.value.id
     after_index = _position(last_event_id, last_event_id_query)
     is_staff = caller is not None and await services.events.is_staff(caller, bar_id)
-
-    async def is_allowed() -> bool:
-        if caller is None:
-            return True
-        await services.sessions.check(caller)
-        return not is_staff or await services.events.is_staff(caller, bar_id)
-
-    view = staff_view(bar_id) if is_staff else guest_view(bar_id)
-    return EventStream(
-        services.events,
-        view,
-        viewer="staff" if is_staff else "guest",
-        streams=state.streams,
-        is_allowed=is_allowed,
-        after_index=after_index,
-    )
+    viewer = Viewer(services, Audience("staff" if is_staff else "guest", bar_id), caller)
+    return EventStream(viewer, streams=state.streams, after_index=after_index)
 
 
 @router.on(
@@ -93,20 +80,9 @@ async def stream_my_events(
     services = state.services
     after_index = _position(last_event_id, last_event_id_query)
     is_merchant = await services.events.is_merchant(caller)
-    view = services.events.personal_view(caller, is_merchant=is_merchant)
-
-    async def is_allowed() -> bool:
-        await services.sessions.check(caller)
-        return True
-
-    return EventStream(
-        services.events,
-        view.seen,
-        viewer="owner",
-        streams=state.streams,
-        is_allowed=is_allowed,
-        after_index=after_index,
-    )
+    workplaces = services.events.workplaces(caller) if is_merchant else None
+    viewer = Viewer(services, Audience("owner", caller.account_id), caller, workplaces)
+    return EventStream(viewer, streams=state.streams, after_index=after_index)
 
 
 def _position(header: str | None, parameter: str | None) -> int | None:

@@ -303,9 +303,17 @@ class Sessions:
 
     def authenticate_at_once(self, token: str) -> Caller | None:
         """Who holds `token`, if that can be said without waiting; None says nothing."""
-        if not is_token(token) or not self.is_in_touch():
+        session = self._live_at_once(token_hash(token)) if is_token(token) else None
+        return None if session is None else _caller(session)
+
+    def check_at_once(self, caller: Caller) -> bool:
+        """Whether `check` would pass, if that can be said without waiting; False says nothing."""
+        return self._live_at_once(caller.token_hash) is not None
+
+    def _live_at_once(self, hashed: str) -> Session | None:
+        if not self.is_in_touch():
             return None
-        session = self._backend.node.row_in_memory(Key(Session.KIND, (token_hash(token),)))
+        session = self._backend.node.row_in_memory(Key(Session.KIND, (hashed,)))
         now_ms = self._backend.now_ms()
         if (
             not isinstance(session, Session)
@@ -313,7 +321,7 @@ class Sessions:
             or session.is_use_news(now_ms)
         ):
             return None
-        return _caller(session)
+        return session
 
     def is_in_touch(self) -> bool:
         """Whether this node has heard from its leader within the last second."""

@@ -1,0 +1,169 @@
+"""Streams share one reader, and each is told as if it had its own."""
+
+import asyncio
+import contextlib
+import re
+from collections.abc import AsyncGenerator
+
+import pytest
+from api_scene import BarScene, Http, hire, open_bar, order, receive
+from member_waiting import until
+from starlette.types import Message
+from test_api_events import watch
+
+from bitebyte.api.http import event_stream
+from bitebyte.main import OpenMember
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.fixture(autouse=True)
+def brisk(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(event_stream, "PERMISSION_CHECK_S", 0.01)
+    monkeypatch.setattr(event_stream, "ROUND_STREAMS_MAX", 1)
+    monkeypatch.setattr(event_stream, "WOKEN_AT_ONCE_MAX", 2)
+
+
+class Screen:
+    """A client of the application itself, since sockets take megabytes before they are full."""
+
+    def __init__(self) -> None:
+        self.text = ""
+        self.reads = asyncio.Event()
+        self.has_left = asyncio.Event()
+
+    @property
+    def orders(self) -> list[str]:
+        return re.findall(r'event: order.placed\n.*"order_id":"([^"]+)"', self.text)
+
+    @property
+    def position(self) -> str:
+        return re.findall(r"^id: (\d+)", self.text, re.MULTILINE)[-1]
+
+    async def send(self, message: Message) -> None:
+        await self.reads.wait()
+        self.text += message.get("body", b"").decode()
+
+    async def receive(self) -> Message:
+        await self.has_left.wait()
+        return {"type": "http.disconnect"}
+
+
+@contextlib.asynccontextmanager
+async def board(member: OpenMember, scene: BarScene, after: str = "") -> AsyncGenerator[Screen]:
+    screen = Screen()
+    headers = {b"authorization": f"Bearer {scene.merchant.token}", b"last-event-id": after}
+    scope = {
+        "type": "http",
+        "method": "GET",
+        "path": f"/api/v1/bars/{scene.bar.slug}/events",
+        "query_string": b"",
+        "headers": [(name, value.encode()) for name, value in headers.items()],
+    }
+    screen.reads.set()
+    served = asyncio.create_task(member.app(scope, screen.receive, screen.send))
+    try:
+        await until(lambda: ("retry" if after else "hello") in screen.text, "the stream begins")
+        yield screen
+    finally:
+        screen.reads.set()
+        screen.has_left.set()
+        await served
+
+
+async def ordered(scene: BarScene, count: int) -> list[str]:
+    bar = scene.bar
+    return [(await order(scene.customer, bar.slug, bar.martini))["id"] for _ in range(count)]
+
+
+async def test_all_who_resume_while_orders_come_get_each_once(
+    member: OpenMember, scene: BarScene
+) -> None:
+    async with contextlib.AsyncExitStack() as stack:
+        screens = [await stack.enter_async_context(board(member, scene))]
+        position, placed = screens[0].position, list[str]()
+        for _ in range(8):
+            coming = asyncio.create_task(ordered(scene, 2))
+            screens.append(await stack.enter_async_context(board(member, scene, position)))
+            placed += await coming
+        await until(lambda: all(placed[-1] in one.text for one in screens), "all are told")
+    assert [one.orders for one in screens] == [placed] * len(screens)
+
+
+async def test_who_comes_from_a_node_that_is_ahead_is_told_nothing_twice(
+    member: OpenMember, scene: BarScene
+) -> None:
+    ahead = str(member.node.applied_index + 1)
+    async with board(member, scene), board(member, scene, ahead) as screen:
+        _, second = await ordered(scene, 2)
+        await until(lambda: second in screen.text, "it is told")
+    assert screen.orders == [second]
+
+
+async def test_who_falls_behind_holds_nobody_up_is_dropped_and_resumes_without_a_gap(
+    member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async with board(member, scene) as slow, board(member, scene) as quick:
+        slow.reads.clear()
+        with monkeypatch.context() as patch:
+            patch.setattr(event_stream, "QUEUE_MAX", 2)
+            placed = await ordered(scene, 5)
+        placed += await ordered(scene, 1)
+        await until(lambda: quick.orders == placed, "the other one is told")
+        slow.reads.set()
+        await until(lambda: member.app.stream_count == 1, "it is dropped")
+        async with board(member, scene, slow.position) as again:
+            await until(lambda: placed[-1] in slow.text + again.text, "it has caught up")
+    assert slow.orders + again.orders == placed
+
+
+async def test_a_silent_stream_says_how_far_it_is_and_ends_when_nothing_is_read(
+    member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(event_stream, "HEARTBEAT_S", 0.02)
+    monkeypatch.setattr(event_stream, "SEND_TIMEOUT_S", 0.05)
+    async with board(member, scene) as screen:
+        await open_bar(scene.other_merchant)
+        beat = f": still here\nid: {member.node.newest_event_index}\n"
+        await until(lambda: beat in screen.text, "it is past the events of another bar")
+        assert screen.text.count("event: ") == 1
+        screen.reads.clear()
+        await until(lambda: not member.app.stream_count, "it is dropped")
+
+
+async def test_a_guest_who_resumes_is_hinted_at_what_was_missed_and_at_what_follows(
+    scene: BarScene, http: Http, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(event_stream, "HINT_INTERVAL_S", 0.01)
+    path = f"/bars/{scene.bar.slug}/events"
+    async with watch(http, path) as stayed:
+        position = (await stayed.next()).id
+        await receive(scene.merchant, scene.bar.slug, scene.bar.gin, 1)
+        async with watch(http, path, after=position) as resumed:
+            for _ in range(3):
+                assert await resumed.next() == await stayed.next()
+                await receive(scene.merchant, scene.bar.slug, scene.bar.gin, 1)
+
+
+async def test_who_is_dismissed_stops_seeing_what_the_others_go_on_to_see(scene: BarScene) -> None:
+    bar, hired = await open_bar(scene.merchant), scene.other_merchant
+    await hire(scene.merchant, bar.slug, hired)
+    path = f"/bars/{bar.slug}/events"
+    async with watch(hired, path) as theirs, watch(scene.merchant, path) as owners:
+        assert (await theirs.next()).data["viewer"] == "staff"
+        await scene.merchant.send("DELETE", f"/bars/{bar.slug}/staff/{hired.account['id']}")
+        await theirs.ends()
+        await order(scene.customer, bar.slug, bar.martini)
+        await owners.until("order.placed")
+
+
+async def test_after_a_snapshot_all_are_reset_and_go_on(
+    member: OpenMember, scene: BarScene
+) -> None:
+    async with board(member, scene) as one, board(member, scene) as other:
+        await scene.customer.send("PATCH", "/me", {"display_name": "An entry without events"})
+        feed = member.node._loop.feed  # pyright: ignore[reportPrivateUsage]  a lone member gets none
+        feed.reset(member.node.applied_index)
+        await until(lambda: "reset" in one.text and "reset" in other.text, "both are reset")
+        placed = await ordered(scene, 3)
+        await until(lambda: one.orders == other.orders == placed, "both go on")
