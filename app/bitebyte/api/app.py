@@ -13,6 +13,7 @@ from starlette.types import Receive, Scope, Send
 
 from bitebyte.api.health import health_routes
 from bitebyte.api.hot_orders import HotOrders
+from bitebyte.api.hot_reads import HotReads
 from bitebyte.api.http.deps import AppState
 from bitebyte.api.http.edge import API_PREFIX, HEALTH_PATHS, Edge
 from bitebyte.api.http.event_stream import OpenStreams
@@ -104,6 +105,7 @@ def create_app(
     cluster_id = node.identity.cluster_id
     api = _build_served_api(node)
     api.state.bitebyte = AppState(services, settings, streams, cluster_id)
+    hot_reads = HotReads(api, api.state.bitebyte)
     hot_orders = HotOrders(services=services, settings=settings, cluster_id=cluster_id)
     site = Site(load_site(site_dir))
 
@@ -112,7 +114,7 @@ def create_app(
         if path.startswith(API_PREFIX) or path == "/api" or path in HEALTH_PATHS:
             # Some clients and proxies end every address with a slash. A redirect would lose a POST.
             scope["path"] = path.removesuffix("/")
-            await api(scope, receive, send)
+            await hot_reads(scope, receive, send)
         else:
             scope[IS_SITE] = True
             await site(scope, receive, send)

@@ -5,8 +5,11 @@ Only what is public is compressed: the length of a compressed secret can give it
 
 import gzip
 import re
+from collections import OrderedDict
+from collections.abc import Callable
 from typing import Final, Literal, TypeVar
 
+import msgspec
 from starlette.requests import Request
 from starlette.responses import Response
 
@@ -14,6 +17,9 @@ Coding = Literal["br", "gzip"]
 
 GZIP_LEVEL: Final = 3
 """It runs on the node's loop, and higher levels cost more time than they save bytes."""
+
+BODIES_BYTES_MAX: Final = 4 * 1024 * 1024
+"""Of all that are kept encoded: some hundred menus as phones get them."""
 
 Answer = TypeVar("Answer", bound=Response)
 
@@ -39,3 +45,28 @@ def compress_public(request: Request, answer: Answer) -> Answer:
         answer.body = gzip.compress(answer.body, GZIP_LEVEL, mtime=0)
         answer.headers.update({"Content-Encoding": "gzip", "Content-Length": str(len(answer.body))})
     return answer
+
+
+class PublicBodies:
+    """JSON as it is sent, by an entity tag that is a hash of all that it says. So none is ever out
+    of date; what nobody has asked for longest makes room."""
+
+    def __init__(self, bytes_max: int = BODIES_BYTES_MAX) -> None:
+        self._bodies = OrderedDict[tuple[str, bool], bytes]()
+        self._bytes_left = bytes_max
+
+    def body(self, etag: str, content: Callable[[], object], *, is_gzip: bool) -> bytes:
+        """What `content` gives, which is asked only if that is not kept."""
+        key = (etag, is_gzip)
+        body = self._bodies.get(key)
+        if body is not None:
+            self._bodies.move_to_end(key)
+            return body
+        body = msgspec.json.encode(content())
+        if is_gzip:
+            body = gzip.compress(body, GZIP_LEVEL, mtime=0)
+        self._bodies[key] = body
+        self._bytes_left -= len(body)
+        while self._bytes_left < 0:
+            self._bytes_left += len(self._bodies.popitem(last=False)[1])
+        return body

@@ -9,6 +9,7 @@ from fastapi.security import APIKeyCookie, HTTPBearer
 from pydantic import WithJsonSchema
 
 from bitebyte.api.http.answers import INDEX_HEADER
+from bitebyte.api.http.codings import PublicBodies
 from bitebyte.api.http.cookies import (
     INDEX_COOKIE,
     SECURE_SESSION_COOKIE,
@@ -44,6 +45,7 @@ class AppState(msgspec.Struct, frozen=True):
     settings: ApiSettings
     streams: OpenStreams
     cluster_id: int
+    bodies: PublicBodies = msgspec.field(default_factory=PublicBodies)
 
 
 def app_state(request: Request) -> AppState:
@@ -142,6 +144,11 @@ async def _caller(
     cookie: Annotated[object, Security(_cookie)],
 ) -> Caller:
     del bearer, cookie  # They document; token_of decides.
+    return await caller_of(request)
+
+
+async def caller_of(request: Request) -> Caller:
+    """`SignedIn`, without the framework."""
     token = token_of(request)
     if not token:
         raise not_authenticated()
@@ -154,6 +161,11 @@ async def _caller_or_guest(
     cookie: Annotated[object, Security(_cookie)],
 ) -> Caller | None:
     del bearer, cookie
+    return await caller_or_guest_of(request)
+
+
+async def caller_or_guest_of(request: Request) -> Caller | None:
+    """`MaybeSignedIn`, without the framework."""
     token = token_of(request)
     if not token:
         return None
@@ -180,6 +192,18 @@ async def _public_intent(
 ) -> ReadIntent:
     default = Consistency.SESSION if token_of(request) else Consistency.STALE
     return _intent(consistency, default, min_index)
+
+
+async def own_read_of(request: Request, asked: Consistency | None) -> ReadIntent:
+    """`OwnRead`, without the framework."""
+    min_index = await _min_index(request, request.headers.get(MIN_INDEX_HEADER))
+    return await _signed_in_intent(min_index, asked)
+
+
+async def public_read_of(request: Request, asked: Consistency | None) -> ReadIntent:
+    """`PublicRead`, without the framework."""
+    min_index = await _min_index(request, request.headers.get(MIN_INDEX_HEADER))
+    return await _public_intent(request, min_index, asked)
 
 
 def _intent(asked: Consistency | None, default: Consistency, min_index: int) -> ReadIntent:

@@ -32,14 +32,14 @@ log = structlog.get_logger()
 FAULTS_MAX: Final = 20
 """Faults listed in one answer."""
 
+FORESEEN: Final = (Denied, Busy, NodeError, InvalidCursor, DatabaseUnavailable)
+"""What use cases raise."""
+
 
 def add_exception_handlers(api: FastAPI) -> None:
     """Every foreseen exception gets its answer; the others end at the edge."""
-    api.add_exception_handler(Denied, _on_denied)
-    api.add_exception_handler(Busy, _on_node_error)
-    api.add_exception_handler(NodeError, _on_node_error)
-    api.add_exception_handler(InvalidCursor, _on_invalid_cursor)
-    api.add_exception_handler(DatabaseUnavailable, _on_database_unavailable)
+    for kind in FORESEEN:
+        api.add_exception_handler(kind, answer_foreseen)
     api.add_exception_handler(RequestValidationError, _on_validation_error)
     api.add_exception_handler(HTTPException, _on_http_exception)
     api.add_exception_handler(Exception, _on_unforeseen)
@@ -50,25 +50,18 @@ def request_id_of(request: Request) -> str:
     return request.scope["state"]["request_id"]
 
 
-async def _on_denied(request: Request, error: Exception) -> Response:
-    assert isinstance(error, Denied), "registered for Denied"
-    return ProblemResponse(problem_of_denied(error, request_id_of(request)))
-
-
-async def _on_node_error(request: Request, error: Exception) -> Response:
-    assert isinstance(error, (NodeError, Busy)), "registered for these"
-    return ProblemResponse(problem_of_node_error(error, request_id_of(request)))
-
-
-async def _on_invalid_cursor(request: Request, error: Exception) -> Response:
-    assert isinstance(error, InvalidCursor), "registered for InvalidCursor"
-    return ProblemResponse(problem_of_invalid_cursor(error, request_id_of(request)))
-
-
-async def _on_database_unavailable(request: Request, error: Exception) -> Response:
-    assert isinstance(error, DatabaseUnavailable), "registered for DatabaseUnavailable"
-    log.warning("http.database_unavailable", reason=str(error), request_id=request_id_of(request))
-    return ProblemResponse(problem_of_database(error, request_id_of(request)))
+async def answer_foreseen(request: Request, error: Exception) -> Response:
+    """The problem that one of FORESEEN is."""
+    request_id = request_id_of(request)
+    if isinstance(error, Denied):
+        return ProblemResponse(problem_of_denied(error, request_id))
+    if isinstance(error, (NodeError, Busy)):
+        return ProblemResponse(problem_of_node_error(error, request_id))
+    if isinstance(error, InvalidCursor):
+        return ProblemResponse(problem_of_invalid_cursor(error, request_id))
+    assert isinstance(error, DatabaseUnavailable), "the last of FORESEEN"
+    log.warning("http.database_unavailable", reason=str(error), request_id=request_id)
+    return ProblemResponse(problem_of_database(error, request_id))
 
 
 async def _on_unforeseen(request: Request, error: Exception) -> Response:

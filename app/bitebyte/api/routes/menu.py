@@ -5,9 +5,9 @@ from typing import Annotated
 from fastapi import Header, Query, Request, Response
 from typing_extensions import TypedDict
 
-from bitebyte.api.http.answers import JsonAnswer
-from bitebyte.api.http.codings import compress_public
-from bitebyte.api.http.deps import PublicRead, WithServices
+from bitebyte.api.http.answers import INDEX_HEADER, JsonAnswer
+from bitebyte.api.http.codings import takes
+from bitebyte.api.http.deps import PublicRead, WithState
 from bitebyte.api.http.entity_tags import is_known
 from bitebyte.api.http.responses import ETAG_DOC
 from bitebyte.api.http.routing import Routes
@@ -83,7 +83,7 @@ async def get_menu(
     request: Request,
     bar: BarRef,
     intent: PublicRead,
-    services: WithServices,
+    state: WithState,
     q: Annotated[
         str | None,
         Query(
@@ -94,15 +94,21 @@ async def get_menu(
     if_none_match: Annotated[str | None, Header(alias="If-None-Match")] = None,
 ) -> JsonAnswer[MenuAnswer] | Response:
     """Public. Search goes over names, descriptions and ingredients."""
-    found = await services.menus.menu(bar, intent, search=q, section=section)
+    found = await state.services.menus.menu(bar, intent, search=q, section=section)
     menu = found.value
-    headers = {"ETag": menu.etag, "Cache-Control": "no-cache"}
+    headers = {
+        INDEX_HEADER: str(found.index),
+        "ETag": menu.etag,
+        "Cache-Control": "no-cache",
+        "Vary": "Accept-Encoding",
+    }
     if if_none_match is not None and is_known(if_none_match, menu.etag):
-        headers["BiteByte-Index"] = str(found.index)
-        return compress_public(request, Response(status_code=304, headers=headers))
-    return compress_public(
-        request, JsonAnswer(menu_answer(menu), index=found.index, headers=headers)
-    )
+        return Response(status_code=304, headers=headers)
+    is_gzip = takes(request.headers.get("accept-encoding", ""), "gzip")
+    if is_gzip:
+        headers["Content-Encoding"] = "gzip"
+    body = state.bodies.body(menu.etag, lambda: menu_answer(menu), is_gzip=is_gzip)
+    return Response(body, headers=headers, media_type=JsonAnswer.media_type)
 
 
 def menu_answer(menu: Menu) -> MenuAnswer:

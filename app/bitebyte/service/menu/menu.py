@@ -1,5 +1,6 @@
 """The menu as guests see it: what there is, for how much, and whether it can be had."""
 
+import asyncio
 from collections import OrderedDict
 from hashlib import blake2b
 from typing import Final
@@ -16,7 +17,7 @@ from bitebyte.domain.menu.translations import TextTranslations
 from bitebyte.domain.people.bar import Bar
 from bitebyte.domain.people.business_days import BusinessDays
 from bitebyte.service.kernel.backend import Backend
-from bitebyte.service.kernel.reading import At, ReadIntent
+from bitebyte.service.kernel.reading import At, Consistency, ReadIntent
 from bitebyte.service.menu.bar_looks import BarLooks
 from bitebyte.service.menu.menu_search import MenuSearch
 from bitebyte.service.people.bars import Bars
@@ -58,6 +59,8 @@ class _Built(msgspec.Struct, frozen=True):
 
     sections: tuple[MenuSection, ...]
     translations: TextTranslations
+    digest: bytes
+    """Of the two."""
 
 
 class Menus:
@@ -68,16 +71,20 @@ class Menus:
         self._bars = bars
         self._looks = looks
         self._search = search
-        self._built: OrderedDict[str, tuple[tuple[int, int], _Built]] = OrderedDict()
+        self._built: OrderedDict[str, tuple[tuple[int, int], asyncio.Task[_Built]]] = OrderedDict()
 
     async def menu(
         self, bar_ref: str, intent: ReadIntent, *, search: str | None, section: str | None
     ) -> At[Menu]:
         """The menu, or what a search leaves of it. Raises Denied `bar_not_found`."""
-        bar = (await self._bars.find(bar_ref, intent)).value
+        found = await self._bars.find(bar_ref, intent)
+        bar = found.value
+        if intent.consistency is Consistency.LINEARIZABLE:
+            # The majority was asked for the bar: the database need only come as far.
+            intent = ReadIntent(Consistency.STALE, found.index)
         index = await self._backend.settle_flushed(intent)
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)
-        built = await self._build(bar.id, index, minute)
+        built = await asyncio.shield(self._building(bar.id, index, minute))
         sections = built.sections
         if section is not None:
             wanted = fold_for_search(section)
@@ -86,25 +93,35 @@ class Menus:
             sections = _only(sections, await self._search.matching_ids(bar.id, search))
         days = await self._bars.business_days(bar.id)
         look = await self._looks.one(bar.id)
-        menu = Menu(bar, days, look, sections, built.translations, etag="")
-        return At(msgspec.structs.replace(menu, etag=_etag(menu)), index)
+        digest = (
+            built.digest if sections is built.sections else _digest(sections, built.translations)
+        )
+        etag = _etag(bar, days, look, digest)
+        return At(Menu(bar, days, look, sections, built.translations, etag), index)
 
-    async def _build(self, bar_id: str, index: int, minute: int) -> _Built:
+    def _building(self, bar_id: str, index: int, minute: int) -> asyncio.Task[_Built]:
+        """Shared by all who ask: after a change, every phone at the bar does so at once.
+
+        The database may move on between `index` and the queries, never back, so what is kept for
+        `index` is at least as new."""
         found = self._built.get(bar_id)
-        if found is not None and found[0] == (index, minute):
-            self._built.move_to_end(bar_id)
-            return found[1]
-        ingredients = await self._backend.queries.ingredients_all(bar_id)
-        ready = await self._search.ready(bar_id, ingredients)
-        sections = build_sections(ready.products, ingredients, minute)
-        built = _Built(sections, ready.translations)
-        # The database may have moved on between `index` and the queries, never back, so what is
-        # kept for `index` is at least as new.
-        self._built[bar_id] = ((index, minute), built)
+        if found is None or found[0] != (index, minute) or _has_failed(found[1]):
+            found = ((index, minute), asyncio.create_task(self._build(bar_id, minute)))
+            self._built[bar_id] = found
         self._built.move_to_end(bar_id)
         while len(self._built) > MENUS_CACHED_MAX:
             self._built.popitem(last=False)
-        return built
+        return found[1]
+
+    async def _build(self, bar_id: str, minute: int) -> _Built:
+        ingredients = await self._backend.queries.ingredients_all(bar_id)
+        ready = await self._search.ready(bar_id, ingredients)
+        sections = build_sections(ready.products, ingredients, minute)
+        return _Built(sections, ready.translations, _digest(sections, ready.translations))
+
+
+def _has_failed(task: asyncio.Task[_Built]) -> bool:
+    return task.done() and (task.cancelled() or task.exception() is not None)
 
 
 def build_sections(
@@ -145,17 +162,12 @@ def _menu_product(product: Product, by_id: dict[str, Ingredient], minute: int) -
     )
 
 
-def _etag(menu: Menu) -> str:
+def _digest(*parts: object) -> bytes:
+    return blake2b(msgspec.msgpack.encode(parts), digest_size=16).digest()
+
+
+def _etag(bar: Bar, days: BusinessDays, look: BarLook, digest: bytes) -> str:
     """A strong tag over what a guest sees, and over nothing else: the count of the day's orders,
     which is in the row of the bar, changes no menu."""
-    bar = menu.bar
-    seen = msgspec.msgpack.encode(
-        (
-            (bar.id, bar.slug, bar.name, bar.currency, bar.timezone, bar.menu_version, bar.version),
-            menu.business_days,
-            menu.look,
-            menu.sections,
-            menu.translations,
-        )
-    )
-    return f'"{blake2b(seen, digest_size=16).hexdigest()}"'
+    seen = (bar.id, bar.slug, bar.name, bar.currency, bar.timezone, bar.menu_version, bar.version)
+    return f'"{_digest(seen, days, look, digest).hex()}"'
