@@ -110,7 +110,7 @@ _FORM = re.compile(r"(?:one|other) \{([^}]+)\}")
 def shown_units(language: str) -> dict[str, list[str]]:
     """By code, the forms in which `lib/quantity.ts` shows a unit."""
     found: dict[str, list[str]] = {}
-    for block in (LOCALES / language / "first.po").read_text(encoding="utf-8").split("\n\n"):
+    for block in (LOCALES / language / "order.po").read_text(encoding="utf-8").split("\n\n"):
         message = _MESSAGE.search(block)
         if "src/lib/quantity.ts" in block and message is not None:
             code = _FORM.findall(message[1])[0]

@@ -13,7 +13,7 @@ from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.routes.menu import MenuProductAnswer, menu_product_answer
 from bitebyte.api.schemas.product_details import AllergenName
 from bitebyte.api.schemas.translations import TranslatedTextAnswer, texts_answer
-from bitebyte.service.menu.menu_search import MenuQuery
+from bitebyte.service.menu.menu_search import FoundMenu, MenuQuery
 
 router = Routes("menu")
 
@@ -89,30 +89,29 @@ async def search_menu(
         limit=limit,
         offset=offset,
     )
-    menu = found.value
+    return compress_public(request, JsonAnswer(_answer_of(found.value, offset), index=found.index))
+
+
+def _answer_of(menu: FoundMenu, offset: int) -> MenuSearchAnswer:
     end = offset + len(menu.items)
-    answer = JsonAnswer(
-        MenuSearchAnswer(
-            items=[
-                menu_product_answer(
-                    item.product,
-                    menu.bar.currency,
-                    item.ingredient_names,
-                    servings_left=item.servings.left,
-                    is_available=item.is_available,
-                )
-                for item in menu.items
-            ],
-            total=menu.total,
-            ingredient_translations=texts_answer(
-                (name for item in menu.items for name in item.ingredient_names), menu.translations
-            ),
-            facets={
-                name: [{"value": value, "count": count} for value, count in values]
-                for name, values in menu.facets.items()
-            },
-            next_cursor=str(end) if menu.items and end < menu.total else None,
+    return MenuSearchAnswer(
+        items=[
+            menu_product_answer(
+                item.product,
+                menu.bar.currency,
+                item.ingredient_names,
+                servings_left=item.servings.left,
+                is_available=item.is_available,
+            )
+            for item in menu.items
+        ],
+        total=menu.total,
+        ingredient_translations=texts_answer(
+            (name for item in menu.items for name in item.ingredient_names), menu.translations
         ),
-        index=found.index,
+        facets={
+            name: [{"value": value, "count": count} for value, count in values]
+            for name, values in menu.facets.items()
+        },
+        next_cursor=str(end) if menu.items and end < menu.total else None,
     )
-    return compress_public(request, answer)
