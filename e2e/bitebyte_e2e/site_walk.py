@@ -53,6 +53,8 @@ _AXE = """async (only) => {
 _WIDER = """(percent) => {
   const root = document.documentElement;
   root.style.fontSize = `${percent}%`;
+  const sizePx = parseFloat(getComputedStyle(document.body).fontSize);
+  if (Math.abs(sizePx - 0.16 * percent) > 0.1) throw new Error(`The text is still ${sizePx} px.`);
   const outside = [...document.querySelectorAll("main *, header *, nav *")].filter((element) => {
     const { left, right } = element.getBoundingClientRect();
     return right > root.clientWidth + 1 || left < -1;

@@ -27,7 +27,7 @@ export function Brand() {
           strokeLinejoin="round"
         />
       </svg>
-      BiteByte
+      <span className={styles.name}>BiteByte</span>
     </Link>
   );
 }
