@@ -19,6 +19,7 @@ from bitebyte import __version__
 from bitebyte.api.admin.app import create_admin_app
 from bitebyte.api.metrics_page import MetricsPage
 from bitebyte.config import NodeConfig
+from bitebyte.main.allocator import return_large_blocks
 from bitebyte.main.backup_keeper import BackupPlan, keeping_backups
 from bitebyte.main.certificates import LOOK_EVERY_S, Certificates, renewing
 from bitebyte.main.database_watch import watching_database
@@ -308,6 +309,7 @@ def _backup_plan(config: NodeConfig) -> BackupPlan | None:
 
 
 def _settle_memory() -> None:
+    return_large_blocks()
     gc.unfreeze()  # a former member's, too, may be forgotten now
     gc.collect()
     gc.freeze()

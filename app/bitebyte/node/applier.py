@@ -37,6 +37,10 @@ FLUSH_INTERVAL_S = 0.1
 """Time between flushes when nobody asks for one: larger batches cost less CPU, and a crash only
 means that so much log is applied again."""
 
+FLUSH_ENTRIES_MAX = 160
+"""So many are flushed without waiting: half a megabyte. Larger flushes hold the loop, and their
+buffers stay in the process's memory."""
+
 DIRTY_ROWS_MAX = 20_000
 """Rows that may wait for a flush. Above it applying pauses until the database catches up."""
 
@@ -269,6 +273,8 @@ class Applier:
             self.pace.note_applied(self.applied_index - before)
             self._on_events(events)
             self._flush_needed.set()
+            if len(self._unflushed) >= FLUSH_ENTRIES_MAX:
+                self.want_flush()
             self.applied.advance(self.applied_index)
             self._on_progress()
             self._meter.note_pump(self.applied_index - before, self._pumped_s)
