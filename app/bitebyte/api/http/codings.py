@@ -37,12 +37,20 @@ def takes(accept_encoding: str, coding: Coding) -> bool:
     return re.fullmatch(r"q=0(\.0*)?", weights.get(coding, otherwise)) is None
 
 
+def takes_gzip(request: Request) -> bool:
+    """Whether its answer may be compressed."""
+    return takes(request.headers.get("accept-encoding", ""), "gzip")
+
+
+def _compress(body: bytes | memoryview) -> bytes:
+    return gzip.compress(body, GZIP_LEVEL, mtime=0)
+
+
 def compress_public(request: Request, answer: Answer) -> Answer:
-    """`answer`, compressed if the client takes that. Its tag stays: it names what is said, and no
-    ranges of bytes are served."""
+    """`answer`, compressed if the client takes that."""
     answer.headers["Vary"] = "Accept-Encoding"
-    if answer.body and takes(request.headers.get("accept-encoding", ""), "gzip"):
-        answer.body = gzip.compress(answer.body, GZIP_LEVEL, mtime=0)
+    if takes_gzip(request):
+        answer.body = _compress(answer.body)
         answer.headers.update({"Content-Encoding": "gzip", "Content-Length": str(len(answer.body))})
     return answer
 
@@ -64,7 +72,7 @@ class PublicBodies:
             return body
         body = msgspec.json.encode(content())
         if is_gzip:
-            body = gzip.compress(body, GZIP_LEVEL, mtime=0)
+            body = _compress(body)
         self._bodies[key] = body
         self._bytes_left -= len(body)
         while self._bytes_left < 0:

@@ -6,7 +6,7 @@ from fastapi import Header, Query, Request, Response
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.answers import INDEX_HEADER, JsonAnswer
-from bitebyte.api.http.codings import takes
+from bitebyte.api.http.codings import takes_gzip
 from bitebyte.api.http.deps import PublicRead, WithState
 from bitebyte.api.http.entity_tags import is_known
 from bitebyte.api.http.responses import ETAG_DOC
@@ -104,7 +104,7 @@ async def get_menu(
     }
     if if_none_match is not None and is_known(if_none_match, menu.etag):
         return Response(status_code=304, headers=headers)
-    is_gzip = takes(request.headers.get("accept-encoding", ""), "gzip")
+    is_gzip = takes_gzip(request)
     if is_gzip:
         headers["Content-Encoding"] = "gzip"
     body = state.bodies.body(menu.etag, lambda: menu_answer(menu), is_gzip=is_gzip)

@@ -93,7 +93,7 @@ class Bars:
 
     async def business_days(self, bar_id: str) -> BusinessDays:
         """When the days of the bar begin, as of now."""
-        row = self._backend.node.row_in_memory(Key(BusinessDays.KIND, (bar_id,)))
+        row = self._backend.node.row_in_memory(BusinessDays.at(bar_id))
         if isinstance(row, BusinessDays):
             return row
         return (await self.business_days_of((bar_id,)))[bar_id]
