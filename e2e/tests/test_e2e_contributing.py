@@ -13,6 +13,13 @@ from bitebyte_e2e.walkthrough import REPOSITORY
 
 CONTRIBUTING = REPOSITORY / "CONTRIBUTING.md"
 DOCS = REPOSITORY / "docs"
+BENCHMARKS = (
+    "PYTHONPATH=e2e .venv/bin/python -m bench.waterfall --beside ../earlier",
+    "PYTHONPATH=e2e .venv/bin/python -m bench.reads --seconds 2",
+    "PYTHONPATH=e2e .venv/bin/python -m bench.listeners --events 10",
+    "PYTHONPATH=e2e .venv/bin/python -m bench.large",
+    "PYTHONPATH=e2e .venv/bin/python -m bench.phone",
+)
 
 
 @pytest.fixture
@@ -68,8 +75,8 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
         (CONTRIBUTING, "make pages", "--dry-run"),
         (REPOSITORY / "README.md", "make images", "--dry-run"),
         (DOCS / "benchmarks.md", "make bench", "--dry-run"),
-        (DOCS / "benchmarks.md", "PYTHONPATH=e2e .venv/bin/python -m bench.large", "--help"),
-        (DOCS / "benchmarks.md", "PYTHONPATH=e2e .venv/bin/python -m bench.phone", "--help"),
+        (DOCS / "benchmarks.md", "make profile", "--dry-run"),
+        *((DOCS / "benchmarks.md", command, "--help") for command in BENCHMARKS),
         (
             *(DOCS / "benchmarks.md", ".venv/bin/pytest -s e2e/apiserver/measure_many_bars.py"),
             "--collect-only",
