@@ -1,6 +1,6 @@
 """All HTTP of one node in one ASGI callable."""
 
-from functools import cache, partial
+from functools import cache
 from pathlib import Path
 from typing import Any
 
@@ -22,11 +22,10 @@ from bitebyte.api.http.problems import add_exception_handlers
 from bitebyte.api.http.request_meter import IS_SITE, RequestMeter
 from bitebyte.api.http.request_traces import RequestTraces
 from bitebyte.api.http.route import BASE_PATH
-from bitebyte.api.http.settings import ApiSettings
-from bitebyte.api.http_protocol import CONNECTIONS_MAX, NodeHttpProtocol
-from bitebyte.api.idle_connections import IdleConnections
+from bitebyte.api.http.settings import CONNECTIONS_MAX, ApiSettings
 from bitebyte.api.openapi import build_api, openapi_document
 from bitebyte.api.site import Site, load_site
+from bitebyte.api.wire.options import protocol_options
 from bitebyte.node.node import Node
 from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.backend import Backend
@@ -44,26 +43,28 @@ class App:
     browsers that watch."""
 
     def __init__(
-        self, edge: Edge, orders: HotOrders, streams: OpenStreams, services: Services
+        self,
+        edge: Edge,
+        orders: HotOrders,
+        reads: HotReads,
+        streams: OpenStreams,
+        services: Services,
     ) -> None:
         self.requests = edge.meter
         self.order_meter = services.order_meter
         self._outermost = edge
         self._orders = orders
+        self._reads = reads
         self._streams = streams
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         await self._outermost(scope, receive, send)
 
-    def http_protocol(self, *, connections_max: int = CONNECTIONS_MAX) -> Any:
-        """For the `uvicorn.Config(http=...)` of one server: serves the same, ordinary orders
-        faster, on so many connections at a time."""
-        return partial(
-            NodeHttpProtocol,
-            orders=self._orders,
-            edge=self._outermost,
-            idle=IdleConnections(),
-            connections_max=connections_max,
+    def server_options(self, *, connections_max: int = CONNECTIONS_MAX) -> dict[str, Any]:
+        """For the `uvicorn.Config` of one server: it serves the same, what is ordinary faster, on
+        so many connections at a time."""
+        return protocol_options(
+            self._outermost, self._orders, self._reads, connections_max=connections_max
         )
 
     @property
@@ -127,7 +128,7 @@ def create_app(
         traces=None if tracer is None else RequestTraces(tracer),
         meter=RequestMeter(metrics.requests, api.router.routes),
     )
-    return App(edge, hot_orders, streams, services)
+    return App(edge, hot_orders, hot_reads, streams, services)
 
 
 @cache

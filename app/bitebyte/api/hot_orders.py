@@ -13,10 +13,10 @@ from typing import Annotated, Final
 
 import msgspec
 
-from bitebyte.api.http.answers import etag_of_version
+from bitebyte.api.http.answers import RawAnswer, answer_of, etag_of_version
 from bitebyte.api.http.cookies import cookie_value, index_cookie, session_cookie_name
 from bitebyte.api.http.cross_site import refuse_cross_site
-from bitebyte.api.http.errors import Problem, problem_of_denied, problem_of_node_error
+from bitebyte.api.http.errors import problem_of_denied, problem_of_node_error
 from bitebyte.api.http.headers import Header
 from bitebyte.api.http.idempotency import IDEMPOTENCY_KEY
 from bitebyte.api.http.settings import ApiSettings
@@ -76,10 +76,6 @@ class Recognised(msgspec.Struct, gc=False):
     has_cookie: bool
 
 
-Answer = tuple[int, list[Header], bytes]
-"""Status, headers and body."""
-
-
 class HotOrders:
     """Recognises ordinary orders and answers them; who asks sends the rest the long way."""
 
@@ -88,6 +84,14 @@ class HotOrders:
         self._is_secure = settings.cookie_secure
         self._cookie_name = session_cookie_name(is_secure=settings.cookie_secure)
         self._cluster_id = cluster_id
+
+    def has_no_room_for(self, path: str) -> bool:
+        """Whether a POST to it is an order that would be refused as one too many, whoever asks."""
+        return self._services.ordering.admission.is_full and _PATH.fullmatch(path) is not None
+
+    def turn_away(self, request_id: str) -> RawAnswer:
+        """The answer to such an order."""
+        return answer_of(problem_of_node_error(self._services.ordering.turn_away(), request_id))
 
     def recognise(self, path: str, raw_headers: Sequence[Header]) -> Recognised | None:
         """An ordinary order by its path (without a query) and headers (lower-case names)."""
@@ -130,7 +134,7 @@ class HotOrders:
 
     async def answer(
         self, recognised: Recognised, lines: tuple[OrderLineInput, ...], request_id: str
-    ) -> Answer:
+    ) -> RawAnswer:
         """Places the order. Status, headers and body as the long way would answer."""
         try:
             placed = await self._services.ordering.place(
@@ -194,18 +198,13 @@ def decode_lines(body: bytes) -> tuple[OrderLineInput, ...] | None:
         or body.count(b'"note"') != notes
     ):
         return None
-    inputs = list[OrderLineInput]()
+    inputs: list[OrderLineInput] = []
     for line in lines:
         note = "" if line.note is msgspec.UNSET else line.note
         if not is_id(line.product_id) or (note and not _is_plain(note)):
             return None
         inputs.append(OrderLineInput(line.product_id, line.quantity, note))
     return tuple(inputs)
-
-
-def answer_of(sent: Problem) -> Answer:
-    """An error as an answer."""
-    return sent.status, [(b"content-length", b"%d" % len(sent.body)), *sent.headers], sent.body
 
 
 def _is_plain(note: str) -> bool:

@@ -16,10 +16,9 @@ from bitebyte.api.app import App
 from bitebyte.api.health import health_without_member
 from bitebyte.api.http.edge import send_problem
 from bitebyte.api.http.errors import problem
-from bitebyte.api.http.settings import STREAMS_MAX
-from bitebyte.api.http_protocol import CONNECTIONS_MAX
+from bitebyte.api.http.settings import CONNECTIONS_MAX, STREAMS_MAX
 from bitebyte.config import Address, NodeConfig
-from bitebyte.main.tls_door import TlsDoor, ToHttps
+from bitebyte.main.door import Door, ToHttps
 from bitebyte.transport import RenewedTls
 
 HTTP_BACKLOG: Final = 1024
@@ -78,12 +77,12 @@ class HttpServer(Server):
 
     def __init__(self, app: App, tls: RenewedTls | None = None) -> None:
         self._tls = None if tls is None else tls.server_context
-        self._door: TlsDoor | None = None
+        self._door: Door | None = None
         super().__init__(
             uvicorn.Config(
                 app if tls is None else ToHttps(app),
                 loop="none",
-                http=app.http_protocol(connections_max=_connections_max()),
+                **app.server_options(connections_max=_connections_max()),
                 ws="none",
                 lifespan="off",
                 log_config=None,
@@ -102,14 +101,11 @@ class HttpServer(Server):
         return self._tls
 
     async def startup(self, sockets: list[socket.socket] | None = None) -> None:
-        """With TLS the door accepts, and not the event loop, which would take no plain HTTP."""
-        if self._tls is None:
-            await super().startup(sockets)
-            return
+        """The door accepts, and not the event loop."""
         await super().startup([])
         assert sockets is not None, "this node listens before it serves"
         for listening in sockets:
-            self._door = TlsDoor(listening, self._tls, self._new_protocol)
+            self._door = Door(listening, self._tls, self._new_protocol)
             self.servers.append(cast("asyncio.Server", self._door))
 
     async def last_call(self, listening: socket.socket | None) -> None:
@@ -121,7 +117,7 @@ class HttpServer(Server):
         for server in self.servers:
             server.close()
         if listening is not None:
-            await self._take_waiting(listening)
+            self._take_waiting(listening)
         loop = asyncio.get_running_loop()
         until_s = loop.time() + HTTP_SHUTDOWN_S
         answered = -1
@@ -134,7 +130,7 @@ class HttpServer(Server):
         is_greeting = self._door is not None and self._door.is_greeting
         return is_greeting or answered != self.server_state.total_requests
 
-    async def _take_waiting(self, listening: socket.socket) -> None:
+    def _take_waiting(self, listening: socket.socket) -> None:
         """What waits in the queue of an address is refused without an answer when it is closed."""
         waiting = list[socket.socket]()
         listening.setblocking(False)
@@ -142,12 +138,11 @@ class HttpServer(Server):
             while True:
                 waiting.append(listening.accept()[0])
         listening.close()
-        loop = asyncio.get_running_loop()
         for connected in waiting:
-            if self._door is not None:
+            if self._door is None:
+                connected.close()  # it ends before it has begun to serve
+            else:
                 self._door.greet(connected)
-                continue
-            await loop.connect_accepted_socket(self._new_protocol, connected)
 
     def _new_protocol(self) -> asyncio.Protocol:
         """As uvicorn makes them for whoever connects."""

@@ -47,9 +47,15 @@ DIRTY_ROWS_MAX = 20_000
 FLUSH_TIMEOUT_S = 30.0
 """A flush that takes longer means a database that no longer writes: the member ends."""
 
-ENTRIES_PER_TURN_MAX = 256
-"""Entries applied before the loop may turn: some milliseconds at most, so that ticks and
-heartbeats stay on time while a long log is applied again."""
+ENTRIES_PER_TURN_MAX = 32
+"""Entries applied before the loop may turn: with their answers some ten milliseconds, so that
+heartbeats and refusals stay on time under any load."""
+
+SHORT_QUEUE_TURNS_MAX = 3
+"""A queue of so many turns is no backlog, and is applied in one."""
+
+ENTRIES_READ_AHEAD_MAX = 256
+"""Queued entries whose rows one read brings."""
 
 HASH_HISTORY_ENTRIES = 10_000
 """State hashes kept for comparison between nodes."""
@@ -168,18 +174,19 @@ class Applier:
 
     async def load_rows(self, keys: Collection[Key]) -> dict[Key, Entity]:
         """The rows as of `applied_index`; absent ones left out."""
-        missing = frozenset(key for key in keys if not self.rows.is_loaded(key))
-        found: Mapping[Key, Entity] = {}
-        if missing:
-            self._meter.metrics.row_loads.inc()
-            in_memory = self.rows  # a snapshot that is installed meanwhile brings others
-            ticket = in_memory.begin_load(missing)
-            try:
-                found = await self._storage.load(missing)
-            except BaseException:
-                in_memory.abandon_load(ticket)
-                raise
-            in_memory.end_load(ticket, found)
+        try:
+            return {key: row for key in keys if (row := self.rows.get(key)) is not None}
+        except NotLoaded:
+            missing = frozenset(key for key in keys if not self.rows.is_loaded(key))
+        self._meter.metrics.row_loads.inc()
+        in_memory = self.rows  # a snapshot that is installed meanwhile brings others
+        ticket = in_memory.begin_load(missing)
+        try:
+            found = await self._storage.load(missing)
+        except BaseException:
+            in_memory.abandon_load(ticket)
+            raise
+        in_memory.end_load(ticket, found)
         rows: dict[Key, Entity] = {}
         for key in keys:
             row = self.rows.peek(key) if self.rows.is_loaded(key) else found.get(key)
@@ -255,7 +262,8 @@ class Applier:
         wanted: frozenset[Key] = frozenset()
         before = self.applied_index
         self._pumped_s = self._meter.now_s()
-        budget = ENTRIES_PER_TURN_MAX
+        is_short = len(self._queue) <= SHORT_QUEUE_TURNS_MAX * ENTRIES_PER_TURN_MAX
+        budget = len(self._queue) if is_short else ENTRIES_PER_TURN_MAX
         while self._queue and budget and self.rows.dirty_count < DIRTY_ROWS_MAX:
             try:
                 self._apply_one(self._queue[0], events)
@@ -296,7 +304,7 @@ class Applier:
         try:
             if wanted:
                 keys = set(wanted)
-                for entry in islice(self._queue, ENTRIES_PER_TURN_MAX):
+                for entry in islice(self._queue, ENTRIES_READ_AHEAD_MAX):
                     command = self._decode(entry)
                     if command is not None:
                         keys |= needs(self.rows, command[3])

@@ -262,7 +262,7 @@ class NodeLoop:
         self._is_tick_due = True
         self._tick_count += 1
         now_s = loop.time()
-        self.barriers.retry_old(now_s)
+        self.barriers.tick(now_s)
         if self._tick_count % self.options.housekeeping_ticks == 0:
             self.proposals.expire(now_s)
             self.keeper.keep(applied_term=self._applied_term)

@@ -126,7 +126,7 @@ class NodeMeter:
     def note_answer(self, command: AnyCommand, times: ProposalTimes, result: Result) -> None:
         """The caller goes on with the outcome."""
         outcome = "accepted" if isinstance(result, Accepted) else "refused"
-        self.metrics.proposals.at(_kind_of(command), outcome).inc()
+        self.metrics.proposals.at(HANDLINGS[type(command)].area, outcome).inc()
         answered_s = self.now_s()
         reached_s = (
             times.handed_on_s,
@@ -142,10 +142,10 @@ class NodeMeter:
             before_s = at_s
         self.metrics.proposal_duration.observe(answered_s - times.proposed_s)
 
-    def note_no_answer(self, command: AnyCommand, error: BaseException) -> None:
+    def note_no_answer(self, kind: type[AnyCommand], error: BaseException) -> None:
         """The caller goes on without one, or has left."""
         outcome = _ERROR_OUTCOMES.get(type(error), "unknown")
-        self.metrics.proposals.at(_kind_of(command), outcome).inc()
+        self.metrics.proposals.at(HANDLINGS[kind].area, outcome).inc()
 
     def note_pump(self, entries: int, began_s: float) -> None:
         """So many entries were applied in one go."""
@@ -219,7 +219,3 @@ class NodeMeter:
         sent_s = self._heartbeats.pop(peer_id, None)
         if sent_s is not None:
             self.peers.round_trip.at(name).observe(self.now_s() - sent_s)
-
-
-def _kind_of(command: AnyCommand) -> str:
-    return HANDLINGS[type(command)].area

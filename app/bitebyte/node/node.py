@@ -9,7 +9,6 @@ from bitebyte.domain.cluster.roster import Cluster
 from bitebyte.domain.commands import HANDLINGS, AnyCommand, level_of
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.node.administration import MemberAdministration
-from bitebyte.node.barrier import wait_for_barrier
 from bitebyte.node.entry_traces import EntryTraces
 from bitebyte.node.loop import NodeLoop
 from bitebyte.node.membership import role_name
@@ -121,7 +120,7 @@ class Node:
             else:
                 proposed = await traces.proposals.follow(span, proposal.sequence, proposal.future)
         except BaseException as error:
-            self.meter.note_no_answer(command, error)
+            self.meter.note_no_answer(type(command), error)
             raise
         self.meter.note_answer(command, proposal.times, proposed.result)
         return proposed
@@ -182,9 +181,9 @@ class Node:
         self._check_belongs()
         started_s = self._loop.now_s()
         with self.meter.reading():
-            future = self._loop.barriers.join()
+            future = self._loop.barriers.join(deadline_s=started_s + timeout_s)
             self._loop.schedule_turn()
-            index = await wait_for_barrier(future, timeout_s=timeout_s)
+            index = await future
             left_s = timeout_s - (self._loop.now_s() - started_s)
             await self.progress.wait_applied(index, timeout_s=left_s)
         return index

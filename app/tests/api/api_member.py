@@ -75,7 +75,7 @@ async def serving(member: OpenMember) -> AsyncGenerator[str]:
             member.app,
             port=0,
             loop="none",
-            http=member.app.http_protocol(),
+            **member.app.server_options(),
             ws="none",
             lifespan="off",
             log_config=None,

@@ -10,10 +10,12 @@ from collections.abc import AsyncGenerator
 from urllib.parse import urlsplit
 
 import pytest
+import uvloop
 from api_scene import BarScene, order
+from member_waiting import until
 
-from bitebyte.api import http_protocol
 from bitebyte.api.http import route
+from bitebyte.api.wire import http_protocol
 from bitebyte.config import Address
 from bitebyte.main import OpenMember, listeners
 
@@ -268,3 +270,24 @@ async def test_a_body_may_take_its_time_as_long_as_it_comes(
                 writer.write(b"%x\r\n%s\r\n" % (bytes_each, b" " * bytes_each))
                 await asyncio.sleep(0.01)  # a slow line
         assert (await answer).startswith(b"HTTP/1.1 %d " % status)
+
+
+async def test_a_crowd_is_let_in_within_a_few_turns_of_the_loop(member: OpenMember) -> None:
+    """Under load a turn takes ten milliseconds and more. On uvloop, as a node runs."""
+    assert await asyncio.to_thread(uvloop.run, let_in_of(200, member)) == 200
+
+
+async def let_in_of(crowd: int, member: OpenMember) -> int:
+    server = listeners.HttpServer(member.app)
+    with contextlib.ExitStack() as stack:
+        listening = stack.enter_context(listeners.listen(Address(host="127.0.0.1", port=0)))
+        serving = asyncio.create_task(server.serve(sockets=[listening]))
+        await until(lambda: server.started, "the server")
+        for _ in range(crowd):
+            stack.enter_context(socket.create_connection(listening.getsockname()))
+        for _ in range(20):
+            await asyncio.sleep(0)
+        let_in = len(server.server_state.connections)
+        server.should_exit = True
+        await serving
+    return let_in

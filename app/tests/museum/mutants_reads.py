@@ -30,7 +30,7 @@ MUTANTS = (
     mutant(
         "a read joins a round that began before it",
         "etcd-io/raft PR #397",
-        Edit(ReadBarriers.ask, "self._gathering = None\n", "pass\n"),
+        Edit(ReadBarriers.ask, "self._gathering = []\n", "pass\n"),
     ),
     # The commit index of a new leader may be behind what its predecessor has confirmed.
     mutant(

@@ -8,6 +8,7 @@ from starlette.responses import Response
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.errors import Problem
+from bitebyte.api.http.headers import Header
 from bitebyte.api.schemas.shortages import ShortageAnswer
 
 INDEX_HEADER: Final = "BiteByte-Index"
@@ -103,16 +104,22 @@ class NoContent(Response):
         self.written_index: int | None = index
 
 
+RawAnswer = tuple[int, list[Header], bytes]
+"""Status, headers and body, for the short way."""
+
+
+def answer_of(sent: Problem) -> RawAnswer:
+    """An error as an answer."""
+    return sent.status, [(b"content-length", b"%d" % len(sent.body)), *sent.headers], sent.body
+
+
 class ProblemResponse(Response):
     """An error as a Starlette response."""
 
     def __init__(self, problem: Problem) -> None:
         super().__init__(problem.body, status_code=problem.status)
         # As raw pairs: the problem says all headers itself, the content type among them.
-        self.raw_headers = [
-            (b"content-length", b"%d" % len(problem.body)),
-            *problem.headers,
-        ]
+        _, self.raw_headers, _ = answer_of(problem)
 
 
 def etag_of_version(version: int) -> str:

@@ -7,6 +7,7 @@ import gzip
 import re
 from collections import OrderedDict
 from collections.abc import Callable
+from functools import lru_cache
 from typing import Final, Literal, TypeVar
 
 import msgspec
@@ -24,6 +25,7 @@ BODIES_BYTES_MAX: Final = 4 * 1024 * 1024
 Answer = TypeVar("Answer", bound=Response)
 
 
+@lru_cache(maxsize=16)  # browsers have a handful of ways to say it
 def takes(accept_encoding: str, coding: Coding) -> bool:
     """Whether a client with this header reads `coding`: `q=0` means that it does not.
 

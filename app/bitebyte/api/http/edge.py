@@ -5,8 +5,8 @@ headers, the log index, no body for HEAD. An exception that nobody foresaw becom
 that tells nothing but its request id, and a log line that tells all.
 """
 
-import secrets
-from collections.abc import Callable
+import os
+from collections.abc import Callable, Iterable
 from typing import Final
 from urllib.parse import unquote_to_bytes
 
@@ -33,6 +33,7 @@ LIST_PARAMETERS: Final = frozenset({"tag", "without"})
 API_PREFIX: Final = "/api/"
 HEALTH_PATHS: Final = frozenset({"/livez", "/readyz"})
 
+_CLOSE: Final = (b"connection", b"close")
 _EVENT_STREAM: Final = (b"content-type", b"text/event-stream; charset=utf-8")
 
 log = structlog.get_logger()
@@ -49,7 +50,7 @@ class Edge:
         applied_index: Callable[[], int],
         meter: RequestMeter | None = None,
         is_leaving: Callable[[], bool] = lambda: False,
-        new_request_id: Callable[[], str] = lambda: secrets.token_hex(8),
+        new_request_id: Callable[[], str] = lambda: os.urandom(8).hex(),
         traces: RequestTraces | None = None,
     ) -> None:
         """While `is_leaving`, every answer is the last one on its connection: clients connect
@@ -58,6 +59,7 @@ class Edge:
         self._inner = inner
         self.meter = meter or RequestMeter(RequestMetrics(Registry()), ())
         self._common_headers = common_headers
+        self._common_lines = _lines_of(common_headers)
         self._applied_index = applied_index
         self.is_leaving = is_leaving
         self.new_request_id = new_request_id
@@ -118,14 +120,32 @@ class Edge:
         """The headers of an answer with those that every answer has."""
         finished = [*headers, *self._common_headers, (b"x-request-id", request_id.encode())]
         if self.is_leaving():
-            finished.append((b"connection", b"close"))
+            finished.append(_CLOSE)
         if scope["path"].startswith(API_PREFIX):
-            names = {name for name, _ in headers}
-            if b"bitebyte-index" not in names:
-                finished.append((b"bitebyte-index", b"%d" % self._applied_index()))
-            if b"cache-control" not in names:
-                finished.append((b"cache-control", b"no-store"))
+            finished += self._missing_in_api(headers)
         return finished
+
+    def api_head(self, headers: list[Header], request_id: str, *, is_last: bool) -> bytes:
+        """The same for an answer of the API, as it is sent between status line and body. No value
+        is looked at, so none may be a client's word."""
+        own = headers + self._missing_in_api(headers)
+        if is_last:
+            own.append(_CLOSE)
+        lines = (_lines_of(own), self._common_lines, request_id.encode())
+        return b"%b\r\n%b\r\nx-request-id: %b\r\n\r\n" % lines
+
+    def _missing_in_api(self, headers: list[Header]) -> list[Header]:
+        named = dict(headers)
+        missing: list[Header] = []
+        if b"bitebyte-index" not in named:
+            missing.append((b"bitebyte-index", b"%d" % self._applied_index()))
+        if b"cache-control" not in named:
+            missing.append((b"cache-control", b"no-store"))
+        return missing
+
+
+def _lines_of(headers: Iterable[Header]) -> bytes:
+    return b"\r\n".join(map(b": ".join, headers))
 
 
 class _Answer:

@@ -3,6 +3,7 @@ never becomes a series."""
 
 import time
 from collections.abc import Iterable
+from functools import cache
 from typing import Any, Final
 
 from fastapi.routing import APIRoute
@@ -11,6 +12,7 @@ from starlette.types import Scope
 
 from bitebyte.api.http.request_traces import METHODS
 from bitebyte.telemetry.catalogue.requests import RequestMetrics
+from bitebyte.telemetry.registry import Counter, Histogram
 
 UNMATCHED: Final = "unmatched"
 SITE: Final = "/{path}"
@@ -36,6 +38,8 @@ class RequestMeter:
         """Requests that are being answered, streams included."""
         self._durations = metrics.duration
         self._responses = metrics.responses
+        self._series_of = cache(self._find_series)
+        """Bounded as the series are."""
         for route in routes:
             if isinstance(route, APIRoute):
                 for method in sorted(route.methods or ()):
@@ -44,10 +48,14 @@ class RequestMeter:
     def note_answer(self, method: str, route: str, status: int, began_s: float) -> None:
         """An answer was sent, or begun if it is a stream's."""
         method = method if method in METHODS else _OTHER_METHOD
+        count, duration = self._series_of(method, route, status)
+        count.inc()
+        duration.observe(self.now_s() - began_s)
+
+    def _find_series(self, method: str, route: str, status: int) -> tuple[Counter, Histogram]:
         kind = "site" if route == SITE else "read" if method in ("GET", "HEAD") else "write"
-        self._responses.at(kind, str(status)).inc()
-        series = self._durations.at(method, route, f"{status // 100}xx")
-        series.observe(self.now_s() - began_s)
+        count = self._responses.at(kind, str(status))
+        return count, self._durations.at(method, route, f"{status // 100}xx")
 
 
 def route_of(scope: Scope) -> str:

@@ -4,6 +4,10 @@ from typing import Final
 
 import msgspec
 
+CONNECTIONS_MAX: Final = 12_000
+"""Two for each event stream that a node serves. Each takes 8 KiB while nothing happens. One more
+takes the place of the one that has been idle for longest, if there is any."""
+
 STREAMS_MAX: Final = 6_000
 """Each is a connection and 17 KiB; together they take about what a node needs without them."""
 

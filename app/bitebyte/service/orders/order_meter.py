@@ -1,13 +1,12 @@
 """Counts orders where their clients are answered: once, whatever becomes of the entry elsewhere."""
 
-import contextlib
 import time
 from collections import deque
-from collections.abc import Generator
 from typing import Final
 
 from bitebyte.domain.orders.order import Order
-from bitebyte.node.types import NodeError, OutcomeUnknown
+from bitebyte.node.types import OutcomeUnknown
+from bitebyte.service.kernel.backend import Done
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.telemetry.catalogue.orders import ORDER_OUTCOMES, OrderMetrics
 
@@ -16,16 +15,11 @@ CONFIRMED_MAX: Final = 4096
 busy night. Of more the newest are looked for."""
 
 
-class Attempt:
-    """One request to order, until it is answered."""
-
-    outcome = "failed"
-
-
 class OrderMeter:
     """For one node."""
 
     def __init__(self, metrics: OrderMetrics) -> None:
+        self.now_s = time.perf_counter
         self._metrics = metrics
         self._series = {
             outcome: (metrics.orders.at(outcome), metrics.order_duration.at(outcome))
@@ -33,29 +27,22 @@ class OrderMeter:
         }
         self._confirmed = deque[tuple[int, str]](maxlen=CONFIRMED_MAX)
 
-    @contextlib.contextmanager
-    def placing(self) -> Generator[Attempt]:
-        """Around a request to order; `note_placed` says that it was."""
-        attempt, began_s = Attempt(), time.perf_counter()
-        try:
-            yield attempt
-        except Denied as denied:
-            attempt.outcome = _outcome_of(denied)
-            raise
-        except NodeError as error:
-            attempt.outcome = "unknown" if isinstance(error, OutcomeUnknown) else "failed"
-            raise
-        finally:
-            count, duration = self._series[attempt.outcome]
-            count.inc()
-            duration.observe(time.perf_counter() - began_s)
-
-    def note_placed(self, attempt: Attempt, order: Order, index: int, *, is_replay: bool) -> None:
+    def note_placed(self, placed: Done[Order], began_s: float) -> None:
         """The guest is told so now."""
-        self._confirmed.append((index, order.id))
-        attempt.outcome = "duplicate" if is_replay else "accepted"
-        if not is_replay:
+        order = placed.value
+        self._confirmed.append((placed.index, order.id))
+        self._count("duplicate" if placed.is_replay else "accepted", began_s)
+        if not placed.is_replay:
             self._metrics.order_value.at(order.currency).inc(order.total_minor)
+
+    def note_not_placed(self, error: BaseException, began_s: float) -> None:
+        """The guest is told this instead, or has left."""
+        self._count(_outcome_of(error), began_s)
+
+    def _count(self, outcome: str, began_s: float) -> None:
+        count, duration = self._series[outcome]
+        count.inc()
+        duration.observe(self.now_s() - began_s)
 
     def take_confirmed(self, *, through_index: int) -> list[str]:
         """The ids of orders that guests were told are placed, at that index of the log or before.
@@ -76,7 +63,9 @@ class OrderMeter:
         self._metrics.recalls.at(order.history[-2].status).inc()
 
 
-def _outcome_of(denied: Denied) -> str:
-    if denied.is_replay:
+def _outcome_of(error: BaseException) -> str:
+    if not isinstance(error, Denied):
+        return "unknown" if isinstance(error, OutcomeUnknown) else "failed"
+    if error.is_replay:
         return "duplicate"
-    return "rejected_stock" if denied.code == "insufficient_stock" else "rejected_invalid"
+    return "rejected_stock" if error.code == "insufficient_stock" else "rejected_invalid"

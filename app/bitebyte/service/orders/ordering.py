@@ -2,7 +2,7 @@
 
 import hashlib
 from collections.abc import Awaitable, Callable, Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Final
 
@@ -15,11 +15,13 @@ from bitebyte.domain.orders.recalling import RecallOrder
 from bitebyte.domain.orders.status import RECALLS, StockEffect, recall_effect
 from bitebyte.domain.people.accounts import Account
 from bitebyte.domain.people.bar import Bar
+from bitebyte.node.types import Overloaded
 from bitebyte.repository.types import Page
 from bitebyte.service.kernel.backend import Backend, Done
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.kernel.reading import At, Consistency, ReadIntent
+from bitebyte.service.orders.admission import Admission
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.people.bars import Bars
 from bitebyte.service.people.business_days import business_day, minute_of_week
@@ -43,6 +45,7 @@ class Ordering:
     _backend: Backend
     _bars: Bars
     _meter: OrderMeter
+    admission: Admission = field(default_factory=Admission)
 
     async def place(
         self, caller: Caller, bar: Bar, lines: tuple[OrderLineInput, ...], *, idempotency_key: str
@@ -50,9 +53,12 @@ class Ordering:
         """Reserves all that the lines need, or nothing. Prices are the menu's.
 
         Raises Denied `product_not_available`, `insufficient_stock`, `invalid_order` or
-        `idempotency_key_reused`.
+        `idempotency_key_reused`; Overloaded if too many wait already.
         """
-        with self._meter.placing() as attempt:
+        if self.admission.is_full:
+            raise self.turn_away()
+        began_s, ticket = self._meter.now_s(), self.admission.enter()
+        try:
             days = await self._bars.business_days(bar.id)
             now_ms = self._backend.now_ms()
             placed = await self._backend.propose(
@@ -67,8 +73,20 @@ class Ordering:
                     minute_of_week=minute_of_week(now_ms, bar.timezone),
                 ),
             )
-            self._meter.note_placed(attempt, placed.value, placed.index, is_replay=placed.is_replay)
+        except BaseException as error:
+            self._meter.note_not_placed(error, began_s)
+            raise
+        finally:
+            self.admission.leave(ticket)
+        self._meter.note_placed(placed, began_s)
         return placed
+
+    def turn_away(self) -> Overloaded:
+        """Counts an order for which there is no room, and says so."""
+        error = Overloaded("too many orders are waiting already")
+        self._meter.note_not_placed(error, self._meter.now_s())
+        self._backend.node.meter.note_no_answer(PlaceOrder, error)
+        return error
 
     async def one(self, caller: Caller, order_id: str, intent: ReadIntent) -> At[SeenOrder]:
         """An order of the caller, or of a bar where the caller works. Raises Denied

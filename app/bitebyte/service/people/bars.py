@@ -93,10 +93,9 @@ class Bars:
 
     async def business_days(self, bar_id: str) -> BusinessDays:
         """When the days of the bar begin, as of now."""
-        row = self._backend.node.row_in_memory(BusinessDays.at(bar_id))
-        if isinstance(row, BusinessDays):
-            return row
-        return (await self.business_days_of((bar_id,)))[bar_id]
+        key = BusinessDays.at(bar_id)
+        row = (await self._backend.node.rows((key,))).get(key)
+        return row if isinstance(row, BusinessDays) else BusinessDays(bar_id)
 
     async def business_days_of(self, bar_ids: Iterable[str]) -> dict[str, BusinessDays]:
         """The same for many bars, by id."""

@@ -38,11 +38,15 @@ class IdleConnections:
     """Those of one server. They are bounded by its bound on all connections."""
 
     def __init__(self) -> None:
-        self._longest_first: dict[IdleConnection, None] = {}
+        self._longest_first: dict[IdleConnection, float] = {}
 
-    def add(self, connection: IdleConnection) -> None:
+    def add(self, connection: IdleConnection, now_s: float) -> None:
         """From now on nothing is asked on it."""
-        self._longest_first[connection] = None
+        self._longest_first[connection] = now_s
+
+    def since_s(self, connection: IdleConnection) -> float | None:
+        """When it was added; None if it is in use."""
+        return self._longest_first.get(connection)
 
     def remove(self, connection: IdleConnection) -> None:
         """Something is, or it is gone."""

@@ -1,7 +1,8 @@
-"""The address of a site that has a certificate, for who speaks HTTPS and who does not.
+"""Accepts the connections of the site.
 
-An event loop takes either. Here the first byte decides, which stays unread: so whoever types the
-address without `https://` gets an answer, and not the beginning of a handshake.
+The event loop would accept one in each turn, so a busy node would keep newcomers waiting for
+seconds. It also takes either HTTP or HTTPS. Here the first byte decides, which stays unread: so
+whoever types the address without `https://` gets an answer, and not the beginning of a handshake.
 """
 
 import asyncio
@@ -60,14 +61,14 @@ def _is_from_here(scope: Scope) -> bool:
     return all(Address(host=host, port=0).is_loopback for host in hosts)
 
 
-class TlsDoor:
+class Door:
     """Accepts connections until it is closed, and gives each a protocol: behind TLS, or without it
     for whoever speaks plain HTTP. Has what uvicorn asks of a server."""
 
     def __init__(
         self,
         listening: socket.socket,
-        tls: ssl.SSLContext,
+        tls: ssl.SSLContext | None,
         new_protocol: Callable[[], asyncio.Protocol],
     ) -> None:
         self._loop = asyncio.get_running_loop()
@@ -104,7 +105,7 @@ class TlsDoor:
     def greet(self, connected: socket.socket) -> None:
         """Begins with a connection that was accepted."""
         connected.setblocking(False)
-        if len(self._greetings) >= GREETED_MAX:
+        if self._tls is not None and len(self._greetings) >= GREETED_MAX:
             next(iter(self._greetings)).cancel()
         greeting = self._loop.create_task(self._greet(connected))
         self._greetings[greeting] = None
@@ -126,6 +127,9 @@ class TlsDoor:
 
     async def _greet(self, connected: socket.socket) -> None:
         try:
+            if self._tls is None:
+                await self._loop.connect_accepted_socket(self._new_protocol, connected)
+                return
             async with asyncio.timeout(HANDSHAKE_S_MAX):
                 first = await self._first_byte(connected)
                 if first == _HANDSHAKE:

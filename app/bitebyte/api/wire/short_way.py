@@ -1,0 +1,216 @@
+"""Ordinary orders and reads, answered straight from the parser to the socket (decision 0011).
+
+`HotOrders` and `HotReads` say which those are. Everything else, and an order whose body turns out
+to be out of the ordinary, goes uvicorn's way, as if it had been there from the start. Both ways
+give the same answers, and tests compare them.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from functools import partial
+from http import HTTPStatus
+from typing import Any, Final, cast
+
+import structlog
+
+from bitebyte.api.hot_orders import (
+    BODY_BYTES_MAX,
+    ORDERS_ROUTE,
+    HotOrders,
+    Recognised,
+    decode_lines,
+)
+from bitebyte.api.hot_reads import HotReads, Read
+from bitebyte.api.http.answers import RawAnswer, answer_of
+from bitebyte.api.http.edge import Edge
+from bitebyte.api.http.errors import problem_of_denied, problem_of_unforeseen
+from bitebyte.api.http.route import BODY_TIMEOUT_S
+from bitebyte.api.wire.http_protocol import BoundedProtocol
+from bitebyte.api.wire.refusal_pace import RefusalPace
+from bitebyte.service.kernel.errors import Denied
+
+_STATUS_LINES: Final = {
+    status.value: f"HTTP/1.1 {status.value} {status.phrase}\r\n".encode() for status in HTTPStatus
+}
+
+log = structlog.get_logger()
+
+
+class _Exchange:
+    """A request on the short way. It stands where uvicorn keeps the one under way, so that a
+    pipelined one waits for it, a shutdown lets it finish, and a lost connection is noticed."""
+
+    response_complete = False
+    disconnected = False
+    keep_alive = True
+    body = b""
+
+    def __init__(
+        self, method: str, route: str, asked: Recognised | Read | None, edge: Edge
+    ) -> None:
+        self.method = method
+        self.route = route
+        self.asked = asked
+        """None: an order for which there is no room."""
+        self.began_s = edge.meter.now_s()
+        self.request_id = edge.new_request_id()
+
+    @property
+    def message_event(self) -> asyncio.Event:
+        """uvicorn wakes whoever waits for the body; nobody does here."""
+        return asyncio.Event()
+
+
+class ShortWayProtocol(BoundedProtocol):
+    """One connection of a node."""
+
+    def __init__(
+        self,
+        *args: Any,
+        edge: Edge,
+        orders: HotOrders,
+        reads: HotReads,
+        pace: RefusalPace,
+        **kwargs: Any,
+    ) -> None:
+        super().__init__(*args, **kwargs)
+        self._edge = edge
+        self._orders = orders
+        self._reads = reads
+        self._arriving: _Exchange | None = None
+        """From the end of its head to the end of its body."""
+        self._pace = pace
+        self._unwanted: _Exchange | None = None
+
+    def data_received(self, data: bytes) -> None:
+        super().data_received(data)
+        # After the parser, so that what is pipelined behind it waits like any other request.
+        if self._unwanted is not None:
+            exchange, self._unwanted = self._unwanted, None
+            refusal = self._orders.turn_away(exchange.request_id)
+            if delay_s := self._pace.take_delay_s(self.loop.time()):
+                self.loop.call_later(delay_s, self._finish, exchange, refusal)
+            else:
+                self._finish(exchange, refusal)
+
+    def _begin_request(self) -> None:
+        self._arriving = self._recognise()
+        if self._arriving is None:
+            super()._begin_request()
+
+    def _recognise(self) -> _Exchange | None:
+        parser: Any = self.parser
+        if (
+            not self._is_free()
+            or self._is_astray
+            or self.flow.write_paused
+            or self.expect_100_continue
+            or not self.url.isascii()
+            or parser.get_http_version() != "1.1"
+            or not parser.should_keep_alive()
+            or parser.should_upgrade()
+        ):
+            return None
+        method, target = parser.get_method(), self.url.decode()
+        if method == b"POST":
+            if self._orders.has_no_room_for(target):
+                return _Exchange("POST", ORDERS_ROUTE, None, self._edge)
+            if order := self._orders.recognise(target, self.headers):
+                return _Exchange("POST", ORDERS_ROUTE, order, self._edge)
+        elif method == b"GET" and (read := self._reads.recognise(target, self.headers)):
+            return _Exchange("GET", read.route.path, read, self._edge)
+        return None
+
+    def on_body(self, body: bytes) -> None:
+        exchange = self._arriving
+        if exchange is None:
+            super().on_body(body)
+            return
+        self._loose_bytes = 0
+        if exchange.asked is not None:
+            exchange.body += body
+            assert len(exchange.body) <= BODY_BYTES_MAX, "the parser holds it to what was declared"
+
+    def _end_request(self) -> None:
+        exchange, self._arriving = self._arriving, None
+        if exchange is None:
+            super()._end_request()
+        elif exchange.asked is None:
+            self.cycle = cast("Any", exchange)
+            self._unwanted = exchange
+        elif isinstance(exchange.asked, Read):
+            self._start(exchange, partial(self._reads.answer, exchange.asked, self.headers))
+        elif lines := decode_lines(exchange.body):
+            self._start(exchange, partial(self._orders.answer, exchange.asked, lines))
+        else:
+            super()._begin_request()
+            super().on_body(exchange.body)
+            super()._end_request()
+
+    def _start(self, exchange: _Exchange, answer: Callable[[str], Awaitable[RawAnswer]]) -> None:
+        self.cycle = cast("Any", exchange)
+        task = self.loop.create_task(self._serve(exchange, answer, self.url, self.headers))
+        self.tasks.add(task)
+        task.add_done_callback(self.tasks.discard)
+
+    async def _serve(
+        self,
+        exchange: _Exchange,
+        answer: Callable[[str], Awaitable[RawAnswer]],
+        target: bytes,
+        headers: list[tuple[bytes, bytes]],
+    ) -> None:
+        meter, traces, request_id = self._edge.meter, self._edge.traces, exchange.request_id
+        span = traces and traces.begin(exchange.method, target.decode().partition("?")[0], headers)
+        if traces and span:
+            traces.serve(span)
+        meter.active_count += 1
+        try:
+            answered = await answer(request_id)
+        except Exception as error:  # noqa: BLE001  one request must not end another
+            answered = _fail(exchange, error)
+        finally:
+            meter.active_count -= 1
+        # The answers of one turn leave together: each write may hand the core to whoever reads it.
+        self.loop.call_soon(self._finish, exchange, answered)
+        if traces and span:
+            end = partial(traces.end, span, route=exchange.route, status=answered[0])
+            self.loop.call_soon(partial(end, request_id=request_id))
+
+    def _finish(self, exchange: _Exchange, answer: RawAnswer) -> None:
+        # `self.cycle` may be that of a pipelined request by now, which waits for this one.
+        exchange.response_complete = True
+        if self.transport.is_closing():
+            return
+        status, headers, body = answer
+        is_last = self._edge.is_leaving() or not exchange.keep_alive
+        head = self._edge.api_head(
+            self.server_state.default_headers + headers, exchange.request_id, is_last=is_last
+        )
+        self._writes.write_now(b"".join((_STATUS_LINES[status], head, body)))
+        self._edge.meter.note_answer(exchange.method, exchange.route, status, exchange.began_s)
+        if is_last:
+            self.transport.close()
+        self.on_response_complete()
+
+    def _new_deadline(self) -> asyncio.TimerHandle:
+        if self._arriving is None:
+            return super()._new_deadline()
+        return self.loop.call_later(BODY_TIMEOUT_S, self._give_up_on_body, self._arriving)
+
+    def _give_up_on_body(self, exchange: _Exchange) -> None:
+        exchange.keep_alive = False
+        late = Denied("body_timeout", "The body did not arrive in time.")
+        self._finish(exchange, answer_of(problem_of_denied(late, exchange.request_id)))
+
+    def shutdown(self) -> None:
+        if self._arriving is None:
+            super().shutdown()
+        else:
+            self._is_last_call = True
+
+
+def _fail(exchange: _Exchange, error: Exception) -> RawAnswer:
+    request_id = exchange.request_id
+    log.error("http.internal_error", request_id=request_id, method=exchange.method, exc_info=error)
+    return answer_of(problem_of_unforeseen(request_id))

@@ -1,0 +1,88 @@
+"""An order too many is refused, leaves no trace, and keeps nobody from anything else."""
+
+import asyncio
+from collections import Counter
+from typing import Any
+
+import httpx
+import pytest
+from api_scene import BarScene, new_number, open_bar, order
+
+from bitebyte.api.wire import refusal_pace
+from bitebyte.api.wire.refusal_pace import DELAY_S_MAX, REFUSALS_PER_S_MAX, RefusalPace
+from bitebyte.main import OpenMember
+from bitebyte.service.orders import admission
+
+pytestmark = pytest.mark.anyio
+
+
+async def ask(scene: BarScene, key: str, query: str = "", *, quantity: int = 1) -> httpx.Response:
+    return await scene.customer.send(
+        "POST",
+        f"/bars/{scene.bar.slug}/orders{query}",
+        {"lines": [{"product_id": scene.bar.martini, "quantity": quantity}]},
+        headers={"Idempotency-Key": key},
+    )
+
+
+@pytest.mark.parametrize("query", ["", "?way=long"], ids=["short", "long"])
+async def test_who_is_refused_while_the_disk_hangs_orders_later_with_the_same_key(
+    query: str, scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    append, disk_is_back = member.database.log.append, asyncio.Event()
+
+    async def hanging(appends: Any) -> None:
+        await disk_is_back.wait()
+        await append(appends)
+
+    monkeypatch.setattr(member.database.log, "append", hanging)
+    monkeypatch.setattr(admission, "WAITING_MAX", 2)
+    keys = [f"key-{new_number()}" for _ in range(3)]
+    asked = {asyncio.create_task(ask(scene, key, query)): key for key in keys}
+    try:
+        done, waiting = await asyncio.wait(asked, timeout=4, return_when=asyncio.FIRST_COMPLETED)
+    finally:
+        disk_is_back.set()
+    (first,) = done
+    refused = first.result()
+    assert (refused.status_code, refused.json()["code"]) == (503, "overloaded")
+    assert refused.headers["Retry-After"] == "1"
+    assert [(await one).status_code for one in waiting] == [201, 201]
+    again = await ask(scene, asked[first], query)
+    assert (again.status_code, again.headers.get("Idempotent-Replayed")) == (201, None)
+
+
+async def test_an_order_that_the_bar_refuses_gives_its_place_back(
+    scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(admission, "WAITING_MAX", 1)
+    key = f"key-{new_number()}"
+    statuses = [(await ask(scene, key, quantity=one)).status_code for one in (1, 2, 1)]
+    assert statuses == [201, 422, 201]
+
+
+async def test_the_bar_works_on_while_refusals_are_held_back(
+    scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    bar = await open_bar(scene.merchant)
+    path = f"/orders/{(await order(scene.customer, bar.slug, bar.martini))['id']}"
+    monkeypatch.setattr(admission, "WAITING_MAX", 0)
+    monkeypatch.setattr(refusal_pace, "REFUSALS_PER_S_MAX", 0.1)
+    assert (await ask(scene, "first-key")).status_code == 503
+    held = asyncio.create_task(ask(scene, "second-key"))
+    moved = await scene.merchant.send(
+        "POST", f"{path}/transitions", {"to": "accepted"}, headers={"If-Match": "*"}
+    )
+    assert moved.is_success
+    assert (await scene.customer.get(path))["status"] == "accepted"
+    assert (await held).status_code == 503
+    assert held.result().elapsed.total_seconds() > DELAY_S_MAX / 2
+
+
+async def test_refusals_beyond_their_rate_wait_but_never_longer_than_retry_after() -> None:
+    pace = RefusalPace()
+    assert not any(pace.take_delay_s(number / REFUSALS_PER_S_MAX) for number in range(10_000))
+    delays_s = [pace.take_delay_s(100) for _ in range(5 * REFUSALS_PER_S_MAX)]
+    assert Counter(delays_s)[0] == pytest.approx(REFUSALS_PER_S_MAX, abs=1)
+    assert max(delays_s) == DELAY_S_MAX
+    assert pace.take_delay_s(100.1 + DELAY_S_MAX) == 0
