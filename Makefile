@@ -74,7 +74,7 @@ bench: setup ## Compare orders per second and latency with the obvious alternati
 	PYTHONPATH=e2e $(BIN)/python -m bench
 
 .PHONY: profile
-profile: .venv/.installed ## Say where the microseconds of one order go (root, to look into the nodes)
+profile: .venv/.installed ## Say where the microseconds of one order go
 	PYTHONPATH=e2e $(BIN)/python -m bench.waterfall
 
 .PHONY: e2e

@@ -1,7 +1,8 @@
 """Where the microseconds of one order go: `make profile`.
 
-The kernel says how much CPU each process uses while nobody looks into it. A second load is sampled,
-and says how a node's share divides. With --beside, another checkout takes turns with this one.
+The kernel says how much CPU each process uses while nobody looks into it. A second cluster, with a
+probe in each node, says how a node's share divides. With --beside, another checkout takes turns
+with this one.
 Exit codes: 0 measured, 1 a run did not count, 2 wrong usage.
 """
 
@@ -10,6 +11,7 @@ import secrets
 import statistics
 import sys
 import tempfile
+from collections import Counter
 from collections.abc import Generator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
@@ -18,6 +20,7 @@ from pathlib import Path
 from bench import cpu, ours, stacks
 from bench.load import LoadFailed, Measured, Target, run_load, write_load_file
 from bench.menu import order_mix
+from bench.probe.outside import PROBED, Probed, read_probe, shares_saved
 from bitebyte_e2e.cluster import Cluster, running_cluster
 
 
@@ -56,25 +59,14 @@ class Version:
             "all": used.total() / measured.orders,
         }
 
-    def sample(self, connections: int, duration_s: int, out: Path) -> dict[str, dict[str, float]]:
-        """The shares of the parts, by role."""
+    def probe(self, connections: int, duration_s: int) -> dict[str, list[Probed]]:
+        """What the probes count, by role. For a version that runs PROBED."""
         with self.turn(connections) as leader:
-            nodes = sorted(self.cluster.nodes.values(), key=lambda node: node.spec.name != leader)
-            paths = [out / f"{connections}-{name}.txt" for name in ("leader", "second", "third")]
-            samplers = [
-                stacks.begin_sampling(node.pid, path, duration_s)
-                for node, path in zip(nodes, paths, strict=True)
-            ]
-            try:
-                self.load(leader, connections, duration_s)
-            finally:
-                for sampler in samplers:
-                    stacks.end_sampling(sampler)
-        first, *others = (path.read_text() for path in paths)
-        return {
-            cpu.LEADER: stacks.shares_of(first),
-            cpu.FOLLOWERS: stacks.shares_of("".join(others)),
-        }
+            for node in self.cluster.nodes.values():
+                read_probe(node)
+            self.load(leader, connections, duration_s)
+            found = {name: read_probe(node) for name, node in self.cluster.nodes.items()}
+        return {cpu.LEADER: [found.pop(leader)], cpu.FOLLOWERS: list(found.values())}
 
 
 @contextmanager
@@ -101,7 +93,9 @@ def print_table(title: str, columns: dict[str, dict[str, float]]) -> None:
         print(f"| {row} | {' | '.join(f'{column[row]:,.0f}' for column in columns.values())} |")
 
 
-def measure(versions: dict[str, Version], connections: int, options: argparse.Namespace) -> None:
+def measure(
+    versions: dict[str, Version], probed: Version, connections: int, options: argparse.Namespace
+) -> None:
     """Prints the medians of all versions, and the parts of this one."""
     turns = [
         {name: version.count(connections, options.seconds) for name, version in versions.items()}
@@ -112,18 +106,24 @@ def measure(versions: dict[str, Version], connections: int, options: argparse.Na
         for name, rows in turns[0].items()
     }
     print_table(f"at {connections}, µs of CPU an order", medians)
-    shares = versions["this"].sample(connections, 2 * options.seconds, options.out)
-    parts = {
-        role: {part: share * medians["this"][role] for part, share in of_role.items()}
-        for role, of_role in shares.items()
-    }
+    parts, checks = dict[str, dict[str, float]](), dict[str, dict[str, float]]()
+    for role, nodes in probed.probe(connections, options.probe_seconds).items():
+        samples = sum((Counter(node.stacks) for node in nodes), Counter[str]())
+        folded = "".join(f"{stack} {count}\n" for stack, count in samples.items())
+        (options.out / f"{connections}-{role.split()[-1]}.txt").write_text(folded)
+        saved, whole_us = shares_saved(nodes), medians["this"][role]
+        parts[role] = {part: share * whole_us for part, share in stacks.shares_of(samples).items()}
+        checks[f"{role}, sampled"] = {part: parts[role][part] for part in saved}
+        checks[f"{role}, taken out"] = {part: share * whole_us for part, share in saved.items()}
     print_table("of which", parts)
+    print_table("both ways", {key: one | {"sum": sum(one.values())} for key, one in checks.items()})
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench.waterfall", description=__doc__)
     parser.add_argument("--connections", type=int, nargs="+", default=[1, 64])
     parser.add_argument("--seconds", type=int, default=4, help="of each turn")
+    parser.add_argument("--probe-seconds", type=int, default=40)
     parser.add_argument("--repeats", type=int, default=3)
     parser.add_argument("--beside", type=Path, help="another checkout, to compare with")
     parser.add_argument("--out", type=Path, default=Path("build/profile"), help="for the stacks")
@@ -140,8 +140,9 @@ def main() -> int:
                 name: stack.enter_context(running_version(program))
                 for name, program in programs.items()
             }
+            probed = stack.enter_context(running_version(PROBED))
             for connections in options.connections:
-                measure(versions, connections, options)
+                measure(versions, probed, connections, options)
     except LoadFailed as problem:
         print(f"bench: {problem}", file=sys.stderr)
         return 1
