@@ -8,7 +8,6 @@ to when this program has read the event, so it has the command's replication in 
 import argparse
 import contextlib
 import os
-import resource
 import select
 import socket
 import sys
@@ -22,7 +21,7 @@ from pathlib import Path
 from urllib.parse import urlsplit
 
 from bench import ours
-from bench.load import LoadFailed
+from bench.load import LoadFailed, allow_many_connections
 from bench.menu import BAR_INGREDIENTS
 from bitebyte_e2e.bar import open_bar, register_customers
 from bitebyte_e2e.client import Client
@@ -176,8 +175,7 @@ def main() -> int:
         Path(folder).chmod(0o755)
         with running_cluster(Path(folder) / "ours", seed=1) as cluster:
             # After the nodes' start: they have to see to their own limit.
-            _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
-            resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
+            allow_many_connections()
             leader = cluster.wait_leader().name
             follower = next(name for name in cluster.nodes if name != leader)
             with Client(cluster.urls[leader]) as client:

@@ -1,6 +1,7 @@
 """Load from wrk: orders at a fixed number of connections, and what came back."""
 
 import json
+import resource
 import shutil
 import subprocess
 from dataclasses import dataclass
@@ -61,6 +62,12 @@ def require_wrk() -> str:
     return found
 
 
+def allow_many_connections() -> None:
+    """For this process and those that it starts: as many as the system lets it."""
+    _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
+    resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
+
+
 def write_load_file(path: Path, *, shops: list[Shop], mix: list[OrderLines]) -> None:
     """One request a line: token, path and body, with tabs between. Shops and their customers
     take turns."""
@@ -78,21 +85,28 @@ def write_load_file(path: Path, *, shops: list[Shop], mix: list[OrderLines]) -> 
     path.write_text("\n".join(lines) + "\n")
 
 
-def run_load(target: Target, *, connections: int, duration_s: int, run_id: str) -> Measured:
-    """Orders for `duration_s`; `run_id` makes the keys of this run unlike all others.
-
-    Raises LoadFailed if any answer was not a success, or any request failed.
-    """
+def run_wrk(
+    script: Path, target: Target, arguments: tuple[str, ...], *, connections: int, duration_s: int
+) -> dict[str, int]:
+    """What `order.lua`, or a script on top of it, has counted. Raises LoadFailed if wrk fails."""
     command = [require_wrk(), "-t1", f"-c{connections}", f"-d{duration_s}s"]
-    command += [f"--timeout={_TIMEOUT_S}s", "-s", str(_SCRIPT), target.url]
-    command += ["--", str(target.load_file), run_id]
+    command += [f"--timeout={_TIMEOUT_S}s", "-s", str(script), target.url]
+    command += ["--", str(target.load_file), *arguments]
     done = subprocess.run(
         command, check=False, capture_output=True, text=True, timeout=duration_s + 60
     )
     results = [line for line in done.stdout.splitlines() if line.startswith("RESULT ")]
     if done.returncode != 0 or not results:
         raise LoadFailed(f"wrk: {done.stdout}\n{done.stderr}")
-    result = json.loads(results[0].removeprefix("RESULT "))
+    return json.loads(results[0].removeprefix("RESULT "))
+
+
+def run_load(target: Target, *, connections: int, duration_s: int, run_id: str) -> Measured:
+    """Orders for `duration_s`; `run_id` makes the keys of this run unlike all others.
+
+    Raises LoadFailed if any answer was not a success, or any request failed.
+    """
+    result = run_wrk(_SCRIPT, target, (run_id,), connections=connections, duration_s=duration_s)
     bad = {name: count for name, count in result.items() if _is_error(name) and count}
     if bad or result["requests"] == 0:
         raise LoadFailed(f"{target.url} at {connections} connections: {bad or 'no answer at all'}")

@@ -17,6 +17,7 @@ BENCHMARKS = (
     "PYTHONPATH=e2e .venv/bin/python -m bench.waterfall --beside ../earlier",
     "PYTHONPATH=e2e .venv/bin/python -m bench.reads --seconds 2",
     "PYTHONPATH=e2e .venv/bin/python -m bench.listeners --events 10",
+    "PYTHONPATH=e2e .venv/bin/python -m bench.overload",
     "PYTHONPATH=e2e .venv/bin/python -m bench.large",
     "PYTHONPATH=e2e .venv/bin/python -m bench.phone",
 )
