@@ -78,6 +78,9 @@ _READER_SETTINGS: Final = {
     "enable_seqscan": "off",
     "enable_hashjoin": "off",
     "enable_mergejoin": "off",
+    "enable_bitmapscan": "off",
+    # Else a read of few keys is planned anew each time, which is a third of its cost.
+    "plan_cache_mode": "force_generic_plan",
 }
 _QUERY_SETTINGS: Final = {
     "default_transaction_read_only": "on",

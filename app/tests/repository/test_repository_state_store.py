@@ -303,7 +303,7 @@ async def test_loads_use_an_index_even_when_planned_on_an_empty_table(
 ) -> None:
     """The plan of the first calls is kept: a scan that was cheap on an empty table would stay."""
     async with database.state._readers.acquire() as connection:
-        await connection.execute("SET plan_cache_mode = force_generic_plan")
+        assert await connection.fetchval("SHOW plan_cache_mode") == "force_generic_plan"
         for table in TABLES.values():
             types = ", ".join(f"{table.columns[column]}[]" for column in table.key)
             nothing = ", ".join("'{}'" for _ in table.key)
