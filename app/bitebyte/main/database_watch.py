@@ -9,7 +9,13 @@ from typing import Final
 import structlog
 
 from bitebyte.main.member import OpenMember
-from bitebyte.repository.statistics import Counts, DatabaseStatistics, Open, Statistics
+from bitebyte.repository.statistics import (
+    BarStatistics,
+    Counts,
+    DatabaseStatistics,
+    Open,
+    Statistics,
+)
 from bitebyte.telemetry.catalogue.orders import OPEN_STATUSES
 from bitebyte.telemetry.catalogue.stock import INGREDIENTS_MAX
 from bitebyte.telemetry.metrics import Metrics
@@ -19,6 +25,10 @@ INTERVAL_S: Final = 5.0
 
 LOOKS_PER_COUNT: Final = 12
 """What has to look at every row is asked once a minute."""
+
+ROWS_PER_LOOK: Final = 10_000
+"""Open orders and ingredients that take some milliseconds to read. For each so many, one look
+leaves the bars out; they are looked at once a minute at least."""
 
 UNITS: Final = {"ul": "ml", "mg": "g", "mpc": "piece"}
 """People's units; a thousand base units each."""
@@ -46,6 +56,7 @@ class _Watch:
         self._member = member
         self._metrics = metrics
         self._is_up = True
+        self._looks_without_bars = 0
 
     async def run(self) -> None:
         looks = 0
@@ -61,11 +72,8 @@ class _Watch:
         database = self._metrics.database
         began_s = time.perf_counter()
         try:
-            found = await self._statistics.look(
-                open_statuses=OPEN_STATUSES, ingredients_max=INGREDIENTS_MAX
-            )
-            self._tell_database(found)
-            self._tell_bars(found)
+            self._tell_database(await self._statistics.look())
+            await self._look_at_bars()
             if counts:
                 self._tell_counts(await self._statistics.count())
             await self._look_for_confirmed_orders()
@@ -82,6 +90,17 @@ class _Watch:
         database.up.set(1)
         database.collection_duration.set(time.perf_counter() - began_s)
         database.last_collection.set(time.time())
+
+    async def _look_at_bars(self) -> None:
+        if self._looks_without_bars:
+            self._looks_without_bars -= 1
+            return
+        found = await self._statistics.look_at_bars(
+            open_statuses=OPEN_STATUSES, ingredients_max=INGREDIENTS_MAX
+        )
+        self._tell_bars(found)
+        rows = found.stock.all_of_them + sum(one.count for one in found.orders.values())
+        self._looks_without_bars = min(rows // ROWS_PER_LOOK, LOOKS_PER_COUNT - 1)
 
     async def _look_for_confirmed_orders(self) -> None:
         """What guests were told is placed must be in the state, as soon as that is flushed."""
@@ -120,7 +139,7 @@ class _Watch:
         database.table_size.replace({(t.name,): t.size_bytes for t in found.tables})
         database.dead_rows.replace({(t.name,): t.dead_rows for t in found.tables})
 
-    def _tell_bars(self, found: Statistics) -> None:
+    def _tell_bars(self, found: BarStatistics) -> None:
         orders, stock, levels = self._metrics.orders, self._metrics.stock, found.stock
         for status in OPEN_STATUSES:
             one = found.orders.get(status)

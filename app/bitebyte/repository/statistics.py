@@ -165,6 +165,11 @@ class Statistics(msgspec.Struct, frozen=True):
     activity: Activity
     totals: Totals
     tables: tuple[TableSize, ...]
+
+
+class BarStatistics(msgspec.Struct, frozen=True):
+    """One look at all bars, which reads every open order and every ingredient."""
+
     orders: dict[str, Open]
     stock: StockLevels
     ingredients: tuple[IngredientLevel, ...]
@@ -179,12 +184,19 @@ class DatabaseStatistics:
         self._dsn = dsn
         self._connection: asyncpg.Connection | None = None
 
-    async def look(self, *, open_statuses: tuple[str, ...], ingredients_max: int) -> Statistics:
-        """How things are."""
+    async def look(self) -> Statistics:
+        """How the database is."""
         return Statistics(
             activity=(await self._rows(Activity, _ACTIVITY))[0],
             totals=(await self._rows(Totals, _TOTALS))[0],
             tables=await self._rows(TableSize, _TABLES),
+        )
+
+    async def look_at_bars(
+        self, *, open_statuses: tuple[str, ...], ingredients_max: int
+    ) -> BarStatistics:
+        """How the bars are."""
+        return BarStatistics(
             orders=await self._open(_ORDERS, list(open_statuses)),
             stock=(await self._rows(StockLevels, _STOCK))[0],
             ingredients=await self._rows(IngredientLevel, _INGREDIENTS, ingredients_max),
