@@ -11,6 +11,7 @@ from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.clock import Clock
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.gathered_rows import GatheredRows
 from bitebyte.service.kernel.ids import IdSource
 from bitebyte.service.kernel.reading import At, Reader
 
@@ -33,6 +34,7 @@ class Backend(Reader):
     def __init__(self, *, node: Node, queries: Queries, clock: Clock, ids: IdSource) -> None:
         super().__init__(node)
         self.node = node
+        self.gathered = GatheredRows(node)
         self.queries = queries
         self.clock = clock
         self.ids = ids

@@ -267,9 +267,7 @@ class Sessions:
 
     async def _find(self, hashed: str) -> Caller:
         key = Key(Session.KIND, (hashed,))
-        session = self._backend.node.row_in_memory(key) or (
-            await self._backend.node.rows((key,))
-        ).get(key)
+        session = await self._backend.gathered.row(key)
         if session is None:
             await self._backend.catch_up()
             session = (await self._backend.node.rows((key,))).get(key)

@@ -1,0 +1,57 @@
+"""Who misses a row shares a read with others, and is none the worse for it."""
+
+import asyncio
+from collections.abc import Collection
+from typing import Any, cast
+
+import pytest
+from member_waiting import until
+
+from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.people.staff import Staff
+from bitebyte.repository.errors import DatabaseUnavailable
+from bitebyte.service.kernel.gathered_rows import GatheredRows
+
+pytestmark = pytest.mark.anyio
+
+ONE, OTHER = Staff("one", ("ada",)), Staff("other", ("bob",))
+
+
+class SlowNode:
+    """Has nothing in memory; the test answers its reads."""
+
+    def __init__(self) -> None:
+        self.reads = list[asyncio.Future[list[Entity]]]()
+
+    def row_in_memory(self, key: Key) -> None:
+        return None
+
+    async def rows(self, keys: Collection[Key]) -> dict[Key, Entity]:
+        self.reads.append(asyncio.Future())
+        return {row.key: row for row in await self.reads[-1] if row.key in keys}
+
+
+async def test_all_of_one_turn_share_a_read_that_outlives_who_began_it() -> None:
+    node = SlowNode()
+    gathered = GatheredRows(cast("Any", node))
+    keys = (ONE.key, ONE.key, OTHER.key, Staff.at("none"))
+    first, *others = (asyncio.create_task(gathered.row(key)) for key in keys)
+    await until(lambda: bool(node.reads), "the read begins")
+    first.cancel()
+    (read,) = node.reads
+    read.set_result([ONE, OTHER])
+    assert await asyncio.gather(*others) == [ONE, OTHER, None]
+
+
+async def test_who_asks_after_a_read_has_begun_gets_neither_its_rows_nor_its_error() -> None:
+    node = SlowNode()
+    gathered = GatheredRows(cast("Any", node))
+    early = asyncio.create_task(gathered.row(ONE.key))
+    await until(lambda: bool(node.reads), "the read begins")
+    late = asyncio.create_task(gathered.row(ONE.key))
+    await until(lambda: len(node.reads) == 2, "another begins")
+    node.reads[0].set_exception(DatabaseUnavailable("gone"))
+    node.reads[1].set_result([ONE])
+    assert await late == ONE
+    with pytest.raises(DatabaseUnavailable):
+        await early
