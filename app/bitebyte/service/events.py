@@ -4,7 +4,6 @@ An event's position is the log index of the entry that caused it, on every node 
 stream that broke on one node goes on from another without gap or repeat.
 """
 
-from collections import OrderedDict
 from collections.abc import AsyncIterator, Iterable
 from dataclasses import dataclass
 from typing import Any, Final, Literal
@@ -17,16 +16,12 @@ from bitebyte.domain.orders.recalling import RECALLED
 from bitebyte.domain.orders.status import TRANSITIONS, OrderStatus, Phase
 from bitebyte.domain.people.accounts import Account, Role
 from bitebyte.domain.people.membership import BarMember
+from bitebyte.domain.people.staff import Staff
 from bitebyte.node.types import PositionedEvents, TooFarBehind
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.reading import CATCH_UP_TIMEOUT_S, ReadIntent
 from bitebyte.service.people.bars import Bars
-
-MEMBERSHIP_CACHE_S: Final = 1.0
-"""How long a stream remembers that its viewer works, or does not work, at a bar."""
-
-MEMBERSHIPS_CACHED_MAX: Final = 100
 
 STOCK_CHANGED: Final = "stock.changed"
 AVAILABILITY_CHANGED: Final = "menu.availability_changed"
@@ -156,8 +151,6 @@ class Workplaces:
     def __init__(self, backend: Backend, account_id: str) -> None:
         self._backend = backend
         self._account_id = account_id
-        self._memberships: OrderedDict[str, tuple[float, bool]] = OrderedDict()
-        """By bar: until when it is remembered, and whether the account works there."""
 
     async def seen(self, event: Event) -> SeenEvent | None:
         """The event, if it is one of them."""
@@ -166,16 +159,9 @@ class Workplaces:
         return None
 
     async def _works_at(self, bar_id: str) -> bool:
-        now_s = self._backend.clock.monotonic_s()
-        remembered = self._memberships.get(bar_id)
-        if remembered is not None and now_s < remembered[0]:
-            return remembered[1]
-        # Rows are at least as new as the event, so nobody needs to be asked.
-        key = Key(BarMember.KIND, (bar_id, self._account_id))
-        member = (await self._backend.rows((key,))).get(key)
-        works_there = isinstance(member, BarMember) and bool(member.role)
-        self._memberships[bar_id] = (now_s + MEMBERSHIP_CACHE_S, works_there)
-        self._memberships.move_to_end(bar_id)
-        while len(self._memberships) > MEMBERSHIPS_CACHED_MAX:
-            self._memberships.popitem(last=False)
-        return works_there
+        # Rows are at least as new as the event, so nobody needs to be asked. Every merchant who
+        # listens comes here for every bar: its staff is one row for all of them.
+        staff = await self._backend.gathered.row(Staff.at(bar_id))
+        return isinstance(staff, Staff) and (
+            self._account_id in staff.owner_ids or self._account_id in staff.bartender_ids
+        )

@@ -30,6 +30,14 @@ from bitebyte.service.people.business_days import minute_of_week
 INDEXES_CACHED_MAX: Final = 16
 """Menus kept ready to be searched; one of 10,000 products takes about 20 MB."""
 
+PRODUCTS_CACHED_MAX: Final = 10_000
+"""More menus than those are kept ready to be shown while all have no more products than this: over
+a hundred bars' worth."""
+
+READS_AT_ONCE_MAX: Final = 16
+"""Menus that are being read. A read takes several turns of the loop: one after the other, a busy
+node with many bars does not keep up."""
+
 FACET_VALUES_MAX: Final = 50
 """Of each facet, the most frequent."""
 
@@ -69,11 +77,10 @@ class FoundMenu(msgspec.Struct, frozen=True):
 
 
 class ReadyMenu(msgspec.Struct, frozen=True):
-    """A menu ready to be shown and searched: its products in its order."""
+    """A menu ready to be shown: its products in its order."""
 
     products: tuple[Product, ...]
     ingredient_names: tuple[tuple[str, ...], ...]
-    index: SearchIndex
     translations: TextTranslations
 
 
@@ -84,7 +91,9 @@ class MenuSearch:
         self._backend = backend
         self._bars = bars
         self._ready: OrderedDict[str, tuple[tuple[int, int], ReadyMenu]] = OrderedDict()
-        self._building = asyncio.Lock()
+        self._indexes: OrderedDict[str, tuple[ReadyMenu, SearchIndex]] = OrderedDict()
+        self._reading = tuple(asyncio.Lock() for _ in range(READS_AT_ONCE_MAX))
+        self._indexing = asyncio.Lock()
         self._pool = ThreadPoolExecutor(1, thread_name_prefix="menu-index")
 
     async def find(
@@ -97,7 +106,8 @@ class MenuSearch:
         menu = await self.ready(bar.id, ingredients)
         by_id = {ingredient.id: ingredient for ingredient in ingredients}
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)
-        fitting = [number for number in menu.index.find(query.words) if _fits(menu, number, query)]
+        named = (await self._index(bar.id, menu)).find(query.words)
+        fitting = [number for number in named if _fits(menu, number, query)]
         if query.is_available:
             fitting = [n for n in fitting if _found(menu, n, by_id, minute).is_available]
         items = tuple(
@@ -110,7 +120,8 @@ class MenuSearch:
     async def matching_ids(self, bar_id: str, words: str) -> frozenset[str]:
         """The products on the menu in which all these words are found."""
         menu = await self.ready(bar_id, await self._backend.queries.ingredients_all(bar_id))
-        return frozenset(menu.products[number].id for number in menu.index.find(words))
+        named = (await self._index(bar_id, menu)).find(words)
+        return frozenset(menu.products[number].id for number in named)
 
     async def ready(self, bar_id: str, ingredients: tuple[Ingredient, ...]) -> ReadyMenu:
         """The menu as it is in the database, or newer; read once for each version of it.
@@ -119,7 +130,7 @@ class MenuSearch:
         version = (await self._backend.queries.menu_version(bar_id), hash(tuple(names.items())))
         found = self._ready.get(bar_id)
         if found is None or found[0] != version:
-            async with self._building:
+            async with self._reading[hash(bar_id) % READS_AT_ONCE_MAX]:
                 found = self._ready.get(bar_id)
                 if found is None or found[0] != version:
                     # The rest is read after the version, so it is at least as new.
@@ -130,9 +141,32 @@ class MenuSearch:
                     loop = asyncio.get_running_loop()
                     built = await loop.run_in_executor(self._pool, _build, products, names, said)
                     found = self._ready[bar_id] = (version, built)
+                    self._ready.move_to_end(bar_id)
+                    self._make_room()
         self._ready.move_to_end(bar_id)
-        while len(self._ready) > INDEXES_CACHED_MAX:
-            self._ready.popitem(last=False)
+        return found[1]
+
+    def _make_room(self) -> None:
+        # An empty menu takes room, too.
+        count = sum(len(menu.products) or 1 for _, menu in self._ready.values())
+        while count > PRODUCTS_CACHED_MAX and len(self._ready) > INDEXES_CACHED_MAX:
+            bar_id, (_, menu) = self._ready.popitem(last=False)
+            self._indexes.pop(bar_id, None)
+            count -= len(menu.products) or 1
+
+    async def _index(self, bar_id: str, menu: ReadyMenu) -> SearchIndex:
+        """Made at the first search: it costs more than the rest of a menu."""
+        found = self._indexes.get(bar_id)
+        if found is None or found[0] is not menu:
+            async with self._indexing:
+                found = self._indexes.get(bar_id)
+                if found is None or found[0] is not menu:
+                    loop = asyncio.get_running_loop()
+                    built = await loop.run_in_executor(self._pool, _build_index, menu)
+                    found = self._indexes[bar_id] = (menu, built)
+        self._indexes.move_to_end(bar_id)
+        while len(self._indexes) > INDEXES_CACHED_MAX:
+            self._indexes.popitem(last=False)
         return found[1]
 
 
@@ -145,11 +179,14 @@ def _build(
     )
     sections = (product.section for product in products)
     translations = translations_of(chain(sections, *of_products), said)
-    texts = (
-        _texts_of(product, ingredient_names, translations)
-        for product, ingredient_names in zip(products, of_products, strict=True)
+    return ReadyMenu(products, of_products, translations)
+
+
+def _build_index(menu: ReadyMenu) -> SearchIndex:
+    return SearchIndex(
+        _texts_of(product, ingredient_names, menu.translations)
+        for product, ingredient_names in zip(menu.products, menu.ingredient_names, strict=True)
     )
-    return ReadyMenu(products, of_products, SearchIndex(texts), translations)
 
 
 def _texts_of(

@@ -1,0 +1,77 @@
+"""A bar costs no more because its cluster has many others."""
+
+import asyncio
+from unittest.mock import patch
+
+import pytest
+from api_scene import BarScene, Http, hire, open_bar, order, sign_up
+from member_waiting import until
+from test_api_events import watch
+
+from bitebyte.main import OpenMember
+from bitebyte.service.menu import menu_search
+
+pytestmark = pytest.mark.anyio
+
+
+async def test_a_bartender_who_listens_costs_no_read_for_an_order_at_another_bar(
+    member: OpenMember, scene: BarScene, http: Http
+) -> None:
+    bartender, own = await sign_up(http, "merchant"), scene.bar
+    await hire(scene.merchant, own.slug, bartender)
+    other = await open_bar(await sign_up(http, "merchant"))
+    for bar in (other, own):
+        await order(scene.customer, bar.slug, bar.martini)
+    state = member.database.state
+    async with watch(bartender, "/me/events") as stream:
+        await stream.next()
+        with patch.object(state, "load", wraps=state.load) as load:
+            for bar in (other, own):
+                await order(scene.customer, bar.slug, bar.martini)
+            told = (await stream.until("notification.created"))[-1]
+    assert told.data["bar_id"] == own.id
+    load.assert_not_called()
+
+
+@pytest.mark.parametrize(("products_max", "reads"), [(1_000, 2), (1, 4)])
+async def test_menus_are_kept_while_there_is_room_for_their_products(
+    member: OpenMember, scene: BarScene, products_max: int, reads: int
+) -> None:
+    bars = [await open_bar(scene.merchant) for _ in range(2)]
+    queries = member.database.queries
+    with (
+        patch.multiple(menu_search, INDEXES_CACHED_MAX=1, PRODUCTS_CACHED_MAX=products_max),
+        patch.object(queries, "products", wraps=queries.products) as products,
+    ):
+        for bar in bars * 2:
+            await order(scene.customer, bar.slug, bar.martini)
+            await scene.customer.get(f"/bars/{bar.slug}/menu?consistency=linearizable")
+    assert products.call_count == reads
+
+
+async def test_menus_of_different_bars_are_read_side_by_side(
+    member: OpenMember, scene: BarScene
+) -> None:
+    # Two may share a lock; all eight do so in one run of 16 ** 7.
+    bars = [await open_bar(scene.merchant) for _ in range(8)]
+    answers = asyncio.Event()
+
+    async def held_up(_: str) -> tuple[()]:
+        await answers.wait()
+        return ()
+
+    with patch.object(member.database.queries, "products", side_effect=held_up) as products:
+        menus = asyncio.gather(*(scene.customer.get(f"/bars/{bar.slug}/menu") for bar in bars))
+        try:
+            await until(lambda: products.call_count > 1, "a second read begins")
+        finally:
+            answers.set()
+            await menus
+
+
+async def test_a_menu_is_indexed_at_its_first_search(scene: BarScene) -> None:
+    path = f"/bars/{(await open_bar(scene.merchant)).slug}/menu?consistency=linearizable"
+    with patch.object(menu_search, "SearchIndex", wraps=menu_search.SearchIndex) as index:
+        for query, count in (("", 0), ("&q=gin", 1), ("&q=martini", 1)):
+            assert (await scene.customer.get(path + query))["sections"]
+            assert index.call_count == count
