@@ -30,7 +30,11 @@ MUTANTS = (
     mutant(
         "a read joins a round that began before it",
         "etcd-io/raft PR #397",
-        Edit(ReadBarriers.ask, "self._gathering = []\n", "pass\n"),
+        Edit(
+            ReadBarriers.confirm,
+            "future.set_result(index)",
+            "future.set_result(index); self.join = lambda **_: future",
+        ),
     ),
     # The commit index of a new leader may be behind what its predecessor has confirmed.
     mutant(
