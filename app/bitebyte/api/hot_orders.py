@@ -1,10 +1,9 @@
 """Placing an order without a framework in the path.
 
 Measured before this was written: a raw ASGI route costs the leader two to three times less than
-the same route through FastAPI. It answers only what it is certain of: an ordinary request of
-somebody whose session, and for a bar whose row, are in memory. All else (faults, escapes in the
-text, a node out of touch, unknown sessions) goes the long way through `orders.place_order`, so
-there is one law and one set of texts for refusals; a test sends the same requests both ways.
+the same route through FastAPI. It answers only what it is certain of. All else (faults, escapes in
+the text) goes the long way through `orders.place_order`, so there is one law and one set of texts
+for refusals; a test sends the same requests both ways.
 """
 
 import re
@@ -16,9 +15,10 @@ import msgspec
 from bitebyte.api.http.answers import RawAnswer, answer_of, etag_of_version
 from bitebyte.api.http.cookies import cookie_value, index_cookie, session_cookie_name
 from bitebyte.api.http.cross_site import refuse_cross_site
-from bitebyte.api.http.errors import problem_of_denied, problem_of_node_error
+from bitebyte.api.http.errors import problem_of_node_error
 from bitebyte.api.http.headers import Header
 from bitebyte.api.http.idempotency import IDEMPOTENCY_KEY
+from bitebyte.api.http.problems import FORESEEN, problem_of_foreseen
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.api.routes.orders import order_answer
 from bitebyte.domain.kernel.ids import is_id
@@ -28,11 +28,10 @@ from bitebyte.domain.kernel.limits import (
     ORDER_NOTE_LENGTH_MAX,
 )
 from bitebyte.domain.orders.order import Order, OrderLineInput
-from bitebyte.domain.people.bar import Bar
-from bitebyte.node.types import NodeError
 from bitebyte.service.kernel.backend import Done
-from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.reading import ReadIntent
+from bitebyte.service.kernel.tokens import is_token
 from bitebyte.service.people.sessions import SESSION_LIFETIME_MS
 from bitebyte.service.services import Services
 
@@ -70,8 +69,8 @@ _ORDER_DECODER: Final = msgspec.json.Decoder(_Order)
 class Recognised(msgspec.Struct, gc=False):
     """An ordinary request, but for its body."""
 
-    caller: Caller
-    bar: Bar
+    token: str
+    bar_ref: str
     idempotency_key: str
     has_cookie: bool
 
@@ -121,32 +120,30 @@ class HotOrders:
             token = authorization[7:].decode("latin-1")
         else:
             token = cookie_value(headers.get(b"cookie", b"").decode("latin-1"), self._cookie_name)
-        caller = self._services.sessions.authenticate_at_once(token) if token else None
-        bar = self._services.bars.find_at_once(match[1])
-        if caller is None or bar is None:
+        if token is None or not is_token(token):
             return None
         if authorization is None:
             try:
                 refuse_cross_site(raw_headers)
             except Denied:
                 return None
-        return Recognised(caller, bar, key, has_cookie=authorization is None)
+        return Recognised(token, match[1], key, has_cookie=authorization is None)
 
     async def answer(
         self, recognised: Recognised, lines: tuple[OrderLineInput, ...], request_id: str
     ) -> RawAnswer:
         """Places the order. Status, headers and body as the long way would answer."""
+        sessions, bars = self._services.sessions, self._services.bars
+        token, bar_ref = recognised.token, recognised.bar_ref
         try:
             placed = await self._services.ordering.place(
-                recognised.caller,
-                recognised.bar,
+                sessions.authenticate_at_once(token) or await sessions.authenticate(token),
+                bars.find_at_once(bar_ref) or (await bars.find(bar_ref, ReadIntent())).value,
                 lines,
                 idempotency_key=recognised.idempotency_key,
             )
-        except Denied as denied:
-            return answer_of(problem_of_denied(denied, request_id))
-        except NodeError as error:
-            return answer_of(problem_of_node_error(error, request_id))
+        except FORESEEN as error:
+            return answer_of(problem_of_foreseen(error, request_id))
         body = msgspec.json.encode(order_answer(placed.value, is_staff=False))
         return 201, self._headers(placed, len(body), has_cookie=recognised.has_cookie), body
 

@@ -10,6 +10,7 @@ from api_scene import BarScene, Http, new_number, open_bar, order, sign_up
 from bitebyte.api.hot_orders import HotOrders, decode_lines
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.main import OpenMember
+from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
@@ -226,6 +227,28 @@ async def test_an_ordinary_order_does_not_go_the_long_way(
         assert recognised is not None, "went the long way"
         status, _, _ = await hot_orders.answer(recognised, lines, "r")
         assert status == 201
+
+
+@BOTH_WAYS
+async def test_an_unknown_session_is_told_before_an_unknown_bar_and_a_silent_database_as_such(
+    query: str, scene: BarScene, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def code(token: str | None) -> str:
+        answer = await scene.customer.send(
+            "POST",
+            f"/bars/nowhere/orders{query}",
+            {"lines": [{"product_id": scene.bar.martini, "quantity": 1}]},
+            headers={"Idempotency-Key": "key", "Authorization": f"Bearer {token}"},
+        )
+        return answer.json()["code"]
+
+    async def silent(_: object) -> None:
+        raise DatabaseUnavailable("it is starting")
+
+    assert await code(new_token()) == "not_authenticated"
+    assert await code(scene.customer.token) == "bar_not_found"
+    monkeypatch.setattr(member.node, "rows", silent)
+    assert await code(new_token()) == "database_unavailable"
 
 
 async def test_a_stale_version_is_refused_with_the_current_one(scene: BarScene) -> None:

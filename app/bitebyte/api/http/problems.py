@@ -14,6 +14,7 @@ from starlette.routing import BaseRoute, Match
 
 from bitebyte.api.http.answers import ProblemResponse
 from bitebyte.api.http.errors import (
+    Problem,
     problem,
     problem_of_database,
     problem_of_denied,
@@ -51,17 +52,21 @@ def request_id_of(request: Request) -> str:
 
 
 async def answer_foreseen(request: Request, error: Exception) -> Response:
+    """The answer to one of FORESEEN."""
+    return ProblemResponse(problem_of_foreseen(error, request_id_of(request)))
+
+
+def problem_of_foreseen(error: Exception, request_id: str) -> Problem:
     """The problem that one of FORESEEN is."""
-    request_id = request_id_of(request)
     if isinstance(error, Denied):
-        return ProblemResponse(problem_of_denied(error, request_id))
+        return problem_of_denied(error, request_id)
     if isinstance(error, (NodeError, Busy)):
-        return ProblemResponse(problem_of_node_error(error, request_id))
+        return problem_of_node_error(error, request_id)
     if isinstance(error, InvalidCursor):
-        return ProblemResponse(problem_of_invalid_cursor(error, request_id))
+        return problem_of_invalid_cursor(error, request_id)
     assert isinstance(error, DatabaseUnavailable), "the last of FORESEEN"
     log.warning("http.database_unavailable", reason=str(error), request_id=request_id)
-    return ProblemResponse(problem_of_database(error, request_id))
+    return problem_of_database(error, request_id)
 
 
 async def _on_unforeseen(request: Request, error: Exception) -> Response:
