@@ -106,7 +106,7 @@ def _in_page(page: Path) -> Iterator[Recommended]:
 
 def _in_notes(notes: Path) -> Iterator[Recommended]:
     """With the names that the pages use in the place of the template's."""
-    is_operators = "operator" in str(notes)
+    is_operators = notes.parents[1].name == "bitebyte-operator"
     own = "bitebyte-operator" if is_operators else "night-owl"
     for number, line in enumerate(notes.read_text().splitlines(), 1):
         if not re.match(r"\s+(kubectl|helm) ", line):
