@@ -90,8 +90,10 @@ ENTRYPOINT ["/bin/sh", "/etc/bitebyte/postgres/start.sh"]
 
 FROM installer AS operator-packages
 COPY operator/pyproject.toml ./
+# The client of Kubernetes without its generated API groups and models: objects are dictionaries here.
 RUN /opt/uv/bin/uv pip install --quiet --python /opt/venv --verify-hashes \
     --constraints requirements.lock --only-binary :all: -r pyproject.toml \
+    && find /opt/venv/lib -regex '.*/kubernetes/\(aio/\)?client/\(api\|models\)/[a-z][^/]*\.py' -delete \
     && sh /usr/local/bin/slim-packages.sh /opt/venv/lib
 COPY operator/bitebyte_operator /opt/venv/lib/python3.13/site-packages/bitebyte_operator
 RUN python3 -m compileall -q --invalidation-mode unchecked-hash \

@@ -67,7 +67,7 @@ class ApiServer:
         self.url = url
         self.folder = folder
         self.audit_log = folder / "audit.log"
-        self._authority = authority
+        self.authority = authority
         self._clients: dict[str, httpx.Client] = {}
 
     def client(
@@ -77,7 +77,7 @@ class ApiServer:
         known = self._clients.get(user)
         if known is None:
             credentials = self.credentials(user, groups)
-            context = ssl.create_default_context(cafile=str(self._authority.certificate_file))
+            context = ssl.create_default_context(cafile=str(self.authority.certificate_file))
             context.load_cert_chain(credentials.certificate_file, credentials.key_file)
             known = httpx.Client(base_url=self.url, verify=context, timeout=CALL_S_MAX)
             self._clients[user] = known
@@ -85,7 +85,7 @@ class ApiServer:
 
     def credentials(self, user: str, groups: tuple[str, ...] = ()) -> Credentials:
         """A certificate for that user, made at the first call."""
-        return self._authority.leaf(user, groups)
+        return self.authority.leaf(user, groups)
 
     def kubeconfig(self, user: str, groups: tuple[str, ...] = (), namespace: str = "") -> Path:
         """A kubeconfig file for that user."""
@@ -93,7 +93,7 @@ class ApiServer:
         path = self.folder / f"{_file_name(user)}.kubeconfig"
         cluster = {
             "server": self.url,
-            "certificate-authority": str(self._authority.certificate_file),
+            "certificate-authority": str(self.authority.certificate_file),
         }
         known = {
             "client-certificate": str(credentials.certificate_file),
@@ -192,23 +192,33 @@ class Authority:
         )
         if made.certificate_file.exists():
             return made
+        certificate, key = self.issue(user, groups)
+        made.certificate_file.write_bytes(certificate)
+        made.key_file.write_bytes(key)
+        return made
+
+    def issue(
+        self, user: str, groups: tuple[str, ...], end: datetime.datetime | None = None
+    ) -> tuple[bytes, bytes]:
+        """A new certificate and its key, in PEM."""
         key = ec.generate_private_key(ec.SECP256R1())
         attributes = [x509.NameAttribute(NameOID.ORGANIZATION_NAME, group) for group in groups]
         attributes.append(x509.NameAttribute(NameOID.COMMON_NAME, user))
         usages = [ExtendedKeyUsageOID.CLIENT_AUTH, ExtendedKeyUsageOID.SERVER_AUTH]
         names = [x509.IPAddress(ipaddress.ip_address("127.0.0.1")), x509.DNSName("localhost")]
         built = (
-            self._started(x509.Name(attributes), key.public_key())
+            self._started(x509.Name(attributes), key.public_key(), end)
             .add_extension(x509.SubjectAlternativeName(names), critical=False)
             .add_extension(x509.ExtendedKeyUsage(usages), critical=False)
             .sign(self._key, hashes.SHA256())
         )
-        made.certificate_file.write_bytes(built.public_bytes(serialization.Encoding.PEM))
-        made.key_file.write_bytes(_pem(key))
-        return made
+        return built.public_bytes(serialization.Encoding.PEM), _pem(key)
 
     def _started(
-        self, subject: x509.Name, public_key: ec.EllipticCurvePublicKey
+        self,
+        subject: x509.Name,
+        public_key: ec.EllipticCurvePublicKey,
+        end: datetime.datetime | None = None,
     ) -> x509.CertificateBuilder:
         begin = datetime.datetime.fromtimestamp(0, datetime.UTC)
         begin += datetime.timedelta(seconds=int(self._folder.stat().st_ctime) - 3600)
@@ -219,7 +229,7 @@ class Authority:
             .public_key(public_key)
             .serial_number(x509.random_serial_number())
             .not_valid_before(begin)
-            .not_valid_after(begin + VALID_FOR)
+            .not_valid_after(end or begin + VALID_FOR)
         )
 
 

@@ -14,7 +14,7 @@ import httpx
 from aiohttp import web
 
 from bitebyte_e2e.api_server import ApiServer
-from bitebyte_operator.connection import Connection
+from bitebyte_operator.connection import Connection, Login
 from bitebyte_operator.controller import Context, Controller
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
@@ -94,7 +94,7 @@ class MortalOperators:
 
     async def _live(self, is_done: Callable[[], bool]) -> None:
         self._way.is_over = False
-        kube = Kube(lambda: Connection(server=self._way.url))
+        kube = Kube(Login.always(Connection(server=self._way.url)))
         controller = Controller(_context(kube))
         try:
             while not self._way.is_over:

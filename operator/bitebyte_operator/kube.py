@@ -1,19 +1,23 @@
-"""Calls to the API server. The one module that speaks its HTTP; watches apart.
+"""Calls to the API server, through the official client. The one module that calls; watches apart.
 
-Objects are plain dictionaries. Every call has a deadline, and every failure is one of the named
-errors below. Nothing is tried again here: the reconcile loop comes round anyway.
+Objects are plain dictionaries, so none of the client's generated API groups is loaded. Every call
+has a deadline, and every failure is one of the named errors below. Only what the API server has
+turned away unseen is sent again: for all else the reconcile loop comes round anyway.
 """
 
 import asyncio
-from collections.abc import Callable, Mapping
-from typing import ClassVar, Final
-from urllib.parse import quote, urlencode
+from collections.abc import Awaitable, Callable
+from typing import Any, ClassVar, Final
+from urllib.parse import quote
 
 import aiohttp
 import msgspec
-from yarl import URL
+from kubernetes.aio.client import ApiClient, ApiException, Configuration
+from kubernetes.aio.dynamic.client import DynamicClient
+from kubernetes.aio.dynamic.resource import Resource, Subresource
 
-from bitebyte_operator.connection import Connection
+from bitebyte_operator import __version__
+from bitebyte_operator.connection import Connection, Login, NoConnection
 from bitebyte_operator.resources.naming import FIELD_MANAGER, Manifest
 
 CALL_S_MAX: Final = 5.0
@@ -21,41 +25,46 @@ CALL_S_MAX: Final = 5.0
 renewed."""
 CONNECTIONS_MAX: Final = 8
 """Each takes 0.3 MB, and the API server answers within milliseconds."""
-TOKEN_S_MAX: Final = 60.0
-"""A pod's token is read anew so often. It is replaced minutes before it ends."""
+ATTEMPTS_MAX: Final = 2
+"""Of one call: a credential that is refused is renewed once."""
 LIST_PAGE_MAX: Final = 500
 """Objects of one BarCluster are at most a dozen of a kind, so one page holds them."""
 
-_PATHS: Final[dict[str, tuple[str, str]]] = {
-    "BarCluster": ("apis/bitebyte.io/v1alpha1", "barclusters"),
-    "ConfigMap": ("api/v1", "configmaps"),
-    "EndpointSlice": ("apis/discovery.k8s.io/v1", "endpointslices"),
-    "Event": ("apis/events.k8s.io/v1", "events"),
-    "Ingress": ("apis/networking.k8s.io/v1", "ingresses"),
-    "Lease": ("apis/coordination.k8s.io/v1", "leases"),
-    "NetworkPolicy": ("apis/networking.k8s.io/v1", "networkpolicies"),
-    "PersistentVolumeClaim": ("api/v1", "persistentvolumeclaims"),
-    "Pod": ("api/v1", "pods"),
-    "PodDisruptionBudget": ("apis/policy/v1", "poddisruptionbudgets"),
-    "Role": ("apis/rbac.authorization.k8s.io/v1", "roles"),
-    "RoleBinding": ("apis/rbac.authorization.k8s.io/v1", "rolebindings"),
-    "Secret": ("api/v1", "secrets"),
-    "Service": ("api/v1", "services"),
-    "ServiceAccount": ("api/v1", "serviceaccounts"),
-    "StatefulSet": ("apis/apps/v1", "statefulsets"),
+_KINDS: Final[dict[str, tuple[str, str, str]]] = {
+    "BarCluster": ("bitebyte.io", "v1alpha1", "barclusters"),
+    "ConfigMap": ("", "v1", "configmaps"),
+    "EndpointSlice": ("discovery.k8s.io", "v1", "endpointslices"),
+    "Event": ("events.k8s.io", "v1", "events"),
+    "Ingress": ("networking.k8s.io", "v1", "ingresses"),
+    "Lease": ("coordination.k8s.io", "v1", "leases"),
+    "NetworkPolicy": ("networking.k8s.io", "v1", "networkpolicies"),
+    "PersistentVolumeClaim": ("", "v1", "persistentvolumeclaims"),
+    "Pod": ("", "v1", "pods"),
+    "PodDisruptionBudget": ("policy", "v1", "poddisruptionbudgets"),
+    "Role": ("rbac.authorization.k8s.io", "v1", "roles"),
+    "RoleBinding": ("rbac.authorization.k8s.io", "v1", "rolebindings"),
+    "Secret": ("", "v1", "secrets"),
+    "Service": ("", "v1", "services"),
+    "ServiceAccount": ("", "v1", "serviceaccounts"),
+    "StatefulSet": ("apps", "v1", "statefulsets"),
 }
-"""Every kind that the operator touches, and where the API server keeps it."""
+"""Group, version and plural of every kind that the operator touches. The client's discovery would
+ask for the same at every start, and keep it in a file."""
 
-
-_METHODS: Final = {
-    "get": "GET",
-    "list": "GET",
-    "create": "POST",
-    "update": "PUT",
-    "patch": "PATCH",
-    "delete": "DELETE",
+_RESOURCES: Final = {
+    kind: Resource("apis" if group else "api", group, version, kind, namespaced=True, name=plural)
+    for kind, (group, version, plural) in _KINDS.items()
 }
-"""The verbs of Kubernetes, as Roles name them, in HTTP."""
+
+_METHODS: Final[dict[str, Callable[..., Awaitable[Any]]]] = {
+    "get": DynamicClient.get,
+    "list": DynamicClient.get,
+    "create": DynamicClient.create,
+    "update": DynamicClient.replace,
+    "patch": DynamicClient.patch,
+    "apply": DynamicClient.server_side_apply,
+    "delete": DynamicClient.delete,
+}
 
 CallCounter = Callable[[str, str, str, float], None]
 """Is told verb, resource, outcome and seconds of every call."""
@@ -106,74 +115,108 @@ class KubeNotFound(KubeError):
     outcome = "not_found"
 
 
+class _Target(msgspec.Struct, frozen=True):
+    """One object, or without a name all of a kind in a namespace."""
+
+    resource: Resource
+    namespace: str
+    name: str = ""
+
+    @property
+    def plural(self) -> str:
+        """With the subresource, if there is one."""
+        return str(self.resource.name)
+
+    @property
+    def place(self) -> dict[str, str]:
+        """For the client, which puts both into the path as they come."""
+        return {"namespace": quote(self.namespace, safe=""), "name": quote(self.name, safe="")}
+
+    @property
+    def path(self) -> str:
+        return self.resource.path(**self.place).removeprefix("/")
+
+
+class _Clients:
+    """A client for each credential: a certificate belongs to the connections made with it."""
+
+    def __init__(self) -> None:
+        self._newest: tuple[Connection, ApiClient] | None = None
+        self._retired: list[tuple[float, ApiClient]] = []
+        """Each with the time at which its last call is over."""
+
+    async def of(self, connection: Connection, now_s: float) -> DynamicClient:
+        while self._retired and self._retired[0][0] < now_s:
+            await self._retired.pop(0)[1].close()
+        if self._newest is None or self._newest[0] != connection:
+            if self._newest is not None:
+                self._retired.append((now_s + CALL_S_MAX, self._newest[1]))
+            self._newest = (connection, _client_of(connection))
+        return DynamicClient(self._newest[1])
+
+    async def close(self) -> None:
+        for _, client in filter(None, (self._newest, *self._retired)):
+            await client.close()
+
+
 class Kube:
     """Calls to one API server, in the event loop in which it was made. To be closed."""
 
-    def __init__(
-        self, find_connection: Callable[[], Connection], count_call: CallCounter = ignore_call
-    ) -> None:
-        """Raises what `find_connection` raises."""
-        self._find_connection = find_connection
+    def __init__(self, login: Login, count_call: CallCounter = ignore_call) -> None:
+        self._login = login
         self._count_call = count_call
         self.before_write: Callable[[], None] = lambda: None
         """Called before each request that may change something; what it raises is raised, and
         nothing is sent."""
         self._monotonic = asyncio.get_running_loop().time
-        self._connection = found = find_connection()
-        self._found_s = self._monotonic()
-        connector = aiohttp.TCPConnector(ssl=found.as_ssl_context(), limit=CONNECTIONS_MAX)
-        self._session = aiohttp.ClientSession(connector=connector, proxy=found.proxy_url)
+        self._clients = _Clients()
 
     async def close(self) -> None:
         """Closes the connections."""
-        await self._session.close()
+        await self._clients.close()
 
     async def get(self, kind: str, namespace: str, name: str) -> Manifest | None:
         """The object as it is now, past every cache; None if there is none."""
         try:
-            return await self._call("get", path_of(kind, namespace, name))
+            return await self._call("get", _Target(_RESOURCES[kind], namespace, name))
         except KubeNotFound:
             return None
 
     async def list(self, kind: str, namespace: str, *, selector: str) -> list[Manifest]:
         """The objects with these labels, at most LIST_PAGE_MAX."""
-        query = {"labelSelector": selector, "limit": str(LIST_PAGE_MAX)}
-        answer = await self._call("list", path_of(kind, namespace), query=query)
+        target = _Target(_RESOURCES[kind], namespace)
+        answer = await self._call("list", target, label_selector=selector, limit=LIST_PAGE_MAX)
         return list(answer["items"])
 
     async def apply(self, manifest: Manifest) -> Manifest:
         """Server-side apply: the fields of the manifest become so, whoever set them before. With
         `metadata.resourceVersion` only if it is still that one."""
-        return await self._apply(manifest, subresource="")
+        return await self._write("apply", _target_of(manifest), manifest, force_conflicts=True)
 
     async def apply_status(self, manifest: Manifest) -> Manifest:
         """The same for `status`."""
-        return await self._apply(manifest, subresource="status")
+        whole = _target_of(manifest)
+        status = Subresource(
+            whole.resource, kind=manifest["kind"], name=f"{whole.plural}/status", namespaced=True
+        )
+        target = _Target(status, whole.namespace, whole.name)
+        return await self._write("apply", target, manifest, force_conflicts=True)
 
     async def create(self, manifest: Manifest) -> Manifest:
         """Raises KubeAlreadyExists rather than change what is there."""
-        return await self._call(
-            "create",
-            path_of(manifest["kind"], _namespace_of(manifest)),
-            query={"fieldManager": FIELD_MANAGER},
-            body=manifest,
-        )
+        target = _Target(_RESOURCES[manifest["kind"]], manifest["metadata"]["namespace"])
+        return await self._write("create", target, manifest)
 
     async def replace(self, manifest: Manifest) -> Manifest:
         """Puts a whole object in place of the one with its `metadata.resourceVersion`."""
-        return await self._call(
-            "update", _path_to(manifest), query={"fieldManager": FIELD_MANAGER}, body=manifest
-        )
+        return await self._write("update", _target_of(manifest), manifest)
 
     async def merge(self, kind: str, namespace: str, name: str, change: Manifest) -> Manifest:
         """JSON merge patch: for lists and maps that others write to as well. Say in it the
         `metadata.resourceVersion` (and `uid`) that the change is meant for."""
-        return await self._call(
-            "patch",
-            path_of(kind, namespace, name),
-            query={"fieldManager": FIELD_MANAGER},
-            body=change,
-            content_type="application/merge-patch+json",
+        target = _Target(_RESOURCES[kind], namespace, name)
+        return await self._write(
+            "patch", target, change, content_type="application/merge-patch+json"
         )
 
     async def delete(
@@ -188,121 +231,118 @@ class Kube:
             "preconditions": {"uid": uid, "resourceVersion": resource_version},
         }
         try:
-            await self._call("delete", path_of(kind, namespace, name), body=options)
+            await self._call("delete", _Target(_RESOURCES[kind], namespace, name), body=options)
         except KubeNotFound:
             return
 
-    async def _apply(self, manifest: Manifest, *, subresource: str) -> Manifest:
-        path = _path_to(manifest)
-        return await self._call(
-            "patch",
-            f"{path}/{subresource}" if subresource else path,
-            query={"fieldManager": FIELD_MANAGER, "force": "true"},
-            body=manifest,
-            content_type="application/apply-patch+yaml",
-        )
-
-    async def _call(
-        self,
-        verb: str,
-        path: str,
-        *,
-        query: Mapping[str, str] | None = None,
-        body: Manifest | None = None,
-        content_type: str = "application/json",
+    async def _write(
+        self, verb: str, target: _Target, body: Manifest, **options: object
     ) -> Manifest:
-        method = _METHODS[verb]
-        if method != "GET":
-            self.before_write()
+        return await self._call(verb, target, body=body, field_manager=FIELD_MANAGER, **options)
+
+    async def _call(self, verb: str, target: _Target, **options: object) -> Manifest:
         began_s = self._monotonic()
-        outcome = KubeError.outcome
+
+        def count(outcome: str) -> None:
+            of_role = "patch" if verb == "apply" else verb
+            self._count_call(of_role, target.plural, outcome, self._monotonic() - began_s)
+
         try:
-            answer = await self._ask(method, path, query, body, content_type)
-            outcome = "ok"
-            return answer
+            answer = await self._ask(verb, target, options, deadline_s=began_s + CALL_S_MAX)
         except KubeError as error:
-            outcome = error.outcome
+            count(error.outcome)
             raise
-        finally:
-            self._count_call(verb, _resource_of(path), outcome, self._monotonic() - began_s)
+        count("ok")
+        return answer
 
     async def _ask(
-        self,
-        method: str,
-        path: str,
-        query: Mapping[str, str] | None,
-        body: Manifest | None,
-        content_type: str,
+        self, verb: str, target: _Target, options: dict[str, object], *, deadline_s: float
     ) -> Manifest:
-        what = f"{method} {path}"
+        what, turned_away = f"{verb} {target.path}", ""
+        for _ in range(ATTEMPTS_MAX):
+            connection = await self._connection(what, deadline_s)
+            try:
+                async with asyncio.timeout_at(deadline_s):
+                    return await self._send(connection, verb, target, options)
+            except ApiException as error:
+                if error.status != 401:
+                    raise _error_of(error.status or 0, error.body or "", what) from None
+                self._login.note_refusal(connection)
+                turned_away = f"401 the credential of {connection.source} is not accepted"
+            except TimeoutError:
+                raise KubeUnavailable(f"{what}: no answer within {CALL_S_MAX:g} s") from None
+            except (aiohttp.ClientError, OSError) as error:
+                raise KubeUnavailable(f"{what}: {error}") from error
+            except msgspec.DecodeError as error:
+                raise KubeUnavailable(f"{what}: the answer is not JSON: {error}") from error
+        raise KubeUnavailable(f"{what}: {turned_away}")
+
+    async def _connection(self, what: str, deadline_s: float) -> Connection:
         try:
-            async with asyncio.timeout(CALL_S_MAX):
-                status, content = await self._request(method, path, query, body, content_type)
+            async with asyncio.timeout_at(deadline_s):
+                return await self._login.current()
         except TimeoutError:
-            raise KubeUnavailable(f"{what}: no answer within {CALL_S_MAX:g} s") from None
-        except (aiohttp.ClientError, OSError) as error:
-            raise KubeUnavailable(f"{what}: {error}") from error
-        if status >= 400:
-            raise _error_of(status, content, what)
-        try:
-            return msgspec.json.decode(content)
-        except msgspec.DecodeError as error:
-            raise KubeUnavailable(f"{what}: the answer is not JSON: {error}") from error
+            raise KubeUnavailable(f"{what}: no credential yet from {self._login.source}") from None
+        except NoConnection as error:
+            raise KubeUnavailable(f"{what}: {error}") from None
 
-    async def _request(
-        self,
-        method: str,
-        path: str,
-        query: Mapping[str, str] | None,
-        body: Manifest | None,
-        content_type: str,
-    ) -> tuple[int, bytes]:
-        url = f"{self._connection.server}/{path}" + (f"?{urlencode(query)}" if query else "")
-        headers = {"Accept": "application/json", "Content-Type": content_type}
-        async with self._session.request(
-            method,
-            URL(url, encoded=True),
-            headers=headers | self._credentials(),
-            data=None if body is None else msgspec.json.encode(body),
-            allow_redirects=False,
-        ) as answer:
-            return answer.status, await answer.read()
-
-    def _credentials(self) -> dict[str, str]:
-        if self._monotonic() >= self._found_s + TOKEN_S_MAX:
-            self._connection = self._find_connection()
-            self._found_s = self._monotonic()
-        return self._connection.as_http_headers()
+    async def _send(
+        self, connection: Connection, verb: str, target: _Target, options: dict[str, object]
+    ) -> Manifest:
+        client = await self._clients.of(connection, self._monotonic())
+        if verb not in ("get", "list"):
+            self.before_write()
+        answer: aiohttp.ClientResponse = await _METHODS[verb](
+            client, target.resource, serialize=False, **target.place, **options
+        )
+        async with answer:
+            return msgspec.json.decode(await answer.read())
 
 
 def path_of(kind: str, namespace: str, name: str = "") -> str:
     """Where the API server keeps objects of that kind, or that one."""
-    prefix, plural = _PATHS[kind]
-    path = f"{prefix}/namespaces/{quote(namespace, safe='')}/{plural}"
-    return f"{path}/{quote(name, safe='')}" if name else path
+    return _Target(_RESOURCES[kind], namespace, name).path
 
 
-def _resource_of(path: str) -> str:
-    """The plural in a path of `path_of`, with the subresource if there is one."""
-    _, _, inside = path.partition("/namespaces/")
-    _, plural, *rest = inside.split("/")
-    return f"{plural}/{rest[1]}" if len(rest) > 1 else plural
+def _target_of(manifest: Manifest) -> _Target:
+    metadata = manifest["metadata"]
+    return _Target(_RESOURCES[manifest["kind"]], metadata["namespace"], metadata["name"])
 
 
-def _path_to(manifest: Manifest) -> str:
-    return path_of(manifest["kind"], _namespace_of(manifest), manifest["metadata"]["name"])
+def _client_of(connection: Connection) -> ApiClient:
+    configuration = Configuration(
+        host=connection.server,
+        api_key={name.lower(): value for name, value in connection.as_http_headers().items()},
+        tls_server_name=connection.server_name,
+        proxy=connection.proxy_url,
+        connection_pool_maxsize=CONNECTIONS_MAX,
+        # A proxy in a pod's environment is for the internet, and `.netrc` is for somebody else.
+        client_session_kwargs={"trust_env": False, "middlewares": (_without_redirects,)},
+    )
+    client = ApiClient(configuration)
+    client.user_agent = f"{FIELD_MANAGER}/{__version__}"
+    # Its own takes a key only from a file that stays.
+    client.rest_client.ssl_context = connection.as_ssl_context()
+    return client
 
 
-def _namespace_of(manifest: Manifest) -> str:
-    return manifest["metadata"]["namespace"]
+async def _without_redirects(
+    request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
+) -> aiohttp.ClientResponse:
+    """The client would follow one, with a body that may be a Secret."""
+    answer = await send(request)
+    if 300 <= answer.status < 400:
+        answer.close()
+        raise aiohttp.ClientError(f"{answer.status} a redirect is not followed")
+    return answer
 
 
-def _error_of(status: int, content: bytes, what: str) -> KubeError:
+def _error_of(status: int, content: str, what: str) -> KubeError:
     try:
         told = msgspec.json.decode(content)
         reason, message = str(told.get("reason", "")), str(told.get("message", ""))
     except (msgspec.DecodeError, AttributeError):
-        reason, message = "", content[:200].decode(errors="replace")
+        reason, message = "", content[:200]
     text = f"{what}: {status} {message or reason}"
     if status == 404:
         return KubeNotFound(text)

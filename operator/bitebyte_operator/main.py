@@ -13,7 +13,7 @@ from typing import Final
 import structlog
 
 from bitebyte_operator import __version__
-from bitebyte_operator.connection import NoConnection, find_connection
+from bitebyte_operator.connection import Finder, Login, NoConnection
 from bitebyte_operator.controller import Context, Controller
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.health import Health, serving_health
@@ -75,7 +75,9 @@ def _tracing(settings: Settings) -> Generator[Tracer]:
 
 async def serve(settings: Settings, tracer: Tracer) -> int:
     """Runs until a signal, or until the Lease is lost. Returns the exit code. Raises
-    NoConnection if nobody says where the API server is."""
+    NoConnection if there is no address of the API server, or no credential for it."""
+    login = Login(Finder(os.environ).find)
+    await login.current()
     stop = asyncio.Event()
     _stop_on_signals(stop)
     metrics = Metrics()
@@ -84,9 +86,9 @@ async def serve(settings: Settings, tracer: Tracer) -> int:
         metrics.count_call(verb, outcome, duration_s)
         note_call(f"{verb} {resource}", outcome, duration_s)
 
-    kube = Kube(find_connection, count_call)
+    kube = Kube(login, count_call)
     # A way of its own: a Lease that waits behind other calls may be lost.
-    lease_kube = Kube(find_connection, count_call)
+    lease_kube = Kube(login, count_call)
     lease = Lease(
         lease_kube,
         namespace=settings.namespace,
@@ -107,14 +109,20 @@ async def serve(settings: Settings, tracer: Tracer) -> int:
             health, metrics, host=settings.http_host, port=settings.http_port
         ):
             log.info("operator.started", holder=settings.holder)
-            return await _lead(settings, controller, lease, metrics, stop)
+            return await _lead(settings, login, controller, lease, metrics, stop)
     finally:
         await lease_kube.close()
         await kube.close()
+        await login.close()
 
 
 async def _lead(
-    settings: Settings, controller: Controller, lease: Lease, metrics: Metrics, stop: asyncio.Event
+    settings: Settings,
+    login: Login,
+    controller: Controller,
+    lease: Lease,
+    metrics: Metrics,
+    stop: asyncio.Event,
 ) -> int:
     stopping = asyncio.create_task(stop.wait())
     acquiring = asyncio.create_task(lease.acquire())
@@ -125,7 +133,9 @@ async def _lead(
     acquiring.result()
     metrics.lead(is_leader=True)
     keeping = asyncio.create_task(lease.keep())
-    watching = asyncio.create_task(watch(controller, metrics, settings.watch_namespaces, stop))
+    watching = asyncio.create_task(
+        watch(login, controller, metrics, settings.watch_namespaces, stop)
+    )
     await asyncio.wait((stopping, keeping, watching), return_when=asyncio.FIRST_COMPLETED)
     metrics.lead(is_leader=False)
     if keeping.done():

@@ -8,11 +8,11 @@ import asyncio
 import time
 import warnings
 from collections.abc import Mapping
-from typing import Any, Final
+from typing import Final
 
 import kopf
 
-from bitebyte_operator.connection import find_connection
+from bitebyte_operator.connection import Connection, Login, NoConnection
 from bitebyte_operator.controller import Controller
 from bitebyte_operator.metrics import Metrics
 from bitebyte_operator.resources.naming import APP, FIELD_MANAGER
@@ -38,17 +38,23 @@ CHANGE_BY_THEMSELVES: Final = frozenset(
 )
 """Their status or content changes all the time without anybody's doing, so that is no reason to
 compare every object; that one is gone is."""
+LOGIN_AGAIN_S: Final = 1.0
+"""After a login that failed. The Lease bounds how often: it is lost without a credential."""
 
 
 async def watch(
-    controller: Controller, metrics: Metrics, namespaces: tuple[str, ...], stop: asyncio.Event
+    login: Login,
+    controller: Controller,
+    metrics: Metrics,
+    namespaces: tuple[str, ...],
+    stop: asyncio.Event,
 ) -> None:
     """Wakes the controller's daemons until `stop` is set, or kopf gives up. Empty `namespaces`: all
     of them."""
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", FutureWarning)
         await kopf.operator(
-            registry=_registry(controller, metrics),
+            registry=_registry(login, controller, metrics),
             settings=_settings(),
             standalone=True,
             clusterwide=not namespaces,
@@ -75,9 +81,9 @@ def _settings() -> kopf.OperatorSettings:
     return settings
 
 
-def _registry(controller: Controller, metrics: Metrics) -> kopf.OperatorRegistry:
+def _registry(login: Login, controller: Controller, metrics: Metrics) -> kopf.OperatorRegistry:
     registry = kopf.OperatorRegistry()
-    kopf.on.login(registry=registry)(_login)
+    _log_in_with(login, registry)
 
     async def on_cluster(
         namespace: str | None, name: str | None, meta: kopf.Meta, **_: object
@@ -106,6 +112,18 @@ def _registry(controller: Controller, metrics: Metrics) -> kopf.OperatorRegistry
     return registry
 
 
-async def _login(**_: Any) -> kopf.ConnectionInfo:
-    """The same way as calls go. Asked again when a token has expired."""
-    return find_connection()
+def _log_in_with(login: Login, registry: kopf.OperatorRegistry) -> None:
+    """A watch that is open outlives its credential. kopf asks again when a new one is refused."""
+    given: Connection | None = None
+
+    async def log_in(**_: object) -> kopf.AiohttpSession:
+        nonlocal given
+        if given is not None:
+            login.note_refusal(given)
+        try:
+            given = await login.current()
+        except NoConnection as error:
+            raise kopf.TemporaryError(str(error), delay=LOGIN_AGAIN_S) from None
+        return given.for_watches()
+
+    kopf.on.login(registry=registry)(log_in)

@@ -11,7 +11,7 @@ from typing import Any
 
 from aiohttp import web
 
-from bitebyte_operator.connection import Connection
+from bitebyte_operator.connection import Connection, Login
 from bitebyte_operator.kube import Kube, path_of
 
 Manifest = dict[str, Any]
@@ -20,7 +20,10 @@ Manifest = dict[str, Any]
 class Refused(Exception):
     """An answer that is no object."""
 
-    def __init__(self, status: int, reason: str, message: str = "") -> None:
+    def __init__(
+        self, status: int, reason: str, message: str = "", headers: dict[str, str] | None = None
+    ) -> None:
+        self.headers = headers
         self.status, self.reason, self.message = status, reason, message
         super().__init__(reason)
 
@@ -59,9 +62,9 @@ class SmallApiServer:
         }
         return self._store(path, copy.deepcopy({**manifest, "metadata": {**metadata, **kept}}))
 
-    def connection(self) -> Connection:
+    def login(self) -> Login:
         """For `Kube`."""
-        return Connection(server=self.url)
+        return Login.always(Connection(server=self.url))
 
     async def answer(self, request: web.Request) -> web.Response:
         """To one request."""
@@ -73,7 +76,7 @@ class SmallApiServer:
             found = self._answer(request, path, json.loads(content) if content else {})
         except Refused as error:
             told = {"kind": "Status", "reason": error.reason, "message": error.message}
-            return web.json_response(told, status=error.status)
+            return web.json_response(told, status=error.status, headers=error.headers)
         return web.json_response(found)
 
     def _answer(self, request: web.Request, path: str, body: Manifest) -> Manifest:
@@ -169,7 +172,7 @@ async def small_api_server() -> AsyncGenerator[SmallApiServer]:
 @contextlib.asynccontextmanager
 async def kube_of(server: SmallApiServer) -> AsyncGenerator[Kube]:
     """Calls to it."""
-    kube = Kube(server.connection)
+    kube = Kube(server.login())
     try:
         yield kube
     finally:

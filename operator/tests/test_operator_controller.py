@@ -44,7 +44,7 @@ class Scene:
         self.exporter = InMemorySpanExporter()
         resource = {"service.name": "bitebyte-operator"}
         export = TraceExport(SimpleSpanProcessor(self.exporter), resource)
-        self.kube = Kube(server.connection, self._count_call)
+        self.kube = Kube(server.login(), self._count_call)
         self.controller = Controller(
             Context(
                 kube=self.kube,

@@ -1,0 +1,139 @@
+"""The operator's process with a kubeconfig whose credential comes from a plugin."""
+
+import asyncio
+import datetime
+import json
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+
+import httpx
+import pytest
+import yaml
+from test_apiserver_operator import DEADLINE_S, condition, create, delete
+
+from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.mortal_operator import ACCOUNT, GROUPS
+from bitebyte_e2e.operator_process import OperatorProcess, running_operator
+from bitebyte_e2e.slow_link import SlowLink
+from bitebyte_e2e.waiting import wait_until
+
+VERSION = "client.authentication.k8s.io/v1"
+SERVICE_ACCOUNT = "/api/v1/namespaces/operators/serviceaccounts/bitebyte-operator"
+SECRET = "not-for-the-log"
+CERTIFICATE_S = 3
+
+
+class Link(SlowLink):
+    """A load balancer in front of the API server."""
+
+    def break_connections(self) -> None:
+        async def end_all() -> None:
+            others = asyncio.all_tasks() - {asyncio.current_task()}
+            for task in others:
+                task.cancel()
+            await asyncio.gather(*others, return_exceptions=True)
+
+        asyncio.run_coroutine_threadsafe(end_all(), self._loop).result(DEADLINE_S)
+
+
+class Cloud:
+    """A kubeconfig whose plugin prints what the test has given it, and fails before that."""
+
+    def __init__(self, folder: Path, like: Path, link: Link) -> None:
+        self.link = link
+        self.kubeconfig = folder / "kubeconfig"
+        self.log = folder / "operator.log"
+        self._answer = folder / "answer"
+        (folder / "cloud-login").write_text(f"#!/bin/sh\necho {SECRET} >&2\ncat {self._answer}\n")
+        (folder / "cloud-login").chmod(0o755)
+        content = yaml.safe_load(like.read_text())
+        content["clusters"][0]["cluster"]["server"] = f"https://{link.address}"
+        content["users"][0]["user"] = {"exec": {"apiVersion": VERSION, "command": "./cloud-login"}}
+        self.kubeconfig.write_text(yaml.safe_dump(content))
+
+    def give(self, **status: str) -> None:
+        whole = self._answer.with_suffix(".new")
+        whole.write_text(
+            json.dumps({"apiVersion": VERSION, "kind": "ExecCredential", "status": status})
+        )
+        whole.rename(self._answer)
+
+
+@pytest.fixture
+def cloud(api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path) -> Iterator[Cloud]:
+    link = Link(httpx.URL(api_server.url).port or 443)
+    link.open()
+    link.start()
+    made = Cloud(tmp_path, operator_kubeconfig, link)
+    yield made
+    link.stop()
+    assert SECRET not in made.log.read_text()
+
+
+def notices_a_new_bar(
+    api_server: ApiServer,
+    operator: OperatorProcess,
+    name: str,
+    meanwhile: Callable[[], object] = lambda: None,
+) -> None:
+    """Only a watch tells of it, and only a call writes its status."""
+
+    def is_noticed() -> bool:
+        meanwhile()
+        operator.assert_runs()
+        return condition(api_server, name, "Paused").get("status") == "True"
+
+    create(api_server, name, paused=True)
+    wait_until(is_noticed, what=f"{name} has a status", timeout_s=DEADLINE_S)
+    delete(api_server, name)
+
+
+def test_an_operator_whose_plugin_fails_ends_and_names_it(cloud: Cloud) -> None:
+    with running_operator(cloud.kubeconfig, cloud.log) as operator:
+        assert operator.process.wait(DEADLINE_S) == 1
+    assert "cloud-login ended with code 1" in cloud.log.read_text()
+    assert cloud.link.passed_bytes == 0, "nothing is tried anonymously"
+
+
+def test_a_token_that_is_refused_is_asked_for_again(api_server: ApiServer, cloud: Cloud) -> None:
+    api_server.apply(
+        SERVICE_ACCOUNT,
+        {"apiVersion": "v1", "kind": "ServiceAccount", "metadata": {"name": "bitebyte-operator"}},
+    )
+    token = api_server.call("POST", f"{SERVICE_ACCOUNT}/token", {"spec": {}})["status"]["token"]
+    cloud.give(token=SECRET)
+    with running_operator(cloud.kubeconfig, cloud.log, log_level="debug") as operator:
+        wait_until(
+            lambda: "cloud-login is not accepted" in cloud.log.read_text(),
+            what="the log names the plugin",
+            timeout_s=DEADLINE_S,
+        )
+        cloud.give(token=token)
+        notices_a_new_bar(api_server, operator, "by-token")
+    assert token not in cloud.log.read_text()
+
+
+def test_calls_and_watches_go_on_when_a_certificate_is_over(
+    api_server: ApiServer, cloud: Cloud
+) -> None:
+    def issue(lasts_s: int = CERTIFICATE_S) -> float:
+        now_s = time.time()
+        end = datetime.datetime.fromtimestamp(int(now_s) + lasts_s, datetime.UTC)
+        certificate, key = api_server.authority.issue(ACCOUNT, GROUPS, end)
+        cloud.give(
+            clientCertificateData=certificate.decode(),
+            clientKeyData=key.decode(),
+            expirationTimestamp=end.isoformat(),
+        )
+        return now_s
+
+    issue()
+    with running_operator(cloud.kubeconfig, cloud.log) as operator:
+        notices_a_new_bar(api_server, operator, "before-renewal", issue)
+        over_s = issue() + CERTIFICATE_S
+        wait_until(lambda: issue() > over_s, what="the watches' is over", timeout_s=DEADLINE_S)
+        issue(3600)
+        cloud.link.break_connections()
+        notices_a_new_bar(api_server, operator, "after-renewal")
+    assert "PRIVATE KEY" not in cloud.log.read_text()

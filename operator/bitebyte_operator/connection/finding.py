@@ -1,0 +1,87 @@
+"""From the environment to a connection."""
+
+import dataclasses
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Final
+
+from bitebyte_operator.connection import plugin
+from bitebyte_operator.connection.kubeconfig import Context, read_context
+from bitebyte_operator.connection.way import Connection, NoConnection
+
+SERVICE_ACCOUNT: Final = Path("/var/run/secrets/kubernetes.io/serviceaccount")
+
+
+class Finder:
+    """Finds the connection of `KUBECONFIG` or, in a pod, of its ServiceAccount."""
+
+    def __init__(self, environment: Mapping[str, str], account: Path = SERVICE_ACCOUNT) -> None:
+        self._environment = environment
+        self._account = account
+        self._context_name = ""
+        """The one of the first reading: who turns to another cluster leaves the operator here."""
+
+    async def find(self) -> Connection:
+        """Reads the files anew, and runs the plugin if there is one. Raises NoConnection."""
+        kubeconfig = self._environment.get("KUBECONFIG")
+        found = await self._from_files(kubeconfig) if kubeconfig else self._from_pod()
+        if not (found.token or "").isprintable():
+            raise NoConnection(f"the token of {found.source} is not one line of text")
+        try:
+            found.as_ssl_context()
+        except (OSError, ValueError) as error:
+            raise NoConnection(
+                f"the cluster's certificate, or that of {found.source}, cannot be used: {error}"
+            ) from None
+        return found
+
+    async def _from_files(self, kubeconfig: str) -> Connection:
+        context = read_context(kubeconfig, self._context_name)
+        self._context_name = context.name
+        found = _as_written(context)
+        if context.user.exec is None:
+            return found
+        given = await plugin.ask(context.user.exec, context.cluster, self._environment)
+        return dataclasses.replace(
+            found,
+            token=given.token,
+            certificate_data=given.client_certificate_data or found.certificate_data,
+            private_key_data=given.client_key_data or found.private_key_data,
+            expiration=given.expiration_timestamp,
+            source=plugin.name_of(context.user.exec),
+            is_of_plugin=True,
+        )
+
+    def _from_pod(self) -> Connection:
+        try:
+            host = self._environment["KUBERNETES_SERVICE_HOST"]
+            port = self._environment["KUBERNETES_SERVICE_PORT"]
+            return Connection(
+                server=f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}",
+                ca_path=str(self._account / "ca.crt"),
+                token=(self._account / "token").read_text().strip(),
+                source="the pod's ServiceAccount",
+            )
+        except (OSError, KeyError) as error:
+            raise NoConnection(
+                f"there is no way to the API server: {type(error).__name__}: {error}. In a pod the"
+                " ServiceAccount's token is used; elsewhere set KUBECONFIG."
+            ) from error
+
+
+def _as_written(context: Context) -> Connection:
+    cluster, user = context.cluster, context.user
+    provided = (user.auth_provider.config if user.auth_provider else None) or {}
+    return Connection(
+        server=cluster.server.rstrip("/"),
+        server_name=cluster.tls_server_name or None,
+        ca_data=cluster.certificate_authority_data or None,
+        insecure=cluster.insecure_skip_tls_verify,
+        proxy_url=cluster.proxy_url or None,
+        certificate_data=user.client_certificate_data,
+        private_key_data=user.client_key_data,
+        username=user.username,
+        password=user.password,
+        token=user.token or provided.get("access-token") or provided.get("id-token"),
+        source=f"the kubeconfig's context {context.name}",
+    )

@@ -1,0 +1,115 @@
+"""Credential plugins, as those of EKS, GKE and AKS.
+
+https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
+Neither what a plugin prints, on either stream, nor its arguments get into the text of an error.
+"""
+
+import asyncio
+import contextlib
+import datetime
+import os
+import signal
+from collections.abc import Mapping
+from subprocess import DEVNULL, PIPE
+from typing import Annotated, Any, Final
+
+import msgspec
+
+from bitebyte_operator.connection.kubeconfig import Cluster, Plugin
+from bitebyte_operator.connection.way import NoConnection
+
+PLUGIN_S_MAX: Final = 30.0
+"""Those of the clouds take seconds. One that takes longer waits for a person."""
+END_S_MAX: Final = 1.0
+"""For a plugin that was killed. A daemon that it has started may keep its output open for ever."""
+OUTPUT_BYTES_MAX: Final = 2**20
+"""As much as the API server takes in the headers of a request."""
+CONFIG_EXTENSION: Final = "client.authentication.k8s.io/exec"
+
+
+class Credential(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
+    """A token, or a certificate with its key in PEM."""
+
+    token: str | None = None
+    client_certificate_data: str | None = None
+    client_key_data: str | None = None
+    expiration_timestamp: Annotated[datetime.datetime, msgspec.Meta(tz=True)] | None = None
+
+
+class _Answer(msgspec.Struct, frozen=True, rename="camel"):
+    api_version: str
+    status: Credential
+
+
+def name_of(plugin: Plugin) -> str:
+    """For people."""
+    return f"the kubeconfig's plugin {plugin.command}"
+
+
+async def ask(plugin: Plugin, cluster: Cluster, environment: Mapping[str, str]) -> Credential:
+    """Runs it, for PLUGIN_S_MAX at most. Raises NoConnection, which names it."""
+    who = name_of(plugin)
+    if plugin.interactive_mode == "Always":
+        raise NoConnection(f"{who} needs a terminal (interactiveMode), and the operator has none")
+    own = {one.name: one.value for one in plugin.env or ()}
+    own["KUBERNETES_EXEC_INFO"] = _question(plugin, cluster)
+    try:
+        output = await _output_of(plugin, {**environment, **own})
+    except TimeoutError:
+        raise NoConnection(f"{who} gave no answer within {PLUGIN_S_MAX:g} s") from None
+    except OSError as error:
+        told = f"{who} cannot be started: {error.strerror}. {plugin.install_hint}"
+        raise NoConnection(" ".join(told.split())) from None
+    try:
+        answer = msgspec.json.decode(output, type=_Answer)
+    except (msgspec.DecodeError, UnicodeError):
+        raise NoConnection(f"{who} printed no ExecCredential") from None
+    if answer.api_version != plugin.api_version:
+        raise NoConnection(f"{who} answered in another version than {plugin.api_version}")
+    found = answer.status
+    if not (found.token or (found.client_certificate_data and found.client_key_data)):
+        raise NoConnection(f"{who} gave neither a token nor a certificate with its key")
+    return found
+
+
+def _question(plugin: Plugin, cluster: Cluster) -> str:
+    spec: dict[str, Any] = {"interactive": False}
+    if plugin.provide_cluster_info:
+        spec["cluster"] = msgspec.to_builtins(msgspec.structs.replace(cluster, extensions=None))
+        for one in cluster.extensions or ():
+            if one.get("name") == CONFIG_EXTENSION:
+                spec["cluster"]["config"] = one.get("extension")
+    question = {"apiVersion": plugin.api_version, "kind": "ExecCredential", "spec": spec}
+    return msgspec.json.encode(question).decode()
+
+
+async def _output_of(plugin: Plugin, environment: dict[str, str]) -> bytes:
+    process = await asyncio.create_subprocess_exec(
+        plugin.command,
+        *plugin.args or (),
+        env=environment,
+        stdin=DEVNULL,
+        stdout=PIPE,
+        stderr=DEVNULL,
+        start_new_session=True,  # many are scripts: what they have started ends with them
+    )
+    assert process.stdout is not None, "it is a pipe"
+    output, code = b"", None
+    try:
+        async with asyncio.timeout(PLUGIN_S_MAX):
+            while more := await process.stdout.read(OUTPUT_BYTES_MAX):
+                output += more
+                if len(output) > OUTPUT_BYTES_MAX:
+                    raise NoConnection(f"{name_of(plugin)} printed more than any credential")
+            code = await process.wait()
+    finally:
+        if code is None:
+            with contextlib.suppress(ProcessLookupError, TimeoutError):
+                os.killpg(process.pid, signal.SIGKILL)
+                await asyncio.wait_for(process.communicate(), END_S_MAX)
+    if code != 0:
+        raise NoConnection(
+            f"{name_of(plugin)} ended with code {code}. What it printed may be secret and is not"
+            " kept: run it yourself to see why."
+        )
+    return output

@@ -1,0 +1,201 @@
+"""Kubeconfigs, their plugins, and the renewal of what those give."""
+
+import asyncio
+import datetime
+import json
+import os
+import traceback
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+
+from bitebyte_e2e.api_server import Authority
+from bitebyte_operator.connection import Connection, Finder, Login, NoConnection, plugin
+from bitebyte_operator.connection.login import AHEAD_S, FILES_S_MAX
+
+VERSION = "client.authentication.k8s.io/v1"
+SECRET = "not-for-the-log"
+WAIT_S_MAX = 10.0
+
+
+def kubeconfig(file: Path, user: dict[str, Any], **cluster: Any) -> Path:
+    """Its context, cluster and user are called like the file."""
+    name = file.name
+    content = {
+        "current-context": name,
+        "contexts": [{"name": name, "context": {"cluster": name, "user": name}}],
+        "clusters": [{"name": name, "cluster": {"server": f"https://{name}.test", **cluster}}],
+        "users": [{"name": name, "user": user}],
+    }
+    file.write_text(yaml.safe_dump(content))
+    return file
+
+
+def finder(*files: Path) -> Finder:
+    return Finder({"KUBECONFIG": ":".join(map(str, files)), "PATH": os.environ["PATH"]})
+
+
+def with_plugin(folder: Path, script: str, **options: Any) -> Finder:
+    (folder / "cloud-login").write_text(f"#!/bin/sh\n{script}\n")
+    (folder / "cloud-login").chmod(0o755)
+    user = {"exec": {"command": "./cloud-login", "apiVersion": VERSION, "env": None, **options}}
+    extensions = [{"name": plugin.CONFIG_EXTENSION, "extension": {"audience": "bar"}}]
+    return finder(kubeconfig(folder / "cloud", user, extensions=extensions))
+
+
+def prints(version: str = VERSION, **status: str) -> str:
+    answer = {"apiVersion": version, "kind": "ExecCredential", "status": status}
+    return f"printf %s '{json.dumps(answer)}'"
+
+
+def failure_of(failing: Finder) -> str:
+    with pytest.raises(NoConnection) as raised:
+        asyncio.run(failing.find())
+    assert SECRET not in "".join(traceback.format_exception(raised.value))
+    return str(raised.value)
+
+
+def test_a_plugin_is_told_what_the_kubeconfig_says_and_gives_the_credential(tmp_path: Path) -> None:
+    script = f'echo "$1 $PROFILE $KUBERNETES_EXEC_INFO" > {tmp_path}/told\n'
+    script += prints(token=SECRET, expirationTimestamp="1970-01-01T01:00:00Z")
+    env = [{"name": "PROFILE", "value": "night"}]
+    cloud = with_plugin(tmp_path, script, args=["get-token"], env=env, provideClusterInfo=True)
+    found = asyncio.run(cloud.find())
+    assert found.token == SECRET
+    assert SECRET not in repr(found)
+    assert found.expiration == datetime.datetime.fromtimestamp(3600, datetime.UTC)
+    argument, variable, question = (tmp_path / "told").read_text().split()
+    assert (argument, variable) == ("get-token", "night")
+    cluster = {"server": "https://cloud.test", "config": {"audience": "bar"}}
+    assert json.loads(question)["spec"] == {"interactive": False, "cluster": cluster}
+
+
+FAILURES = {
+    "ended with code 3": (f"echo {SECRET}; echo {SECRET} >&2; exit 3", {}),
+    "printed no ExecCredential": (f"echo {SECRET}", {}),
+    "printed more than any credential": (f"yes {SECRET}", {}),
+    "another version": (prints(SECRET, token=SECRET), {}),
+    "neither a token nor": (prints(clientKeyData=SECRET), {}),
+    "cannot be used": (prints(clientCertificateData=SECRET, clientKeyData=SECRET), {}),
+    "not one line": (prints(token=f"{SECRET}\n"), {}),
+    "needs a terminal": ("", {"interactiveMode": "Always"}),
+    "directory. Install it": ("", {"command": "cloud-login", "installHint": "Install\nit"}),
+}
+
+
+@pytest.mark.parametrize("told", FAILURES)
+def test_a_plugin_that_fails_is_named_and_not_quoted(tmp_path: Path, told: str) -> None:
+    script, options = FAILURES[told]
+    failure = failure_of(with_plugin(tmp_path, script, args=[SECRET], **options))
+    assert "cloud-login" in failure
+    assert told in failure
+
+
+def test_a_plugin_that_hangs_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(plugin, "PLUGIN_S_MAX", 0.1)
+    assert "cloud-login gave no answer" in failure_of(with_plugin(tmp_path, "tail -f /dev/null"))
+
+
+@pytest.mark.parametrize(
+    "text", [f"token: {SECRET}: x", f"users: {SECRET}", "current-context: x", ""]
+)
+def test_a_broken_kubeconfig_is_named_and_not_quoted(tmp_path: Path, text: str) -> None:
+    (tmp_path / "broken").write_text(text)
+    assert f"{tmp_path}/broken cannot be used" in failure_of(finder(tmp_path / "broken"))
+
+
+def test_the_first_context_wins_and_stays_while_its_token_changes(tmp_path: Path) -> None:
+    first = kubeconfig(tmp_path / "first", {"tokenFile": "token"})
+    several = finder(tmp_path / "later", first, kubeconfig(tmp_path / "second", {}))
+    for token in ("old", "new"):
+        (tmp_path / "token").write_text(f"{token}\n")
+        found = asyncio.run(several.find())
+        assert (found.server, found.token) == ("https://first.test", token)
+        kubeconfig(tmp_path / "later", {})
+
+
+def test_a_pod_uses_its_service_account(tmp_path: Path) -> None:
+    Authority(tmp_path)
+    (tmp_path / "token").write_text("mine\n")
+    environment = {"KUBERNETES_SERVICE_HOST": "2001:db8::1", "KUBERNETES_SERVICE_PORT": "443"}
+    found = asyncio.run(Finder(environment, tmp_path).find())
+    assert (found.server, found.token) == ("https://[2001:db8::1]:443", "mine")
+    assert "elsewhere set KUBECONFIG" in failure_of(Finder({}, tmp_path))
+
+
+class Cloud:
+    """Gives the tokens 1, 2, 3, by a clock that the test sets."""
+
+    def __init__(self, lasts_s: float | None, *, is_plugin: bool = True) -> None:
+        self.now_s = 1000.0
+        self.asked = 0
+        self.is_down = False
+        self.login = Login(self._find, now_s=lambda: self.now_s, pause_s=0)
+        self._lasts_s = lasts_s
+        self._is_plugin = is_plugin
+
+    async def token(self) -> str | None:
+        return (await self.login.current()).token
+
+    async def until_asked(self, times: int) -> None:
+        async with asyncio.timeout(WAIT_S_MAX):
+            while self.asked < times:
+                await asyncio.sleep(0)
+
+    async def _find(self) -> Connection:
+        self.asked += 1
+        if self.is_down:
+            raise NoConnection("down")
+        end = None
+        if self._lasts_s is not None:
+            end = datetime.datetime.fromtimestamp(self.now_s + self._lasts_s, datetime.UTC)
+        return Connection(
+            server="", token=str(self.asked), expiration=end, is_of_plugin=self._is_plugin
+        )
+
+
+@pytest.mark.parametrize(("lasts_s", "due_s"), [(900, 900 - AHEAD_S), (None, FILES_S_MAX)])
+def test_a_credential_is_renewed_early_and_nobody_waits(lasts_s: int | None, due_s: float) -> None:
+    async def scene() -> None:
+        cloud = Cloud(lasts_s, is_plugin=lasts_s is not None)
+        assert await asyncio.gather(cloud.token(), cloud.token()) == ["1", "1"]
+        cloud.now_s += due_s
+        assert await cloud.token() == "1"
+        await cloud.until_asked(2)
+        assert await cloud.token() == "2"
+
+    asyncio.run(scene())
+
+
+def test_a_renewal_that_fails_matters_only_when_the_credential_is_over() -> None:
+    async def scene() -> None:
+        cloud = Cloud(900)
+        await cloud.token()
+        cloud.is_down = True
+        cloud.now_s += 899
+        for times in (2, 3):
+            assert await cloud.token() == "1"
+            await cloud.until_asked(times)
+        cloud.now_s += 1
+        with pytest.raises(NoConnection, match="down"):
+            await cloud.token()
+        cloud.is_down = False
+        assert await cloud.token() == "5"
+
+    asyncio.run(scene())
+
+
+@pytest.mark.parametrize("lasts_s", [None, -5])
+def test_a_credential_without_an_end_ahead_holds_until_it_is_refused(lasts_s: int | None) -> None:
+    async def scene() -> None:
+        cloud = Cloud(lasts_s)
+        first = await cloud.login.current()
+        cloud.now_s += 86_400
+        assert await cloud.token() == "1"
+        for _ in range(2):  # of two calls that were under way with it
+            cloud.login.note_refusal(first)
+            assert await cloud.token() == "2"
+
+    asyncio.run(scene())

@@ -1,0 +1,69 @@
+"""What is sent again, and what is not."""
+
+import asyncio
+import contextlib
+from collections.abc import AsyncGenerator
+
+import pytest
+from small_api_server import Refused, SmallApiServer, small_api_server
+
+from bitebyte_operator.connection import Connection, Login
+from bitebyte_operator.controller import NotLeading
+from bitebyte_operator.kube import ATTEMPTS_MAX, Kube, KubeUnavailable
+
+SECRET = {"kind": "Secret", "metadata": {"namespace": "bar", "name": "one"}}
+UNKNOWN = Refused(401, "Unauthorized")
+
+
+@contextlib.asynccontextmanager
+async def refusing(refusal: Refused) -> AsyncGenerator[tuple[SmallApiServer, Kube]]:
+    def refuse(method: str, path: str) -> None:
+        raise refusal
+
+    async def find() -> Connection:
+        return Connection(server=server.url, source="cloud-login")
+
+    kube = Kube(Login(find, pause_s=0))
+    async with small_api_server() as server:
+        server.before = refuse
+        try:
+            yield server, kube
+        finally:
+            await kube.close()
+
+
+@pytest.mark.parametrize(
+    ("refusal", "told", "requests"),
+    [
+        (UNKNOWN, "401 the credential of cloud-login", ATTEMPTS_MAX),
+        (Refused(504, "Timeout", headers={"Retry-After": "0"}), "504", 1),
+        (Refused(307, "", headers={"Location": "/elsewhere"}), "redirect", 1),
+    ],
+)
+def test_a_write_is_sent_again_only_if_it_was_turned_away(
+    refusal: Refused, told: str, requests: int
+) -> None:
+    async def scene() -> None:
+        async with refusing(refusal) as (server, kube):
+            with pytest.raises(KubeUnavailable, match=told):
+                await kube.create(SECRET)
+            assert len(server.calls) == requests
+
+    asyncio.run(scene())
+
+
+@pytest.mark.parametrize("refusal", [UNKNOWN])
+def test_nothing_is_sent_again_without_the_lease(refusal: Refused) -> None:
+    async def scene() -> None:
+        async with refusing(refusal) as (server, kube):
+
+            def demand_lease() -> None:
+                if server.calls:
+                    raise NotLeading
+
+            kube.before_write = demand_lease
+            with pytest.raises(NotLeading):
+                await kube.apply(SECRET)
+            assert len(server.calls) == 1
+
+    asyncio.run(scene())
