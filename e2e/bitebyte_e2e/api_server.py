@@ -63,7 +63,8 @@ class Credentials:
 class ApiServer:
     """A running API server. Calls are made as an administrator, unless told otherwise."""
 
-    def __init__(self, url: str, folder: Path, authority: "Authority") -> None:
+    def __init__(self, url: str, folder: Path, authority: "Authority", etcd_url: str) -> None:
+        self._etcd_url = etcd_url
         self.url = url
         self.folder = folder
         self.audit_log = folder / "audit.log"
@@ -163,6 +164,14 @@ class ApiServer:
             if error.status == 404:
                 return None
             raise
+
+    def forget_before(self, resource_version: str) -> None:
+        """Compacts etcd, as happens every five minutes: older lists and watches of ConfigMaps
+        expire. Other kinds are still served from a cache."""
+        asked = {"revision": resource_version}
+        httpx.post(
+            f"{self._etcd_url}/v3/kv/compaction", json=asked, timeout=CALL_S_MAX
+        ).raise_for_status()
 
     def close(self) -> None:
         """Closes the connections."""
@@ -266,7 +275,7 @@ def running_api_server(folder: Path, programs: Mapping[str, Path]) -> Generator[
                 ],
             )
         )
-        server = ApiServer(f"https://127.0.0.1:{port}", folder, authority)
+        server = ApiServer(f"https://127.0.0.1:{port}", folder, authority, etcd_url)
         stack.callback(server.close)
         wait_until(
             lambda: _is_ready(server, process),
@@ -300,6 +309,7 @@ def _api_server_options(
         "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
         # Nobody makes the default ServiceAccounts that this one would ask for.
         "--disable-admission-plugins=ServiceAccount",
+        "--watch-cache-sizes=configmaps#0",  # see `forget_before`
         "--endpoint-reconciler-type=none",
         f"--audit-policy-file={policy}",
         f"--audit-log-path={folder / 'audit.log'}",

@@ -25,10 +25,17 @@ CALL_S_MAX: Final = 5.0
 renewed."""
 CONNECTIONS_MAX: Final = 8
 """Each takes 0.3 MB, and the API server answers within milliseconds."""
-ATTEMPTS_MAX: Final = 2
-"""Of one call: a credential that is refused is renewed once."""
+ATTEMPTS_MAX: Final = 3
+"""Of a call that is turned away with 401 or 429: a second apart, the last still has time."""
+RETRY_AFTER_S_MIN: Final = 1.0
+"""Also where a 429 names no time."""
+RETRY_AFTER_S_MAX: Final = 60.0
+"""An API server asks for 32 s at most. A proxy that asks for hours must not stop all repairs."""
 LIST_PAGE_MAX: Final = 500
-"""Objects of one BarCluster are at most a dozen of a kind, so one page holds them."""
+"""Objects in one answer, as kubectl asks for them."""
+LIST_PAGES_MAX: Final = 20
+"""Of one list, with those that are read again. A bar has a dozen objects of a kind, but a page may
+hold fewer than were asked for, even none."""
 
 _KINDS: Final[dict[str, tuple[str, str, str]]] = {
     "BarCluster": ("bitebyte.io", "v1alpha1", "barclusters"),
@@ -83,6 +90,10 @@ class KubeError(Exception):
 
 class KubeUnavailable(KubeError):
     """It did not answer in time, or has too much to do. What was asked may have happened."""
+
+
+class KubeExpired(KubeUnavailable):
+    """It has forgotten the moment at which a list was begun."""
 
 
 class KubeConflict(KubeError):
@@ -170,6 +181,8 @@ class Kube:
         nothing is sent."""
         self._monotonic = asyncio.get_running_loop().time
         self._clients = _Clients()
+        self._not_before_s: dict[str, float] = {}
+        """By resource, after a 429: an API server whose cache of one is cold serves the others."""
 
     async def close(self) -> None:
         """Closes the connections."""
@@ -183,10 +196,24 @@ class Kube:
             return None
 
     async def list(self, kind: str, namespace: str, *, selector: str) -> list[Manifest]:
-        """The objects with these labels, at most LIST_PAGE_MAX."""
+        """All objects with these labels, as they were at one moment. Never a part of them: what
+        is missing would be taken for gone."""
         target = _Target(_RESOURCES[kind], namespace)
-        answer = await self._call("list", target, label_selector=selector, limit=LIST_PAGE_MAX)
-        return list(answer["items"])
+        found: list[Manifest] = []
+        token: str | None = None
+        for _ in range(LIST_PAGES_MAX):
+            try:
+                page = await self._call(
+                    "list", target, label_selector=selector, limit=LIST_PAGE_MAX, _continue=token
+                )
+            except KubeExpired:
+                found, token = [], None
+                continue
+            found += page["items"]
+            token = page.get("metadata", {}).get("continue")
+            if not token:
+                return found
+        raise KubeUnavailable(f"list {target.path}: no end after {LIST_PAGES_MAX} pages")
 
     async def apply(self, manifest: Manifest) -> Manifest:
         """Server-side apply: the fields of the manifest become so, whoever set them before. With
@@ -260,15 +287,20 @@ class Kube:
     ) -> Manifest:
         what, turned_away = f"{verb} {target.path}", ""
         for _ in range(ATTEMPTS_MAX):
+            await self._wait_as_asked(target, what, deadline_s)
             connection = await self._connection(what, deadline_s)
             try:
                 async with asyncio.timeout_at(deadline_s):
                     return await self._send(connection, verb, target, options)
             except ApiException as error:
-                if error.status != 401:
+                if error.status == 401:
+                    self._login.note_refusal(connection)
+                    turned_away = f"401 the credential of {connection.source} is not accepted"
+                elif error.status == 429:
+                    self._note_busy(target, (error.headers or {}).get("Retry-After", ""))
+                    turned_away = "429 the API server has too much to do"
+                else:
                     raise _error_of(error.status or 0, error.body or "", what) from None
-                self._login.note_refusal(connection)
-                turned_away = f"401 the credential of {connection.source} is not accepted"
             except TimeoutError:
                 raise KubeUnavailable(f"{what}: no answer within {CALL_S_MAX:g} s") from None
             except (aiohttp.ClientError, OSError) as error:
@@ -276,6 +308,20 @@ class Kube:
             except msgspec.DecodeError as error:
                 raise KubeUnavailable(f"{what}: the answer is not JSON: {error}") from error
         raise KubeUnavailable(f"{what}: {turned_away}")
+
+    def _note_busy(self, target: _Target, retry_after: str) -> None:
+        asked_s = float(retry_after) if retry_after.isdecimal() else 0.0
+        until_s = self._monotonic() + min(max(asked_s, RETRY_AFTER_S_MIN), RETRY_AFTER_S_MAX)
+        self._not_before_s[target.plural] = max(until_s, self._not_before_s.get(target.plural, 0.0))
+
+    async def _wait_as_asked(self, target: _Target, what: str, deadline_s: float) -> None:
+        """Fails at once where the wait would outlast the call: its reasons would be stale."""
+        until_s = self._not_before_s.get(target.plural, 0.0)
+        left_s = until_s - self._monotonic()
+        if until_s >= deadline_s:
+            raise KubeUnavailable(f"{what}: 429 the API server asks to wait for {left_s:.0f} s")
+        if left_s > 0:
+            await asyncio.sleep(left_s)
 
     async def _connection(self, what: str, deadline_s: float) -> Connection:
         try:
@@ -348,6 +394,8 @@ def _error_of(status: int, content: str, what: str) -> KubeError:
         return KubeNotFound(text)
     if status == 409:
         return KubeAlreadyExists(text) if reason == "AlreadyExists" else KubeConflict(text)
+    if status == 410:
+        return KubeExpired(text)
     if status == 403:
         return KubeForbidden(text)
     if status in (400, 405, 413, 415, 422):

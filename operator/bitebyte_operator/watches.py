@@ -38,6 +38,8 @@ CHANGE_BY_THEMSELVES: Final = frozenset(
 )
 """Their status or content changes all the time without anybody's doing, so that is no reason to
 compare every object; that one is gone is."""
+LIST_PAGE_MAX: Final = 250
+"""Objects in memory at once, of each kind, while a watch begins."""
 LOGIN_AGAIN_S: Final = 1.0
 """After a login that failed. The Lease bounds how often: it is lost without a credential."""
 
@@ -72,7 +74,7 @@ def _settings() -> kopf.OperatorSettings:
     settings.watching.client_timeout = 310
     settings.watching.connect_timeout = 10
     settings.watching.inactivity_timeout = 70
-    settings.watching.chunk_size = 250
+    settings.watching.chunk_size = LIST_PAGE_MAX
     settings.networking.request_timeout = 30
     settings.networking.connect_timeout = 10
     for group, version, plural in OWNED:

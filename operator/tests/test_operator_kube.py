@@ -13,6 +13,7 @@ from bitebyte_operator.kube import ATTEMPTS_MAX, Kube, KubeUnavailable
 
 SECRET = {"kind": "Secret", "metadata": {"namespace": "bar", "name": "one"}}
 UNKNOWN = Refused(401, "Unauthorized")
+BUSY = Refused(429, "TooManyRequests")
 
 
 @contextlib.asynccontextmanager
@@ -52,7 +53,7 @@ def test_a_write_is_sent_again_only_if_it_was_turned_away(
     asyncio.run(scene())
 
 
-@pytest.mark.parametrize("refusal", [UNKNOWN])
+@pytest.mark.parametrize("refusal", [UNKNOWN, BUSY])
 def test_nothing_is_sent_again_without_the_lease(refusal: Refused) -> None:
     async def scene() -> None:
         async with refusing(refusal) as (server, kube):
@@ -65,5 +66,16 @@ def test_nothing_is_sent_again_without_the_lease(refusal: Refused) -> None:
             with pytest.raises(NotLeading):
                 await kube.apply(SECRET)
             assert len(server.calls) == 1
+
+    asyncio.run(scene())
+
+
+def test_a_wait_that_outlasts_the_call_holds_for_the_next_ones_of_that_kind() -> None:
+    async def scene() -> None:
+        async with refusing(Refused(429, "", headers={"Retry-After": "3600"})) as (server, kube):
+            for kind in ("Secret", "Secret", "Pod"):
+                with pytest.raises(KubeUnavailable, match=r"asks to wait for \d\d s"):
+                    await kube.get(kind, "bar", "one")
+            assert [path.split("/")[-2] for _, path in server.calls] == ["secrets", "pods"]
 
     asyncio.run(scene())

@@ -46,4 +46,9 @@ class Connection(kopf.ConnectionInfo):
         self, request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
     ) -> aiohttp.ClientResponse:
         request.server_hostname = self.server_name
-        return await send(request)
+        answer = await send(request)
+        if answer.status == 410 and "continue" in request.url.query:
+            # kopf would give that watch up. After an answer that breaks off it lists anew.
+            answer.close()
+            raise aiohttp.ClientPayloadError("the list has expired")
+        return answer

@@ -1,0 +1,245 @@
+"""Pages, expired lists and watches, and 429. Each answer is the real API server's: a relay in front
+of it only chooses the moment, and takes notes."""
+
+import asyncio
+import contextlib
+import itertools
+import time
+from collections.abc import AsyncGenerator, Callable, Generator, Iterator, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, NamedTuple, cast
+
+import aiohttp
+import pytest
+from aiohttp import web
+
+from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.waiting import wait_until
+from bitebyte_operator import kube as kube_module
+from bitebyte_operator import watches
+from bitebyte_operator.connection import Connection, Finder, Login
+from bitebyte_operator.controller import Controller
+from bitebyte_operator.kube import Kube, KubeUnavailable
+from bitebyte_operator.metrics import Metrics
+
+FLOW = "flowcontrol.apiserver.k8s.io/v1"
+RBAC = "rbac.authorization.k8s.io/v1"
+OURS = {"app.kubernetes.io/name": "bitebyte", "app.kubernetes.io/managed-by": "bitebyte-operator"}
+NAMES = ["b", "c", "d", "e", "f"]
+PAGE = 2
+DEADLINE_S = 60.0
+NUMBERS = itertools.count()
+
+Query = Mapping[str, str]
+
+
+class Answer(NamedTuple):
+    """To a request for ConfigMaps."""
+
+    asked_s: float
+    status: int
+    retry_after_s: int
+
+
+class Scene:
+    """A namespace with five ConfigMaps, and a user of the same name."""
+
+    def __init__(self, api_server: ApiServer) -> None:
+        self.api_server = api_server
+        self.name = f"busy-{next(NUMBERS)}"
+        self.path = f"/api/v1/namespaces/{self.name}/configmaps"
+        self.answers: list[Answer] = []
+        self.woken: set[str] = set()
+        self.expires_at = ""
+        """Before the first request with this parameter, `a` and `z` come and the past goes."""
+        api_server.call("POST", "/api/v1/namespaces", {"metadata": {"name": self.name}})
+        self.make(
+            f"{RBAC}/namespaces/{self.name}/rolebindings",
+            roleRef={"kind": "ClusterRole", "name": "cluster-admin"},
+            subjects=[{"kind": "User", "name": self.name}],
+        )
+        for name in NAMES:
+            self.add(name)
+        wait_until(lambda: self.status() == 200, what="the user may read", timeout_s=DEADLINE_S)
+
+    def make(self, where: str, **fields: Any) -> None:
+        self.api_server.call("POST", f"/apis/{where}", {"metadata": {"name": self.name}, **fields})
+
+    def add(self, name: str) -> str:
+        metadata = {"name": name, "labels": OURS | {"app.kubernetes.io/instance": name}}
+        made = self.api_server.call("POST", self.path, {"metadata": metadata})
+        return made["metadata"]["resourceVersion"]
+
+    def status(self) -> int:
+        return self.api_server.client(self.name, ()).get(self.path).status_code
+
+    def before(self, query: Query) -> None:
+        if self.expires_at in query:
+            self.expires_at = ""
+            self.add("a")
+            self.api_server.forget_before(self.add("z"))
+
+    def wake(self, namespace: str, name: str, **_: object) -> None:
+        """In the controller's place."""
+        self.woken.add(name)
+
+
+@pytest.fixture
+def scene(api_server: ApiServer, monkeypatch: pytest.MonkeyPatch) -> Scene:
+    monkeypatch.setattr(kube_module, "LIST_PAGE_MAX", PAGE)
+    monkeypatch.setattr(watches, "LIST_PAGE_MAX", PAGE)
+    return Scene(api_server)
+
+
+@contextlib.asynccontextmanager
+async def relayed(scene: Scene) -> AsyncGenerator[Login]:
+    found = await Finder({"KUBECONFIG": str(scene.api_server.kubeconfig(scene.name))}).find()
+    connector = aiohttp.TCPConnector(ssl=found.as_ssl_context())
+
+    async def pass_on(request: web.BaseRequest) -> web.StreamResponse:
+        asked_s, is_noted = time.monotonic(), request.path == scene.path
+        if is_noted:
+            scene.before(request.query)
+        headers, body = {"Content-Type": "application/json"}, await request.read()
+        async with session.request(
+            request.method, request.rel_url, headers=headers, data=body
+        ) as real:
+            kept = {
+                key: real.headers[key]
+                for key in ("Content-Type", "Retry-After")
+                if key in real.headers
+            }
+            if is_noted:
+                wait_s = int(kept.get("Retry-After", 0))
+                scene.answers.append(Answer(asked_s, real.status, wait_s))
+            answer = web.StreamResponse(status=real.status, headers=kept)
+            await answer.prepare(request)
+            async for data in real.content.iter_any():
+                await answer.write(data)
+            return answer
+
+    async with aiohttp.ClientSession(found.server, connector=connector) as session:
+        runner = web.ServerRunner(web.Server(pass_on, handler_cancellation=True))
+        await runner.setup()
+        await web.TCPSite(runner, "127.0.0.1", 0).start()
+        try:
+            yield Login.always(Connection(server=f"http://127.0.0.1:{runner.addresses[0][1]}"))
+        finally:
+            await runner.cleanup()
+
+
+@contextlib.asynccontextmanager
+async def calling(scene: Scene) -> AsyncGenerator[Kube]:
+    async with relayed(scene) as login:
+        kube = Kube(login)
+        try:
+            yield kube
+        finally:
+            await kube.close()
+
+
+async def listed(scene: Scene) -> list[str]:
+    async with calling(scene) as kube:
+        found = await kube.list("ConfigMap", scene.name, selector=watches.OWNED_SELECTOR)
+    return [one["metadata"]["name"] for one in found]
+
+
+async def written(scene: Scene) -> None:
+    metadata = {"namespace": scene.name, "name": "new"}
+    async with calling(scene) as kube:
+        await kube.create({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata})
+
+
+async def watched(scene: Scene, *more: str) -> None:
+    """Returns when the watches have told of the five and of these."""
+    stop, controller = asyncio.Event(), cast("Controller", scene)
+    async with relayed(scene) as login, asyncio.timeout(DEADLINE_S):
+        task = asyncio.create_task(watches.watch(login, controller, Metrics(), (scene.name,), stop))
+        while scene.woken != {*NAMES, *more} and not task.done():
+            await asyncio.wait([task], timeout=0.05)
+        stop.set()
+        await task
+    assert scene.woken == {*NAMES, *more}
+
+
+def test_a_list_is_read_to_its_last_page(scene: Scene) -> None:
+    assert asyncio.run(listed(scene)) == NAMES
+    assert len(scene.answers) == 3
+
+
+def test_a_list_of_too_many_pages_is_an_error(
+    scene: Scene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(kube_module, "LIST_PAGES_MAX", 2)
+    with pytest.raises(KubeUnavailable, match="no end after 2 pages"):
+        asyncio.run(listed(scene))
+
+
+def test_a_list_that_expires_between_two_pages_is_begun_again(scene: Scene) -> None:
+    scene.expires_at = "continue"
+    assert asyncio.run(listed(scene)) == ["a", *NAMES, "z"]
+    assert scene.answers[1].status == 410
+
+
+@pytest.mark.parametrize(("moment", "before"), [("continue", 2), ("watch", 4)])
+def test_watches_that_expire_list_anew_and_miss_nothing(
+    scene: Scene, moment: str, before: int
+) -> None:
+    scene.expires_at = moment
+    asyncio.run(watched(scene, "a", "z"))
+    assert len(scene.answers) >= before + 4, "seven objects are four pages"
+
+
+@contextlib.contextmanager
+def crowded(scene: Scene) -> Generator[None]:
+    """Priority and fairness leave the user one seat for ConfigMaps, and an upload sits on it until
+    the relay has seen a request."""
+    limited = {
+        "nominalConcurrencyShares": 0,
+        "borrowingLimitPercent": 0,
+        "limitResponse": {"type": "Reject"},
+    }
+    scene.make(f"{FLOW}/prioritylevelconfigurations", spec={"type": "Limited", "limited": limited})
+    what = {"verbs": ["*"], "apiGroups": [""], "resources": ["configmaps"], "namespaces": ["*"]}
+    rule = {"subjects": [{"kind": "User", "user": {"name": scene.name}}], "resourceRules": [what]}
+    scene.make(
+        f"{FLOW}/flowschemas",
+        spec={"priorityLevelConfiguration": {"name": scene.name}, "rules": [rule]},
+    )
+    uid = scene.api_server.call("GET", f"/apis/{FLOW}/flowschemas/{scene.name}")["metadata"]["uid"]
+    client = scene.api_server.client(scene.name, ())
+    wait_until(
+        lambda: client.get(scene.path).headers["X-Kubernetes-PF-FlowSchema-UID"] == uid,
+        what="the limit holds",
+        timeout_s=DEADLINE_S,
+    )
+
+    def slowly() -> Iterator[bytes]:
+        yield b"{"
+        wait_until(lambda: scene.answers, what="a request has come", timeout_s=DEADLINE_S)
+
+    def is_seated() -> bool:
+        levels = scene.api_server.client().get(
+            "/debug/api_priority_and_fairness/dump_priority_levels"
+        )
+        head, *rows = (line.replace(" ", "").split(",") for line in levels.text.splitlines())
+        return any(
+            row[0] == scene.name and row[head.index("ExecutingRequests")] == "1" for row in rows
+        )
+
+    with ThreadPoolExecutor() as pool:
+        wait_until(lambda: not is_seated(), what="the seat is free", timeout_s=DEADLINE_S)
+        pool.submit(client.post, scene.path, content=slowly())
+        wait_until(is_seated, what="the seat is taken", timeout_s=DEADLINE_S)
+        yield
+
+
+@pytest.mark.parametrize("work", [written, watched])
+def test_what_is_turned_away_comes_again_when_it_was_asked_to(
+    scene: Scene, work: Callable[[Scene], Any]
+) -> None:
+    with crowded(scene):
+        asyncio.run(work(scene))
+    first, second, *_ = scene.answers
+    assert first.status == 429
+    assert second.asked_s - first.asked_s >= first.retry_after_s >= 1
