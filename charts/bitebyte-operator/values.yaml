@@ -40,6 +40,7 @@ resources:
 podAnnotations: {}
 podLabels: {}
 priorityClassName: ""
+openShift: false
 nodeSelector: {}
 tolerations: []
 affinity: {}

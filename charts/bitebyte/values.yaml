@@ -41,6 +41,13 @@ ingress:
   tlsSecretName: ""
   backend: Leader
   annotations: {}
+gateway:
+  host: ""
+  name: ""
+  namespace: ""
+  sectionName: ""
+  backend: Leader
+trustedProxies: 1
 networkPolicy:
   httpFrom: {}
 
@@ -48,6 +55,7 @@ nodeSelector: {}
 tolerations: []
 topologySpreadConstraints: null
 priorityClassName: ""
+openShift: false
 
 update:
   minReadySeconds: 5

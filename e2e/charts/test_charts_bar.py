@@ -4,8 +4,9 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, parsed
+from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only, parsed
 from bitebyte_operator.reading import FINALIZER
+from bitebyte_operator.resources.naming import SERVICE_PORT
 
 CHART = "bitebyte"
 Json = dict[str, Any]
@@ -73,6 +74,8 @@ def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None
             "annotations": {"a": "b"},
         },
         "networkPolicy": {"httpFrom": {"team": "web"}},
+        "trustedProxies": 0,
+        "openShift": True,
         "paused": True,
         "deletionPolicy": "Delete",
         "progressDeadlineSeconds": 1200,
@@ -179,3 +182,17 @@ def test_a_release_whose_name_no_bar_can_have_is_refused(helm: Helm, release: st
     with pytest.raises(HelmRefused, match="a bar's name has at most 40 characters"):
         bar(helm, release=release)
     assert bar(helm, {"name": "fine"}, release=release)["metadata"]["name"] == "fine"
+
+
+def test_a_gateway_gets_a_route_to_the_leader_that_ends_no_stream(helm4: Helm) -> None:
+    parent = {"name": "public", "namespace": "gateways", "sectionName": "https"}
+    values = {"gateway": {"host": "bar.example.com", **parent}}
+    backend = {"name": "night-owl-leader", "port": SERVICE_PORT}
+    assert only(helm4.objects(CHART, values), "HTTPRoute")["spec"] == {
+        "parentRefs": [parent],
+        "hostnames": ["bar.example.com"],
+        "rules": [{"backendRefs": [backend], "timeouts": {"request": "0s"}}],
+    }
+    assert "bar.example.com, through the Gateway public" in helm4.notes(CHART, values)
+    with pytest.raises(HelmRefused, match=r"needs gateway\.name"):
+        helm4.objects(CHART, {"gateway": {"host": "bar.example.com"}})

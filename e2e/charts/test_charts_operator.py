@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 
 from bitebyte_e2e.charts.helm import Helm, HelmRefused, kinds, only, parsed
+from bitebyte_operator.settings import read_settings
 
 CHART = "bitebyte-operator"
 NAME = "bitebyte-operator"
@@ -208,7 +209,8 @@ def test_the_pod_keeps_to_the_restricted_standard(helm: Helm) -> None:
 def test_probes_ask_for_life_and_for_readiness(helm: Helm) -> None:
     container = container_of(rendered(helm))
     assert container["ports"] == [{"name": "http", "containerPort": 8081, "protocol": "TCP"}]
-    assert env_of(rendered(helm))["BITEBYTE_OPERATOR_HTTP_LISTEN"].endswith(":8081")
+    given = {name: value or "" for name, value in env_of(rendered(helm)).items()}
+    assert read_settings(given | {"BITEBYTE_OPERATOR_NAMESPACE": "bar"}).http_port == 8081
     paths = {kind: container[f"{kind}Probe"]["httpGet"] for kind in ("startup", "liveness")}
     assert all(get == {"path": "/livez", "port": "http"} for get in paths.values())
     assert container["readinessProbe"]["httpGet"] == {"path": "/readyz", "port": "http"}
@@ -293,3 +295,10 @@ def test_traces_go_where_the_values_say_and_the_network_lets_them(
     assert env_of(objects)["BITEBYTE_OPERATOR_OTLP_ENDPOINT"] == endpoint
     egress = only(objects, "NetworkPolicy")["spec"]["egress"]
     assert {"ports": [{"protocol": "TCP", "port": port}]} in egress
+
+
+def test_on_openshift_it_names_no_id_and_reaches_dns(helm: Helm) -> None:
+    objects = rendered(helm, {"openShift": True})
+    assert set(pod_of(objects)["spec"]["securityContext"]) == {"runAsNonRoot", "seccompProfile"}
+    egress = only(objects, "NetworkPolicy")["spec"]["egress"]
+    assert any({"protocol": "UDP", "port": 5353} in rule["ports"] for rule in egress)

@@ -168,7 +168,9 @@ def _context(
         metrics=metrics,
         tracer=tracer,
         surroundings=Surroundings(
-            operator_namespace=settings.namespace, api_server_ports=settings.api_server_ports
+            operator_namespace=settings.namespace,
+            api_server_ports=settings.api_server_ports,
+            is_ipv6=settings.is_ipv6,
         ),
         may_act=may_act,
         chance=random.SystemRandom(),

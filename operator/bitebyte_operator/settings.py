@@ -1,5 +1,6 @@
 """Options of the operator, from its environment; read once, at the start."""
 
+import ipaddress
 import socket
 import uuid
 from collections.abc import Mapping
@@ -35,6 +36,9 @@ class Settings(msgspec.Struct, frozen=True, kw_only=True):
     holder: str
     """Of the Lease: the pod's name and a chance part, since two processes must never be one."""
 
+    is_ipv6: bool = False
+    """Whether the first address of pods is one of IPv6, as the operator's own (POD_IP) tells."""
+
     http_host: str = "0.0.0.0"
     http_port: int = 8081
     """Where /metrics, /livez and /readyz are."""
@@ -61,7 +65,12 @@ def read_settings(environment: Mapping[str, str]) -> Settings:
     if not namespace:
         problems.append(f"{PREFIX}NAMESPACE must name the namespace that the operator runs in")
     pod_name = given("POD_NAME", "") or socket.gethostname()
-    host, _, port = given("HTTP_LISTEN", "0.0.0.0:8081").rpartition(":")
+    is_ipv6 = False
+    try:
+        is_ipv6 = ipaddress.ip_address(given("POD_IP", "") or "0.0.0.0").version == 6
+    except ValueError:
+        problems.append(f"{PREFIX}POD_IP must be an address of IPv4 or IPv6")
+    host, _, port = given("HTTP_LISTEN", "[::]:8081" if is_ipv6 else "0.0.0.0:8081").rpartition(":")
     host = host.removeprefix("[").removesuffix("]")
     if not host or not (port.isascii() and port.isdigit() and int(port) <= 65535):
         problems.append(f"{PREFIX}HTTP_LISTEN must be host:port, such as 0.0.0.0:8081")
@@ -90,6 +99,7 @@ def read_settings(environment: Mapping[str, str]) -> Settings:
             "lease_name": given("LEASE_NAME", "bitebyte-operator"),
             "pod_name": pod_name,
             "holder": f"{pod_name}_{uuid.uuid4()}",
+            "is_ipv6": is_ipv6,
             "http_host": host,
             "http_port": int(port),
             "api_server_ports": tuple(int(one) for one in api_server_ports),

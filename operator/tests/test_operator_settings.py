@@ -18,3 +18,11 @@ def test_what_is_no_port_is_refused_by_its_name(told: str) -> None:
     """None at all would open every port."""
     with pytest.raises(SettingsProblems, match=PORTS):
         read_settings(NEEDED | {PORTS: told})
+
+
+def test_it_listens_in_the_family_of_its_pods_address() -> None:
+    name = "BITEBYTE_OPERATOR_POD_IP"
+    assert read_settings(NEEDED | {name: "192.0.2.1"}).http_host == "0.0.0.0"
+    assert read_settings(NEEDED | {name: "2001:db8::1"}).http_host == "::"
+    with pytest.raises(SettingsProblems, match=name):
+        read_settings(NEEDED | {name: "six"})

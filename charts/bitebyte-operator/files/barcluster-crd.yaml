@@ -459,6 +459,26 @@ spec:
                       additionalProperties:
                         type: string
                         maxLength: 63
+                trustedProxies:
+                  type: integer
+                  format: int32
+                  default: 1
+                  minimum: 0
+                  maximum: 5
+                  description: >-
+                    Which entry of X-Forwarded-For, counted from its end, is the guest: 1 behind an
+                    ingress or a gateway, one more for each proxy before it, 0 where guests connect to
+                    the members themselves. Too few make all guests one address; too many let each
+                    choose their own.
+                openShift:
+                  type: boolean
+                  default: false
+                  description: >-
+                    The members run with the user id that OpenShift gives the namespace, and may use its
+                    DNS. The operator must be installed with openShift=true. Cannot be changed.
+                  x-kubernetes-validations:
+                    - rule: self == oldSelf
+                      message: openShift cannot be changed, because the databases belong to the user who made them
                 paused:
                   type: boolean
                   default: false

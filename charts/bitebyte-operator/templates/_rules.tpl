@@ -1,3 +1,13 @@
+{{/* The rules below and, on OpenShift, the right to name a pod as the leader, which members get. */}}
+{{- define "bitebyte-operator.allRules" -}}
+{{ include "bitebyte-operator.rules" . }}
+{{- if .Values.openShift }}
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices/restricted]
+  verbs: [create]
+{{- end }}
+{{- end -}}
+
 {{/*
 What the operator may do in a namespace whose BarClusters it serves. Each line is used by the code; a
 test holds both together. There is no wildcard, no exec, no escalate and no bind: it may hand to a

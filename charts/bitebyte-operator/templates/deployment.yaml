@@ -48,9 +48,11 @@ spec:
       {{- end }}
       securityContext:
         runAsNonRoot: true
+        {{- if not .Values.openShift }}
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        {{- end }}
         seccompProfile:
           type: RuntimeDefault
       containers:
@@ -71,8 +73,11 @@ spec:
             # Empty: the BarClusters of all namespaces.
             - name: BITEBYTE_OPERATOR_WATCH_NAMESPACES
               value: {{ include "bitebyte-operator.namespaces" . | fromJsonArray | join "," | quote }}
-            - name: BITEBYTE_OPERATOR_HTTP_LISTEN
-              value: 0.0.0.0:8081
+            # IPv4 or IPv6: where the operator listens, and the members of its bars.
+            - name: BITEBYTE_OPERATOR_POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
             # For the network policies of the bars.
             - name: BITEBYTE_OPERATOR_API_SERVER_PORTS
               value: {{ .Values.networkPolicy.apiServerPorts | join "," | quote }}

@@ -47,6 +47,17 @@ spec:
           port: 53
         - protocol: TCP
           port: 53
+    {{- if .Values.openShift }}
+    - to:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: openshift-dns
+      ports:
+        - protocol: UDP
+          port: 5353
+        - protocol: TCP
+          port: 5353
+    {{- end }}
     # The API server, whose address a chart cannot know: everywhere, unless apiServerTo says where.
     - ports:
         {{- range $policy.apiServerPorts }}

@@ -44,7 +44,7 @@ metadata:
   labels:
     {{- include "bitebyte-operator.labels" . | nindent 4 }}
 rules:
-  {{- include "bitebyte-operator.rules" . | nindent 2 }}
+  {{- include "bitebyte-operator.allRules" . | nindent 2 }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -71,7 +71,7 @@ metadata:
   labels:
     {{- include "bitebyte-operator.labels" $ | nindent 4 }}
 rules:
-  {{- include "bitebyte-operator.rules" $ | nindent 2 }}
+  {{- include "bitebyte-operator.allRules" $ | nindent 2 }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

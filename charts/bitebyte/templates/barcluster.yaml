@@ -50,6 +50,12 @@ spec:
     httpFrom:
       {{- toYaml . | nindent 6 }}
   {{- end }}
+  {{- if and (hasKey .Values "trustedProxies") (ne (int .Values.trustedProxies) 1) }}
+  trustedProxies: {{ .Values.trustedProxies }}
+  {{- end }}
+  {{- if .Values.openShift }}
+  openShift: true
+  {{- end }}
   {{- with .Values.nodeSelector }}
   nodeSelector:
     {{- toYaml . | nindent 4 }}

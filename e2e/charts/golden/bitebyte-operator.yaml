@@ -304,8 +304,11 @@ spec:
             # Empty: the BarClusters of all namespaces.
             - name: BITEBYTE_OPERATOR_WATCH_NAMESPACES
               value: "bar"
-            - name: BITEBYTE_OPERATOR_HTTP_LISTEN
-              value: 0.0.0.0:8081
+            # IPv4 or IPv6: where the operator listens, and the members of its bars.
+            - name: BITEBYTE_OPERATOR_POD_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.podIP
             # For the network policies of the bars.
             - name: BITEBYTE_OPERATOR_API_SERVER_PORTS
               value: "443,6443"

@@ -93,6 +93,8 @@ class BarClusterSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     backup: BackupSpec | None = None
     ingress: IngressSpec | None = None
     network_policy: NetworkPolicySpec = NetworkPolicySpec()
+    trusted_proxies: int = 1
+    open_shift: bool = False
     paused: bool = False
     deletion_policy: Literal["Retain", "Delete"] = "Retain"
     progress_deadline_seconds: int = 600

@@ -1,5 +1,6 @@
 """What a pod may do in Kubernetes: read and write the EndpointSlice of the leader, by its name."""
 
+from bitebyte_operator.model import BarClusterSpec
 from bitebyte_operator.resources.naming import Manifest, Naming
 
 RBAC = "rbac.authorization.k8s.io"
@@ -15,8 +16,12 @@ def build_service_account(naming: Naming) -> Manifest:
     }
 
 
-def build_role(naming: Naming) -> Manifest:
+def build_role(naming: Naming, wanted: BarClusterSpec) -> Manifest:
     """One object, by name. What may be written into it is the admission policy's business."""
+    rights = {"endpointslices": ["get", "update", "patch"]}
+    if wanted.open_shift:
+        # What its RestrictedEndpointsAdmission asks of whoever writes the address of a pod.
+        rights["endpointslices/restricted"] = ["create"]
     return {
         "apiVersion": f"{RBAC}/v1",
         "kind": "Role",
@@ -24,10 +29,11 @@ def build_role(naming: Naming) -> Manifest:
         "rules": [
             {
                 "apiGroups": ["discovery.k8s.io"],
-                "resources": ["endpointslices"],
+                "resources": [resource],
                 "resourceNames": [naming.leader],
-                "verbs": ["get", "update", "patch"],
+                "verbs": verbs,
             }
+            for resource, verbs in rights.items()
         ],
     }
 

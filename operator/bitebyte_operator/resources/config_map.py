@@ -2,18 +2,23 @@
 
 from typing import Final
 
+from bitebyte_operator.model import BarClusterSpec
 from bitebyte_operator.resources.naming import Manifest, Naming
 
 DSN_FILE: Final = "database-dsn"
 DSN: Final = "postgresql://bitebyte@/bitebyte?host=/run/postgresql"
 """No password: PostgreSQL listens on a socket in the pod only, and asks the kernel who is there."""
+HBA_FILE: Final = "pg_hba.conf"
+HBA_OF_ANY_ID: Final = "local all all trust\n"
+"""The image's own asks for the name `bitebyte`, which an id of OpenShift does not have. The same
+processes get in: only PostgreSQL's own user may open its socket (`unix_socket_permissions`)."""
 
 
-def build_config_map(naming: Naming) -> Manifest:
+def build_config_map(naming: Naming, wanted: BarClusterSpec) -> Manifest:
     """Holds no secret."""
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",
         "metadata": naming.metadata(naming.config, "config"),
-        "data": {DSN_FILE: DSN},
+        "data": {DSN_FILE: DSN} | ({HBA_FILE: HBA_OF_ANY_ID} if wanted.open_shift else {}),
     }

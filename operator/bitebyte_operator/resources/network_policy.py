@@ -15,6 +15,8 @@ from bitebyte_operator.resources.naming import (
 )
 
 DNS_PORT: Final = 53
+OPENSHIFT_DNS_PORT: Final = 5353
+"""Of the pods behind its Service, which is what a policy sees there."""
 ANY_STORAGE: Final = "https://"
 """Of a provider whose address follows from the name of the store."""
 
@@ -38,6 +40,7 @@ def build_network_policy(
         elsewhere.append(wanted.tracing.otlp_endpoint)
     if wanted.backup is not None:
         elsewhere.append(wanted.backup.endpoint or ANY_STORAGE)
+    dns_ports = (DNS_PORT, OPENSHIFT_DNS_PORT) if wanted.open_shift else (DNS_PORT,)
     own_pods = {"podSelector": {"matchLabels": naming.selector}}
     operator = {
         "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": operator_namespace}},
@@ -61,7 +64,7 @@ def build_network_policy(
             ],
             "egress": [
                 {"to": [own_pods], "ports": [_tcp(PEER_PORT)]},
-                {"ports": [{"protocol": "UDP", "port": DNS_PORT}, _tcp(DNS_PORT)]},
+                *({"ports": [{"protocol": "UDP", "port": port}, _tcp(port)]} for port in dns_ports),
                 # No pod, and its address is not known here.
                 {"ports": [_tcp(port) for port in api_server_ports]},
                 *({"ports": [_tcp(_port_of(url))]} for url in elsewhere),

@@ -36,6 +36,9 @@ class Surroundings(msgspec.Struct, frozen=True, kw_only=True):
     api_server_ports: tuple[int, ...] = (443, 6443)
     """Before and after the address of its Service is translated: a policy may see either."""
 
+    is_ipv6: bool = False
+    """Of a pod's first address, the one that probes, the operator and the leader Service use."""
+
 
 def owned_objects(
     cluster: BarCluster, *, cluster_id: str, replicas: int, surroundings: Surroundings
@@ -45,12 +48,12 @@ def owned_objects(
     spec = cluster.spec
     objects = [
         build_service_account(naming),
-        build_role(naming),
+        build_role(naming, spec),
         build_role_binding(naming),
-        build_config_map(naming),
+        build_config_map(naming, spec),
         build_peers_service(naming),
         build_leader_service(naming),
-        build_leader_endpoint_slice(naming),
+        build_leader_endpoint_slice(naming, is_ipv6=surroundings.is_ipv6),
         build_read_service(naming),
         build_network_policy(
             naming,
@@ -59,7 +62,9 @@ def owned_objects(
             api_server_ports=surroundings.api_server_ports,
         ),
         build_pod_disruption_budget(naming),
-        build_stateful_set(naming, cluster, cluster_id=cluster_id, replicas=replicas),
+        build_stateful_set(
+            naming, cluster, cluster_id=cluster_id, replicas=replicas, is_ipv6=surroundings.is_ipv6
+        ),
     ]
     if spec.ingress is not None:
         objects.append(build_ingress(naming, spec.ingress))

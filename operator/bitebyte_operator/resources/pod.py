@@ -3,7 +3,7 @@
 from typing import Final
 
 from bitebyte_operator.model import BackupSpec, BarCluster
-from bitebyte_operator.resources.config_map import DSN_FILE
+from bitebyte_operator.resources.config_map import DSN_FILE, HBA_FILE
 from bitebyte_operator.resources.naming import (
     ADMIN_PORT,
     HTTP_PORT,
@@ -26,6 +26,7 @@ when all of them are slow. The rest is for slow disks."""
 DATA_DIR: Final = "/var/lib/bitebyte"
 SOCKET_DIR: Final = "/run/postgresql"
 CONFIG_DIR: Final = "/etc/bitebyte/config"
+POSTGRES_SETTINGS_DIR: Final = "/etc/bitebyte/postgres"
 PEER_TLS_DIR: Final = "/etc/bitebyte/peer-tls"
 ADMIN_TLS_DIR: Final = "/etc/bitebyte/admin-tls"
 TOKEN_DIR: Final = "/var/run/secrets/kubernetes.io/serviceaccount"
@@ -49,7 +50,9 @@ POSTGRES_RESOURCES: Final[Manifest] = {
 HOSTNAME: Final = "kubernetes.io/hostname"
 
 
-def build_pod_spec(naming: Naming, cluster: BarCluster, *, cluster_id: str) -> Manifest:
+def build_pod_spec(
+    naming: Naming, cluster: BarCluster, *, cluster_id: str, is_ipv6: bool
+) -> Manifest:
     """What every pod of the StatefulSet is. It never holds an order to begin a cluster."""
     spec = cluster.spec
     pod: Manifest = {
@@ -68,11 +71,13 @@ def build_pod_spec(naming: Naming, cluster: BarCluster, *, cluster_id: str) -> M
         "affinity": _prefers_other_machines(naming),
         "topologySpreadConstraints": _spread(naming, cluster),
         "initContainers": [_postgres(cluster)],
-        "containers": [_node(naming, cluster, cluster_id)],
+        "containers": [_node(naming, cluster, cluster_id, is_ipv6)],
         "volumes": _volumes(naming),
     }
     if spec.backup is not None:
         _add_backup(pod, spec.backup)
+    if spec.open_shift:
+        _leave_ids_open(pod)
     if spec.image_pull_secrets:
         pod["imagePullSecrets"] = [dict(secret) for secret in spec.image_pull_secrets]
     if spec.node_selector:
@@ -110,12 +115,12 @@ def _postgres(cluster: BarCluster) -> Manifest:
     }
 
 
-def _node(naming: Naming, cluster: BarCluster, cluster_id: str) -> Manifest:
+def _node(naming: Naming, cluster: BarCluster, cluster_id: str, is_ipv6: bool) -> Manifest:
     return {
         "name": "node",
         "image": cluster.spec.image,
         "imagePullPolicy": cluster.spec.image_pull_policy,
-        "env": _environment(naming, cluster, cluster_id),
+        "env": _environment(naming, cluster, cluster_id, is_ipv6),
         "ports": [
             {"name": "http", "containerPort": HTTP_PORT, "protocol": "TCP"},
             {"name": "peers", "containerPort": PEER_PORT, "protocol": "TCP"},
@@ -141,8 +146,11 @@ def _node(naming: Naming, cluster: BarCluster, cluster_id: str) -> Manifest:
     }
 
 
-def _environment(naming: Naming, cluster: BarCluster, cluster_id: str) -> list[Manifest]:
+def _environment(
+    naming: Naming, cluster: BarCluster, cluster_id: str, is_ipv6: bool
+) -> list[Manifest]:
     """The node's options. `BITEBYTE_NAME` comes first: the next ones refer to it."""
+    everywhere = "[::]" if is_ipv6 else "0.0.0.0"
     own_dns = naming.pod_dns("$(BITEBYTE_NAME)")
     values = {
         "BITEBYTE_CLUSTER_ID": cluster_id,
@@ -150,15 +158,15 @@ def _environment(naming: Naming, cluster: BarCluster, cluster_id: str) -> list[M
         "BITEBYTE_DATABASE_DSN_FILE": f"{CONFIG_DIR}/{DSN_FILE}",
         "BITEBYTE_DATABASE_VOLUME": DATA_DIR,
         "BITEBYTE_LOG_ENTRIES_KEPT": str(cluster.spec.raft.log_entries_kept),
-        "BITEBYTE_HTTP_LISTEN": f"0.0.0.0:{HTTP_PORT}",
-        "BITEBYTE_HTTP_PROXIES": "1",  # the ingress
-        "BITEBYTE_PEER_LISTEN": f"0.0.0.0:{PEER_PORT}",
+        "BITEBYTE_HTTP_LISTEN": f"{everywhere}:{HTTP_PORT}",
+        "BITEBYTE_HTTP_PROXIES": str(cluster.spec.trusted_proxies),
+        "BITEBYTE_PEER_LISTEN": f"{everywhere}:{PEER_PORT}",
         "BITEBYTE_PEER_ADVERTISE": f"{own_dns}:{PEER_PORT}",
         "BITEBYTE_PEER_CA_FILE": f"{PEER_TLS_DIR}/ca.crt",
         "BITEBYTE_PEER_CERTIFICATE_FILE": f"{PEER_TLS_DIR}/tls.crt",
         "BITEBYTE_PEER_KEY_FILE": f"{PEER_TLS_DIR}/tls.key",
-        "BITEBYTE_ADMIN_LISTEN": f"0.0.0.0:{ADMIN_PORT}",
-        "BITEBYTE_METRICS_LISTEN": f"0.0.0.0:{METRICS_PORT}",
+        "BITEBYTE_ADMIN_LISTEN": f"{everywhere}:{ADMIN_PORT}",
+        "BITEBYTE_METRICS_LISTEN": f"{everywhere}:{METRICS_PORT}",
         # Of `bitebyte member` and its like, typed inside the pod.
         "BITEBYTE_ADMIN": f"https://{own_dns}:{ADMIN_PORT}",
         "BITEBYTE_ADMIN_CA_FILE": f"{ADMIN_TLS_DIR}/ca.crt",
@@ -212,6 +220,18 @@ def _add_backup(pod: Manifest, backup: BackupSpec) -> None:
                 "optional": True,
             },
         }
+    )
+
+
+def _leave_ids_open(pod: Manifest) -> None:
+    """OpenShift gives both containers and the volume an id of the namespace, and refuses others."""
+    (postgres,) = pod["initContainers"]
+    for part in (pod, postgres, *pod["containers"]):
+        for key in ("runAsUser", "runAsGroup", "fsGroup"):
+            part["securityContext"].pop(key, None)
+    path = f"{POSTGRES_SETTINGS_DIR}/{HBA_FILE}"
+    postgres["volumeMounts"].append(
+        {"name": "config", "mountPath": path, "subPath": HBA_FILE, "readOnly": True}
     )
 
 

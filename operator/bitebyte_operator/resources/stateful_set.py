@@ -8,7 +8,7 @@ REVISIONS_KEPT = 10
 
 
 def build_stateful_set(
-    naming: Naming, cluster: BarCluster, *, cluster_id: str, replicas: int
+    naming: Naming, cluster: BarCluster, *, cluster_id: str, replicas: int, is_ipv6: bool
 ) -> Manifest:
     """`replicas` is how many pods there shall be now; the operator moves it one by one towards
     `spec.replicas`, with the membership.
@@ -39,7 +39,7 @@ def build_stateful_set(
                     "labels": naming.labels("node"),
                     "annotations": {"kubectl.kubernetes.io/default-container": "node"},
                 },
-                "spec": build_pod_spec(naming, cluster, cluster_id=cluster_id),
+                "spec": build_pod_spec(naming, cluster, cluster_id=cluster_id, is_ipv6=is_ipv6),
             },
             "volumeClaimTemplates": [_claim(naming, cluster, cluster_id)],
         },

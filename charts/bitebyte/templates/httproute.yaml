@@ -1,0 +1,28 @@
+{{- with .Values.gateway }}
+{{- if .host }}
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: {{ include "bitebyte.name" $ }}
+  namespace: {{ $.Release.Namespace }}
+  labels:
+    {{- include "bitebyte.labels" $ | nindent 4 }}
+spec:
+  parentRefs:
+    - name: {{ required "gateway.host needs gateway.name, the Gateway that serves it" .name | quote }}
+      {{- with .namespace }}
+      namespace: {{ . | quote }}
+      {{- end }}
+      {{- with .sectionName }}
+      sectionName: {{ . | quote }}
+      {{- end }}
+  hostnames: [{{ .host | quote }}]
+  rules:
+    - backendRefs:
+        - name: {{ include "bitebyte.name" $ }}-{{ lower .backend }}
+          port: 80
+      # None: event streams stay open for hours, and Envoy ends an answer after 15 s.
+      timeouts:
+        request: 0s
+{{- end }}
+{{- end }}

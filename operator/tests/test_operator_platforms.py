@@ -1,0 +1,42 @@
+"""What differs with IPv6, on OpenShift, and behind more proxies. That nothing differs elsewhere,
+the golden files say."""
+
+from pathlib import Path
+
+from test_operator_resources import SPEC, objects_of, values
+
+from bitebyte_operator.resources import Manifest, Surroundings
+
+ROOT = Path(__file__).resolve().parents[2]
+
+
+def options(objects: dict[str, Manifest]) -> dict[str, str]:
+    (environment,) = values(objects["StatefulSet bar"], "env")
+    return {one["name"]: one.get("value", "") for one in environment}
+
+
+def test_with_ipv6_members_listen_there_on_every_port() -> None:
+    told = options(objects_of(SPEC, 3, Surroundings(operator_namespace="bar", is_ipv6=True)))
+    assert {told[name].rpartition(":")[0] for name in told if name.endswith("_LISTEN")} == {"[::]"}
+
+
+def test_members_are_told_how_many_proxies_to_trust() -> None:
+    assert options(objects_of(SPEC | {"trustedProxies": 0}))["BITEBYTE_HTTP_PROXIES"] == "0"
+
+
+def test_on_openshift_no_id_is_named_and_dns_is_reached() -> None:
+    objects = objects_of(SPEC | {"openShift": True})
+    assert not [key for key in ("runAsUser", "runAsGroup", "fsGroup") if values(objects, key)]
+    assert values(objects, "runAsNonRoot") == [True] * 3
+    assert 5353 in values(objects["NetworkPolicy bar"]["spec"]["egress"], "port")
+
+
+def test_on_openshift_the_socket_alone_guards_the_database() -> None:
+    objects = objects_of(SPEC | {"openShift": True})
+    ((postgres,),) = values(objects, "initContainers")
+    (mount,) = (one for one in postgres["volumeMounts"] if one["name"] == "config")
+    assert objects["ConfigMap bar-config"]["data"][mount["subPath"]] == "local all all trust\n"
+    path, image = Path(mount["mountPath"]), ROOT / "images" / "postgres"
+    assert f'"{path.parent}/start.sh"' in (ROOT / "Dockerfile").read_text()
+    assert f'hba_file="$settings/{path.name}"' in (image / "start.sh").read_text()
+    assert "unix_socket_permissions = '0700'" in (image / "postgresql.conf").read_text()
