@@ -63,11 +63,12 @@ class Credentials:
 class ApiServer:
     """A running API server. Calls are made as an administrator, unless told otherwise."""
 
-    def __init__(self, url: str, folder: Path, authority: "Authority") -> None:
+    def __init__(self, url: str, folder: Path, authority: "Authority", etcd_url: str) -> None:
+        self._etcd_url = etcd_url
         self.url = url
         self.folder = folder
         self.audit_log = folder / "audit.log"
-        self._authority = authority
+        self.authority = authority
         self._clients: dict[str, httpx.Client] = {}
 
     def client(
@@ -77,7 +78,7 @@ class ApiServer:
         known = self._clients.get(user)
         if known is None:
             credentials = self.credentials(user, groups)
-            context = ssl.create_default_context(cafile=str(self._authority.certificate_file))
+            context = ssl.create_default_context(cafile=str(self.authority.certificate_file))
             context.load_cert_chain(credentials.certificate_file, credentials.key_file)
             known = httpx.Client(base_url=self.url, verify=context, timeout=CALL_S_MAX)
             self._clients[user] = known
@@ -85,7 +86,7 @@ class ApiServer:
 
     def credentials(self, user: str, groups: tuple[str, ...] = ()) -> Credentials:
         """A certificate for that user, made at the first call."""
-        return self._authority.leaf(user, groups)
+        return self.authority.leaf(user, groups)
 
     def kubeconfig(self, user: str, groups: tuple[str, ...] = (), namespace: str = "") -> Path:
         """A kubeconfig file for that user."""
@@ -93,7 +94,7 @@ class ApiServer:
         path = self.folder / f"{_file_name(user)}.kubeconfig"
         cluster = {
             "server": self.url,
-            "certificate-authority": str(self._authority.certificate_file),
+            "certificate-authority": str(self.authority.certificate_file),
         }
         known = {
             "client-certificate": str(credentials.certificate_file),
@@ -164,6 +165,14 @@ class ApiServer:
                 return None
             raise
 
+    def forget_before(self, resource_version: str) -> None:
+        """Compacts etcd, as happens every five minutes: older lists and watches of ConfigMaps
+        expire. Other kinds are still served from a cache."""
+        asked = {"revision": resource_version}
+        httpx.post(
+            f"{self._etcd_url}/v3/kv/compaction", json=asked, timeout=CALL_S_MAX
+        ).raise_for_status()
+
     def close(self) -> None:
         """Closes the connections."""
         for client in self._clients.values():
@@ -192,23 +201,33 @@ class Authority:
         )
         if made.certificate_file.exists():
             return made
+        certificate, key = self.issue(user, groups)
+        made.certificate_file.write_bytes(certificate)
+        made.key_file.write_bytes(key)
+        return made
+
+    def issue(
+        self, user: str, groups: tuple[str, ...], end: datetime.datetime | None = None
+    ) -> tuple[bytes, bytes]:
+        """A new certificate and its key, in PEM."""
         key = ec.generate_private_key(ec.SECP256R1())
         attributes = [x509.NameAttribute(NameOID.ORGANIZATION_NAME, group) for group in groups]
         attributes.append(x509.NameAttribute(NameOID.COMMON_NAME, user))
         usages = [ExtendedKeyUsageOID.CLIENT_AUTH, ExtendedKeyUsageOID.SERVER_AUTH]
         names = [x509.IPAddress(ipaddress.ip_address("127.0.0.1")), x509.DNSName("localhost")]
         built = (
-            self._started(x509.Name(attributes), key.public_key())
+            self._started(x509.Name(attributes), key.public_key(), end)
             .add_extension(x509.SubjectAlternativeName(names), critical=False)
             .add_extension(x509.ExtendedKeyUsage(usages), critical=False)
             .sign(self._key, hashes.SHA256())
         )
-        made.certificate_file.write_bytes(built.public_bytes(serialization.Encoding.PEM))
-        made.key_file.write_bytes(_pem(key))
-        return made
+        return built.public_bytes(serialization.Encoding.PEM), _pem(key)
 
     def _started(
-        self, subject: x509.Name, public_key: ec.EllipticCurvePublicKey
+        self,
+        subject: x509.Name,
+        public_key: ec.EllipticCurvePublicKey,
+        end: datetime.datetime | None = None,
     ) -> x509.CertificateBuilder:
         begin = datetime.datetime.fromtimestamp(0, datetime.UTC)
         begin += datetime.timedelta(seconds=int(self._folder.stat().st_ctime) - 3600)
@@ -219,7 +238,7 @@ class Authority:
             .public_key(public_key)
             .serial_number(x509.random_serial_number())
             .not_valid_before(begin)
-            .not_valid_after(begin + VALID_FOR)
+            .not_valid_after(end or begin + VALID_FOR)
         )
 
 
@@ -256,7 +275,7 @@ def running_api_server(folder: Path, programs: Mapping[str, Path]) -> Generator[
                 ],
             )
         )
-        server = ApiServer(f"https://127.0.0.1:{port}", folder, authority)
+        server = ApiServer(f"https://127.0.0.1:{port}", folder, authority, etcd_url)
         stack.callback(server.close)
         wait_until(
             lambda: _is_ready(server, process),
@@ -290,6 +309,7 @@ def _api_server_options(
         "--enable-admission-plugins=OwnerReferencesPermissionEnforcement",
         # Nobody makes the default ServiceAccounts that this one would ask for.
         "--disable-admission-plugins=ServiceAccount",
+        "--watch-cache-sizes=configmaps#0",  # see `forget_before`
         "--endpoint-reconciler-type=none",
         f"--audit-policy-file={policy}",
         f"--audit-log-path={folder / 'audit.log'}",
