@@ -7,13 +7,16 @@ import itertools
 import time
 from collections.abc import AsyncGenerator, Callable, Generator, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 from typing import Any, NamedTuple, cast
 
 import aiohttp
 import pytest
+import yaml
 from aiohttp import web
 
 from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.operator_process import OperatorProcess
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator import kube as kube_module
 from bitebyte_operator import watches
@@ -52,6 +55,8 @@ class Scene:
         self.woken: set[str] = set()
         self.expires_at = ""
         """Before the first request with this parameter, `a` and `z` come and the past goes."""
+        self.is_garbled = False
+        """Whether watches of ConfigMaps are asked for in a way that the API server refuses."""
         api_server.call("POST", "/api/v1/namespaces", {"metadata": {"name": self.name}})
         self.make(
             f"{RBAC}/namespaces/{self.name}/rolebindings",
@@ -101,9 +106,10 @@ async def relayed(scene: Scene) -> AsyncGenerator[Login]:
         if is_noted:
             scene.before(request.query)
         headers, body = {"Content-Type": "application/json"}, await request.read()
-        async with session.request(
-            request.method, request.rel_url, headers=headers, data=body
-        ) as real:
+        url = request.rel_url
+        if is_noted and scene.is_garbled and "watch" in request.query:
+            url = url.update_query(labelSelector="(")
+        async with session.request(request.method, url, headers=headers, data=body) as real:
             kept = {
                 key: real.headers[key]
                 for key in ("Content-Type", "Retry-After")
@@ -188,6 +194,28 @@ def test_watches_that_expire_list_anew_and_miss_nothing(
     scene.expires_at = moment
     asyncio.run(watched(scene, "a", "z"))
     assert len(scene.answers) >= before + 4, "seven objects are four pages"
+
+
+def test_an_operator_that_has_lost_a_watch_ends_rather_than_lead_blind(
+    scene: Scene, tmp_path: Path
+) -> None:
+    scene.is_garbled = True
+    kubeconfig, log = tmp_path / "kubeconfig", tmp_path / "operator.log"
+    content = yaml.safe_load(scene.api_server.kubeconfig(scene.name).read_text())
+
+    async def exit_code() -> int:
+        async with relayed(scene) as login:
+            content["clusters"][0]["cluster"] = {"server": (await login.current()).server}
+            kubeconfig.write_text(yaml.safe_dump(content))
+            own = {"namespace": scene.name, "watch_namespaces": scene.name}
+            operator = OperatorProcess(kubeconfig, log, **own)
+            try:
+                return await asyncio.to_thread(operator.process.wait, DEADLINE_S)
+            finally:
+                operator.kill()
+
+    assert asyncio.run(exit_code()) == 1
+    assert "operator.watches_failed" in log.read_text()
 
 
 @contextlib.contextmanager

@@ -46,7 +46,8 @@ def run() -> None:
     configure_logs(settings.log_format, settings.log_level, operator=settings.pod_name)
     try:
         with _tracing(settings) as tracer:
-            code = asyncio.run(serve(settings, tracer))
+            # Never closed, which would wait for all tasks.
+            code = asyncio.Runner().run(serve(settings, tracer))
     except NoConnection as error:
         log.error("operator.failed", reason=str(error))
         code = FAILED

@@ -51,11 +51,12 @@ async def watch(
     namespaces: tuple[str, ...],
     stop: asyncio.Event,
 ) -> None:
-    """Wakes the controller's daemons until `stop` is set, or kopf gives up. Empty `namespaces`: all
-    of them."""
+    """Wakes the controller's daemons until `stop` is set, or a signal comes. Empty `namespaces`: all
+    of them. Raises what has ended a watch, and leaves the others behind: the process must end."""
+    others = asyncio.all_tasks()
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", FutureWarning)
-        await kopf.operator(
+        tasks = await kopf.spawn_tasks(
             registry=_registry(login, controller, metrics),
             settings=_settings(),
             standalone=True,
@@ -63,6 +64,11 @@ async def watch(
             namespaces=namespaces,
             stop_flag=stop,
         )
+        # After a failure kopf waits for ever for the other watches, while the Lease is kept.
+        ended, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        for task in ended:
+            task.result()
+        await kopf.run_tasks(tasks, ignored=others)
 
 
 def _settings() -> kopf.OperatorSettings:
