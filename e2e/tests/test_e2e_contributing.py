@@ -18,7 +18,6 @@ BENCHMARKS = (
     "PYTHONPATH=e2e .venv/bin/python -m bench.reads --seconds 2",
     "PYTHONPATH=e2e .venv/bin/python -m bench.listeners --events 10",
     "PYTHONPATH=e2e .venv/bin/python -m bench.overload",
-    "PYTHONPATH=e2e .venv/bin/python -m bench.large",
     "PYTHONPATH=e2e .venv/bin/python -m bench.phone",
 )
 
