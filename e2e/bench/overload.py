@@ -124,12 +124,15 @@ def measure(version: Version, options: argparse.Namespace) -> None:
         share = 100 * figures["confirmed/s"] / statistics.mean((before, after))
         columns[name] = figures | {"peak before": before, "peak after": after, "% of peak": share}
         before = after
+        columns[name]["elections so far"] = version.cluster.wait_leader().term - leader.term
     print_table(f"{CROWD} clients who", columns)
     print("\nMiB:", {name: one.pss_mib for name, one in ours.memory(version.cluster).items()})
     took_s = asyncio.run(sign_in(target.url, options.sign_ins))
     print(f"{options.sign_ins} signed in within {took_s:.0f} s.")
     if version.cluster.wait_leader().term != leader.term:
-        raise LoadFailed("there was an election")
+        logs = "".join(node.log_path.read_text() for node in version.cluster.nodes.values())
+        roles = sorted(line for line in logs.splitlines() if "raft.role" in line)
+        raise LoadFailed("\n".join(("there was an election", *roles)))
     print("No election.")
 
 

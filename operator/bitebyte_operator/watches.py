@@ -51,8 +51,8 @@ async def watch(
     namespaces: tuple[str, ...],
     stop: asyncio.Event,
 ) -> None:
-    """Wakes the controller's daemons until `stop` is set, or a signal comes. Empty `namespaces`: all
-    of them. Raises what has ended a watch, and leaves the others behind: the process must end."""
+    """Wakes the controller's daemons until `stop` is set, or a signal comes. Empty `namespaces`:
+    all of them. Raises what has ended a watch, and leaves the others: the process must end."""
     others = asyncio.all_tasks()
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", FutureWarning)

@@ -23,6 +23,7 @@ from bitebyte.api.http.request_meter import IS_SITE, RequestMeter
 from bitebyte.api.http.request_traces import RequestTraces
 from bitebyte.api.http.route import BASE_PATH
 from bitebyte.api.http.settings import CONNECTIONS_MAX, ApiSettings
+from bitebyte.api.http.turnstile import Turnstile
 from bitebyte.api.openapi import build_api, openapi_document
 from bitebyte.api.site import Site, load_site
 from bitebyte.api.wire.options import protocol_options
@@ -121,7 +122,7 @@ def create_app(
             await site(scope, receive, send)
 
     edge = Edge(
-        dispatch,
+        Turnstile(dispatch),
         common_headers=common_headers(is_secure=settings.cookie_secure),
         applied_index=lambda: node.applied_index,
         is_leaving=lambda: node.sends_clients_on,

@@ -8,6 +8,7 @@ import httpx
 import pytest
 from api_scene import BarScene, new_number, open_bar, order
 
+from bitebyte.api.http import turnstile
 from bitebyte.api.wire import refusal_pace
 from bitebyte.api.wire.refusal_pace import DELAY_S_MAX, REFUSALS_PER_S_MAX, RefusalPace
 from bitebyte.main import OpenMember
@@ -86,3 +87,27 @@ async def test_refusals_beyond_their_rate_wait_but_never_longer_than_retry_after
     assert Counter(delays_s)[0] == pytest.approx(REFUSALS_PER_S_MAX, abs=1)
     assert max(delays_s) == DELAY_S_MAX
     assert pace.take_delay_s(100.1 + DELAY_S_MAX) == 0
+
+
+async def test_a_crowd_begins_a_few_in_each_turn_and_in_order_but_a_probe_at_once() -> None:
+    begun = list[str]()
+
+    async def serve(scope: Any, *_: Any) -> None:
+        begun.append(scope["path"])
+
+    gate: Any = turnstile.Turnstile(serve)
+    few, paths = turnstile.BEGUN_PER_TURN_MAX, [f"/{number}" for number in range(100)]
+    crowd = asyncio.gather(*(gate({"path": path}, None, None) for path in (*paths, "/livez")))
+    while not crowd.done():
+        before = len(begun)
+        await asyncio.sleep(0)
+        assert len(begun) - before <= few + 1
+    assert begun == [*paths[:few], "/livez", *paths[few:]]
+
+
+async def test_a_request_for_which_there_is_no_room_to_wait_is_refused(
+    scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(turnstile, "BEGUN_PER_TURN_MAX", 0)
+    monkeypatch.setattr(turnstile, "WAITING_MAX", 0)
+    assert (await scene.customer.send("GET", "/me")).json()["code"] == "overloaded"

@@ -1,0 +1,54 @@
+"""Lets a few requests begin in each turn of the loop, so that heartbeats go out between them.
+
+The framework takes most of a millisecond for one. A thousand in one turn are an election timeout.
+"""
+
+import asyncio
+from collections import deque
+from typing import Final
+
+from starlette.types import ASGIApp, Receive, Scope, Send
+
+from bitebyte.api.http.edge import HEALTH_PATHS, send_problem
+from bitebyte.api.http.errors import problem_of_node_error
+from bitebyte.service.kernel.errors import Busy
+
+BEGUN_PER_TURN_MAX: Final = 16
+"""Some ten milliseconds."""
+
+WAITING_MAX: Final = 8192
+"""All streams of a node that has died may come here at once. One more is answered with 503."""
+
+
+class Turnstile:
+    """Serves `inner`, first come, first served. Probes do not wait."""
+
+    def __init__(self, inner: ASGIApp) -> None:
+        self._inner = inner
+        self._begun_count = 0
+        self._waiting = deque[asyncio.Future[None]]()
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        if self._begun_count < BEGUN_PER_TURN_MAX or scope["path"] in HEALTH_PATHS:
+            self._note_begun()
+        elif len(self._waiting) < WAITING_MAX:
+            self._waiting.append(asyncio.Future())
+            await self._waiting[-1]
+        else:
+            busy = Busy("Too many requests are waiting.")
+            await send_problem(send, problem_of_node_error(busy, scope["state"]["request_id"]))
+            return
+        await self._inner(scope, receive, send)
+
+    def _note_begun(self) -> None:
+        if not self._begun_count:
+            asyncio.get_running_loop().call_soon(self._turn)
+        self._begun_count += 1
+
+    def _turn(self) -> None:
+        self._begun_count = 0
+        while self._waiting and self._begun_count < BEGUN_PER_TURN_MAX:
+            waiting = self._waiting.popleft()
+            if not waiting.done():
+                waiting.set_result(None)
+                self._note_begun()
