@@ -105,6 +105,25 @@ async def test_a_crowd_begins_a_few_in_each_turn_and_in_order_but_a_probe_at_onc
     assert begun == [*paths[:few], "/livez", *paths[few:]]
 
 
+async def test_bodies_that_all_come_at_once_are_worked_on_a_few_in_each_turn() -> None:
+    all_have_begun, bodies = asyncio.Barrier(100), list[Any]()
+
+    async def receive() -> Any:
+        await all_have_begun.wait()
+        return {"type": "http.request"}
+
+    async def serve(_: Any, receive: Any, __: Any) -> None:
+        bodies.append(await receive())
+
+    gate: Any = turnstile.Turnstile(serve)
+    crowd = asyncio.gather(*(gate({"path": "/"}, receive, None) for _ in range(100)))
+    while not crowd.done():
+        before = len(bodies)
+        await asyncio.sleep(0)
+        assert len(bodies) - before <= turnstile.BEGUN_PER_TURN_MAX
+    assert len(bodies) == 100
+
+
 async def test_a_request_for_which_there_is_no_room_to_wait_is_refused(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -5,9 +5,10 @@ The framework takes most of a millisecond for one. A thousand in one turn are an
 
 import asyncio
 from collections import deque
+from functools import partial
 from typing import Final
 
-from starlette.types import ASGIApp, Receive, Scope, Send
+from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bitebyte.api.http.edge import HEALTH_PATHS, send_problem
 from bitebyte.api.http.errors import problem_of_node_error
@@ -38,7 +39,19 @@ class Turnstile:
             busy = Busy("Too many requests are waiting.")
             await send_problem(send, problem_of_node_error(busy, scope["state"]["request_id"]))
             return
-        await self._inner(scope, receive, send)
+        await self._inner(scope, partial(self._receive, receive), send)
+
+    async def _receive(self, receive: Receive) -> Message:
+        """Heads may trickle in, and all their bodies come at once: with its body a request passes
+        again, ahead of those that have not begun. One for each connection waits here at most."""
+        message = await receive()
+        if message["type"] == "http.request" and not message.get("more_body"):
+            if self._begun_count < BEGUN_PER_TURN_MAX:
+                self._note_begun()
+            else:
+                self._waiting.appendleft(asyncio.Future())
+                await self._waiting[0]
+        return message
 
     def _note_begun(self) -> None:
         if not self._begun_count:
