@@ -4,6 +4,7 @@ of it only chooses the moment, and takes notes."""
 import asyncio
 import contextlib
 import itertools
+import socket
 import time
 from collections.abc import AsyncGenerator, Callable, Generator, Iterator, Mapping
 from concurrent.futures import ThreadPoolExecutor
@@ -97,9 +98,28 @@ def scene(api_server: ApiServer, monkeypatch: pytest.MonkeyPatch) -> Scene:
 
 
 @contextlib.asynccontextmanager
+async def session_to(found: Connection) -> AsyncGenerator[aiohttp.ClientSession]:
+    """Ends when its sockets are closed: aiohttp does not wait for those of cancelled requests."""
+    sockets: list[socket.socket] = []
+
+    def new_socket(address: Any) -> socket.socket:
+        sockets.append(socket.socket(*address[:3]))
+        return sockets[-1]
+
+    connector = aiohttp.TCPConnector(ssl=found.as_ssl_context(), socket_factory=new_socket)
+    async with aiohttp.ClientSession(found.server, connector=connector) as session:
+        yield session
+    await asyncio.to_thread(
+        wait_until,
+        lambda: all(one.fileno() < 0 for one in sockets),
+        what="the relay's connections are closed",
+        timeout_s=DEADLINE_S,
+    )
+
+
+@contextlib.asynccontextmanager
 async def relayed(scene: Scene) -> AsyncGenerator[Login]:
     found = await Finder({"KUBECONFIG": str(scene.api_server.kubeconfig(scene.name))}).find()
-    connector = aiohttp.TCPConnector(ssl=found.as_ssl_context())
 
     async def pass_on(request: web.BaseRequest) -> web.StreamResponse:
         asked_s, is_noted = time.monotonic(), request.path == scene.path
@@ -124,7 +144,7 @@ async def relayed(scene: Scene) -> AsyncGenerator[Login]:
                 await answer.write(data)
             return answer
 
-    async with aiohttp.ClientSession(found.server, connector=connector) as session:
+    async with session_to(found) as session:
         runner = web.ServerRunner(web.Server(pass_on, handler_cancellation=True))
         await runner.setup()
         await web.TCPSite(runner, "127.0.0.1", 0).start()

@@ -365,7 +365,10 @@ def writes_of_operator(api_server: ApiServer) -> int:
     count = 0
     for line in api_server.audit_log.read_text().splitlines():
         event = json.loads(line)
-        is_operator = event["user"]["username"].startswith("system:serviceaccount:operators:")
+        # A request whose credential was refused has no name.
+        is_operator = (
+            event["user"].get("username", "").startswith("system:serviceaccount:operators:")
+        )
         is_write = event["verb"] in ("create", "update", "patch", "delete")
         count += is_operator and is_write and "/leases" not in event["requestURI"]
     return count
