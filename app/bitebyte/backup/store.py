@@ -26,6 +26,7 @@ from bitebyte.backup.formats import (
     encode,
 )
 from bitebyte.backup.key_process import draw_locked_key, unlock
+from bitebyte.backup.store_threads import wait_for_them_at_exit
 
 if TYPE_CHECKING:
     from obstore.store import ObjectStore
@@ -195,6 +196,7 @@ def _folder_of(place: str) -> Path:
 
 
 def _objects_at(place: str, *, may_begin: bool) -> "ObjectStore":
+    wait_for_them_at_exit()
     if is_folder(place):
         folder = _folder_of(place)
         if not folder.is_dir() and not may_begin:
