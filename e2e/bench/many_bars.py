@@ -9,7 +9,6 @@ import argparse
 import asyncio
 import contextlib
 import gc
-import resource
 import sys
 import tempfile
 import time
@@ -21,7 +20,7 @@ import uvloop
 
 from bench import cpu, ours
 from bench.grown import Grown, Size, grow
-from bench.load import LoadFailed
+from bench.load import LoadFailed, allow_many_connections
 from bench.open_bars import PHONES, STREAMS, WAITING, OpenBars
 from bitebyte_e2e.cluster import Cluster, running_cluster
 
@@ -90,8 +89,7 @@ def main() -> int:
         tempfile.TemporaryDirectory(prefix="bitebyte-bench-") as folder,
         running_cluster(Path(folder) / "ours", seed=1) as cluster,
     ):
-        _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
-        resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
+        allow_many_connections()
         try:
             uvloop.run(_run(cluster, grow(cluster, size), options.open, options.seconds))
         except (LoadFailed, aiohttp.ClientError, TimeoutError) as problem:

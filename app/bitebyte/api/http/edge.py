@@ -13,6 +13,7 @@ from urllib.parse import unquote_to_bytes
 import structlog
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
+from bitebyte.api.http.answers import answer_of
 from bitebyte.api.http.errors import Problem, problem_of_denied, problem_of_unforeseen
 from bitebyte.api.http.headers import Header
 from bitebyte.api.http.request_meter import IS_STREAM, RequestMeter, route_of
@@ -190,9 +191,9 @@ class _Answer:
 
 async def send_problem(send: Send, sent: Problem) -> None:
     """Sends an error."""
-    headers = [(b"content-length", b"%d" % len(sent.body)), *sent.headers]
-    await send({"type": "http.response.start", "status": sent.status, "headers": headers})
-    await send({"type": "http.response.body", "body": sent.body})
+    status, headers, body = answer_of(sent)
+    await send({"type": "http.response.start", "status": status, "headers": headers})
+    await send({"type": "http.response.body", "body": body})
 
 
 def refuse_address(scope: Scope) -> Denied | None:
