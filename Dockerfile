@@ -47,6 +47,11 @@ RUN /opt/uv/bin/uv build --quiet --wheel --out-dir /tmp/wheel . \
     && /opt/uv/bin/uv pip install --quiet --python /opt/venv --no-deps /tmp/wheel/*.whl \
     && python3 -m compileall -q --invalidation-mode unchecked-hash \
     /opt/venv/lib/python3.13/site-packages/bitebyte
+# The compiled way of plain orders, if `make images` has built it: a node works without.
+COPY app/native app/native
+RUN for wheel in app/native/dist/*.whl; do \
+    [ ! -f "$wheel" ] || /opt/uv/bin/uv pip install --quiet --python /opt/venv --no-deps "$wheel"; \
+    done
 
 FROM python AS app
 LABEL org.opencontainers.image.title="BiteByte node" org.opencontainers.image.licenses="Apache-2.0"

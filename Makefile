@@ -19,7 +19,7 @@ help: ## Show this help
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
 
 .PHONY: setup
-setup: .venv/.installed web/node_modules/.installed web/dist/index.html ## Install everything and build the site, start nothing
+setup: .venv/.installed .venv/.native web/node_modules/.installed web/dist/index.html ## Install everything and build the site, start nothing
 
 .PHONY: demo
 demo: setup ## Start three nodes and a stocked demo bar on ports 8080-8082 (MONITORING=1: and Prometheus)
@@ -74,7 +74,7 @@ bench: setup ## Compare orders per second and latency with the obvious alternati
 	PYTHONPATH=e2e $(BIN)/python -m bench
 
 .PHONY: profile
-profile: .venv/.installed ## Say where the microseconds of one order go
+profile: .venv/.native ## Say where the microseconds of one order go
 	PYTHONPATH=e2e $(BIN)/python -m bench.waterfall
 
 .PHONY: e2e
@@ -103,7 +103,7 @@ IMAGE_TAG ?= dev
 VERSION := $(shell sed -n 's/^version = "\(.*\)"/\1/p' pyproject.toml)
 
 .PHONY: images
-images: web/dist/index.html ## Build the images of app, postgres and operator with buildah (root)
+images: .venv/.native web/dist/index.html ## Build the images of app, postgres and operator with buildah (root)
 	@[ "$(BASE_IMAGE)" != localhost/debian:trixie-slim ] || PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster base-image
 	@for target in app postgres operator; do \
 		buildah bud --quiet --isolation chroot --layers --timestamp 0 --build-arg BASE_IMAGE=$(BASE_IMAGE) \
@@ -126,7 +126,7 @@ lock: .venv/.installed ## Write requirements.lock anew from the pyproject files
 
 .PHONY: clean
 clean: ## Remove what was installed and built; the demo's data stays
-	rm -rf .venv web/node_modules web/dist build
+	rm -rf .venv web/node_modules web/dist build app/native/target app/native/dist
 
 .venv/.installed: requirements.lock pyproject.toml operator/pyproject.toml
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' \
@@ -138,6 +138,16 @@ clean: ## Remove what was installed and built; the demo's data stays
 	@$(BIN)/uv pip sync --quiet --require-hashes --python $(BIN)/python requirements.lock
 	@$(BIN)/uv pip install --quiet --no-deps --python $(BIN)/python -e . -e operator
 	@touch $@
+
+# Without it a node is slower, and nothing else: so a machine that cannot build it goes on.
+.venv/.native: .venv/.installed $(wildcard app/native/*.toml app/native/Cargo.lock app/native/src/*.rs)
+	@rm -rf app/native/dist && $(BIN)/uv pip uninstall --quiet --python $(BIN)/python bitebyte-native
+	@if command -v cargo > /dev/null && echo "Compiling the way of plain orders ..." \
+		&& (cd app/native && PATH="$(CURDIR)/$(BIN):$$PATH" maturin build --quiet --release --out dist); then \
+		$(BIN)/uv pip install --quiet --no-deps --python $(BIN)/python app/native/dist/*.whl && touch $@; \
+	else \
+		echo "Going on without compiled code, which needs Rust 1.85 or newer: orders take more CPU." >&2; \
+	fi
 
 web/node_modules/.installed: web/package-lock.json .venv/.installed
 	@echo "Installing the site's packages ..."

@@ -33,6 +33,9 @@ ROWS_KEPT = "ROWS_KEPT_MAX"
 FILTER_IS_FULL = "FILTER_IS_FULL"
 """1: the filter of idempotency keys never says that a key is new, so each is looked up."""
 
+IS_COMPILED = "IS_COMPILED"
+"""1: members place plain orders by compiled code; the oracle goes by the rules in Python."""
+
 
 @contextlib.contextmanager
 def small_bounds(bounds: Mapping[str, int]) -> Generator[None]:

@@ -86,9 +86,9 @@ class Disk:
 
     def write_state(self, batch: FlushBatch) -> None:
         """Rows, applied entries and the applied index."""
-        for row in batch.rows:
+        for row in batch.all_rows():
             self.rows[row.key] = row
-        self.applied.extend(batch.applied)
+        self.applied.extend(batch.unpacked_entries())
         if batch.conf_state is not None:
             self.conf_state = batch.conf_state
         self.applied_index = batch.applied_index

@@ -16,6 +16,7 @@ from bitebyte.node.loop import NodeLoop
 from bitebyte.node.membership import MembershipView
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
+from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.types import NodeOptions
 from bitebyte.raft.messages import PeerMessage, StorageAppend
 from bitebyte.raft.rawnode import RawNode
@@ -28,6 +29,7 @@ from bitebyte.transport import PeerAddress
 from bitebyte.transport.frames import SnapshotBegin, StatusReport
 from bitebyte_simulation.buggify import (
     FILTER_IS_FULL,
+    IS_COMPILED,
     KEPT_ENTRIES,
     ROWS_KEPT,
     ExactSeenKeys,
@@ -276,6 +278,9 @@ class World:
         node = Node(loop)
         if ROWS_KEPT in bounds:
             keep_few_rows(loop.applier.rows, bounds[ROWS_KEPT])
+        if bounds.get(IS_COMPILED):
+            loop.applier.plain_orders = PlainOrders.load(member.id)
+            assert loop.applier.plain_orders, "`make setup` builds app/native, with Rust 1.85"
         life.node = life.process.node = node
         node.failed.add_done_callback(lambda f: self._on_failed(member, life, f.result()))
         peers = [other for other in self.members if other != member.id]

@@ -26,6 +26,7 @@ from bitebyte.node.loop import NodeLoop
 from bitebyte.node.membership import MembershipView
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
+from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.types import NodeOptions
 from bitebyte.raft.rawnode import RawNode
@@ -338,6 +339,7 @@ async def build_node(
         load_seen_keys=load_seen_keys,
         meter=meter,
     )
+    loop.applier.plain_orders = PlainOrders.load(identity.member_id)
     return Node(loop)
 
 

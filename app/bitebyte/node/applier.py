@@ -28,9 +28,11 @@ from bitebyte.node.identity_map import IdentityMap, LoadTicket
 from bitebyte.node.index_waiters import IndexWaiters
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.pace import Pace
+from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.seen_keys import SeenKeys
-from bitebyte.node.types import NodeStopped, PositionedEvents
+from bitebyte.node.types import NodeStopped, PackedEvents, PositionedEvents
 from bitebyte.raft.types import ConfState, Entry, EntryKind
+from bitebyte.repository.packed import CopyRows, PackedEntry
 from bitebyte.repository.types import AppliedEntry, FlushBatch, SnapshotMeta
 
 FLUSH_INTERVAL_S = 0.1
@@ -40,6 +42,9 @@ means that so much log is applied again."""
 FLUSH_ENTRIES_MAX = 160
 """So many are flushed without waiting: half a megabyte. Larger flushes hold the loop, and their
 buffers stay in the process's memory."""
+
+FLUSH_PACKED_ENTRIES_MAX = 640
+"""These are bytes already and do not hold the loop, so more share a flush: two megabytes."""
 
 DIRTY_ROWS_MAX = 20_000
 """Rows that may wait for a flush. Above it applying pauses until the database catches up."""
@@ -68,6 +73,9 @@ NO_MEMBERS = ConfState(voters=())
 """The configuration of a member that was not told anything yet."""
 
 
+_Events = list[PositionedEvents | PackedEvents]
+
+
 class StateStorage(Protocol):
     """Where rows come from and go to."""
 
@@ -84,11 +92,15 @@ class Applier:
     """The state machine of one member. All methods are for the event loop of the node.
 
     `on_applied(entry, envelope_origin, sequence, result)` is called for every entry, in
-    order, right after it was applied; origin and sequence are 0 for a no-op. `on_progress()`
+    order, right after it was applied; origin and sequence are 0 for a no-op, and may be
+    for a command of another member, whose result is not told then. `on_progress()`
     is called when the applied index moved; `on_fatal(error)` when the member cannot go on.
     `on_checkpoint(index)` is awaited when the database shows exactly `index`, where a checkpoint
     stands in the log; nothing is applied until it returns.
     """
+
+    plain_orders: PlainOrders | None = None
+    """Set before the start. None: the rules in Python apply everything."""
 
     def __init__(
         self,
@@ -100,7 +112,7 @@ class Applier:
         hash_history: Sequence[tuple[int, bytes]],
         on_applied: Callable[[Entry, int, int, Result], None],
         on_progress: Callable[[], None],
-        on_events: Callable[[Sequence[PositionedEvents]], None],
+        on_events: Callable[[_Events], None],
         on_fatal: Callable[[BaseException], None],
         seen_keys: SeenKeys,
         conf_state: ConfState = NO_MEMBERS,
@@ -132,7 +144,8 @@ class Applier:
         self._queue: deque[Entry] = deque()
         self._decoded: dict[int, tuple[int, int, int, AnyCommand]] = {}
         self._hashes: deque[tuple[int, bytes]] = deque(hash_history, maxlen=HASH_HISTORY_ENTRIES)
-        self._unflushed: list[AppliedEntry] = []
+        self._unflushed: list[AppliedEntry | PackedEntry] = []
+        self._copy_rows: list[CopyRows] = []
         self._loads: dict[LoadTicket, asyncio.Task[None]] = {}
         self._pump_waits = False
         self._pump_task: asyncio.Task[None] | None = None
@@ -258,7 +271,7 @@ class Applier:
         """Applies from the queue until it is empty or something has to be waited for."""
         if self._pump_waits or self._has_failed or self._is_quiesced:
             return
-        events: list[PositionedEvents] = []
+        events: _Events = []
         wanted: frozenset[Key] = frozenset()
         before = self.applied_index
         self._pumped_s = self._meter.now_s()
@@ -266,22 +279,20 @@ class Applier:
         budget = len(self._queue) if is_short else ENTRIES_PER_TURN_MAX
         while self._queue and budget and self.rows.dirty_count < DIRTY_ROWS_MAX:
             try:
-                self._apply_one(self._queue[0], events)
+                budget -= self._place_plain(budget, events) or self._apply_one(events)
             except NotLoaded as missing:
                 wanted = missing.keys
                 break
             except Exception as error:  # noqa: BLE001  an entry that cannot be applied ends the member
                 self._fail(error)
                 return
-            self._queue.popleft()
-            budget -= 1
             if self._is_at_checkpoint:
                 break
         if self.applied_index != before:
             self.pace.note_applied(self.applied_index - before)
             self._on_events(events)
             self._flush_needed.set()
-            if len(self._unflushed) >= FLUSH_ENTRIES_MAX:
+            if self._is_flush_due():
                 self.want_flush()
             self.applied.advance(self.applied_index)
             self._on_progress()
@@ -295,6 +306,11 @@ class Applier:
                 self._pump_task = self._loop.create_task(self._pump_after(wanted))
             else:
                 self._loop.call_soon(self._resume)
+
+    def _is_flush_due(self) -> bool:
+        packed_count = self.rows.packed_count
+        other_count = len(self._unflushed) - packed_count
+        return other_count >= FLUSH_ENTRIES_MAX or packed_count >= FLUSH_PACKED_ENTRIES_MAX
 
     def _resume(self) -> None:
         self._pump_waits = False
@@ -342,7 +358,33 @@ class Applier:
             self._has_failed = True
             self._on_fatal(error)
 
-    def _apply_one(self, entry: Entry, events: list[PositionedEvents]) -> None:
+    def _place_plain(self, count_max: int, events: _Events) -> int:
+        """Applies the plain orders that the queue begins with, and returns how many."""
+        plain, queue = self.plain_orders, self._queue
+        placed = plain and plain.place(
+            islice(queue, count_max), self.rows, self.state_hash, self.log_time_ms
+        )
+        if not plain or not placed:
+            return 0
+        packed, copy_rows = placed
+        self._unflushed += packed
+        self._copy_rows.append(copy_rows)
+        for one in packed:
+            index = one.index
+            assert index == self.applied_index + 1, "entries are applied in order, once"
+            self.applied_index, self.state_hash, self.log_time_ms = index, one.state_hash, one.at_ms
+            self._hashes.append((index, one.state_hash))
+            self._decoded.pop(index, None)
+            events.append(PackedEvents(index, one.events, self._pumped_s, one.at_ms))
+            if one.origin == plain.member_id:
+                self._on_applied(queue.popleft(), one.origin, one.sequence, Accepted(one.order()))
+            else:
+                self._on_applied(queue.popleft(), 0, 0, NO_EFFECT.result)
+        return len(packed)
+
+    def _apply_one(self, events: _Events) -> int:
+        """Applies the first of the queue by the rules in Python. Raises NotLoaded."""
+        entry = self._queue[0]
         assert entry.index == self.applied_index + 1, "entries are applied in order, once"
         decoded = self._decode(entry)
         origin = sequence = 0
@@ -369,7 +411,8 @@ class Applier:
         self._unflushed.append(AppliedEntry(entry.index, self.state_hash, applied.events, at_ms))
         if applied.events:
             events.append(PositionedEvents(entry.index, applied.events, self._pumped_s, at_ms))
-        self._on_applied(entry, origin, sequence, applied.result)
+        self._on_applied(self._queue.popleft(), origin, sequence, applied.result)
+        return 1
 
     # Snapshots ------------------------------------------------------------------------------
 
@@ -390,7 +433,7 @@ class Applier:
         hold every idempotency key of the snapshot, each is looked up."""
         assert self._is_quiesced, "a snapshot replaces the state while nobody uses it"
         self.rows = IdentityMap(seen_keys=seen_keys)
-        self._unflushed = []
+        self._unflushed, self._copy_rows = [], []
         self._hashes.clear()
         self.state_hash = meta.state_hash
         self.log_time_ms = meta.log_time_ms
@@ -429,6 +472,7 @@ class Applier:
         if self.flushed.index == self.applied_index:
             return  # a snapshot has come in between
         applied, self._unflushed = tuple(self._unflushed), []
+        copy_rows, self._copy_rows = tuple(self._copy_rows), []
         conf_state = self.conf_state
         batch = FlushBatch(
             rows=self.rows.begin_flush(),
@@ -437,6 +481,7 @@ class Applier:
             state_hash=self.state_hash,
             log_time_ms=self.log_time_ms,
             conf_state=None if conf_state == self._flushed_conf_state else conf_state,
+            copy_rows=copy_rows,
         )
         began_s = self._meter.now_s()
         await self._storage.flush(batch)

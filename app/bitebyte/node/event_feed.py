@@ -5,7 +5,8 @@ from bisect import bisect_right
 from collections.abc import AsyncIterator, Sequence
 from typing import Protocol
 
-from bitebyte.node.types import EventsExpired, PositionedEvents
+from bitebyte.node.types import EventsExpired, PackedEvents, PositionedEvents
+from bitebyte.repository.stored_events import decode_events
 from bitebyte.repository.types import AppliedEntry
 
 ENTRIES_IN_MEMORY_MAX = 4096
@@ -35,7 +36,7 @@ class EventFeed:
 
     def __init__(self, archive: EventArchive, *, last_index: int) -> None:
         self._archive = archive
-        self._ring: list[PositionedEvents] = []
+        self._ring: list[PositionedEvents | PackedEvents] = []
         self._indexes: list[int] = []
         self._complete_after = last_index
         """Everything after this index is in the ring."""
@@ -56,13 +57,14 @@ class EventFeed:
         self._changed.set()
         self._changed = asyncio.Event()
 
-    def publish(self, entries: Sequence[PositionedEvents], *, flushed_index: int) -> None:
+    def publish(
+        self, entries: Sequence[PositionedEvents | PackedEvents], *, flushed_index: int
+    ) -> None:
         """Adds what was applied, in order. Up to `flushed_index` the archive has the events."""
         if not entries:
             return
-        for entry in entries:
-            self._ring.append(entry)
-            self._indexes.append(entry.index)
+        self._ring += entries
+        self._indexes += [entry.index for entry in entries]
         flushed = bisect_right(self._indexes, flushed_index)
         excess = min(len(self._ring) - ENTRIES_IN_MEMORY_MAX, flushed)
         if excess >= ENTRIES_IN_MEMORY_MAX // 4:
@@ -103,9 +105,20 @@ class EventFeed:
             start = bisect_right(self._indexes, position)
             for entry in self._ring[start : start + PAGE_ENTRIES]:
                 position = entry.index
-                yield entry
+                yield self._unpack(entry) if isinstance(entry, PackedEvents) else entry
             if position < self._complete_after or bisect_right(self._indexes, position) < len(
                 self._indexes
             ):
                 continue
             await changed.wait()
+
+    def _unpack(self, packed: PackedEvents) -> PositionedEvents:
+        """Once for all streams, as long as the ring has it."""
+        at = bisect_right(self._indexes, packed.index) - 1
+        kept = self._ring[at] if at >= 0 else packed
+        if isinstance(kept, PackedEvents):
+            events = decode_events(packed.events)
+            kept = PositionedEvents(packed.index, events, packed.applied_s, packed.at_ms)
+            if at >= 0:
+                self._ring[at] = kept
+        return kept

@@ -6,14 +6,20 @@ flushed. That makes every answer from here equal to what a query after the flush
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
+from itertools import filterfalse, islice
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.kernel.view import NotLoaded
+from bitebyte.domain.orders.order import Order
 from bitebyte.node.seen_keys import SeenKeys
+from bitebyte.repository.packed import PackedEntry
 
 IDEMPOTENCY = IdempotencyRecord.KIND
+ORDER = Order.KIND
+
+_Rows = dict[tuple[str, ...], Entity | PackedEntry | None]
 
 ROWS_PER_KIND_MAX: Mapping[str, int] = {
     "order": 4096,
@@ -70,7 +76,9 @@ class IdentityMap:
         self._seen_keys = seen_keys
         self._rows_per_kind_max = rows_per_kind_max
         self._rows_per_other_kind_max = rows_per_other_kind_max
-        self._rows = defaultdict[str, dict[tuple[str, ...], Entity | None]](dict)
+        self._rows = defaultdict[str, _Rows](dict)
+        self._packed: list[PackedEntry] = []
+        """Since the last flush began: their rows are dirty, too."""
         self._dirty: dict[Key, Entity] = {}
         self._flushing: dict[Key, Entity] = {}
         self._loads: list[LoadTicket] = []
@@ -79,6 +87,8 @@ class IdentityMap:
         """The row, or None where it is known not to exist. Raises NotLoaded."""
         rows = self._rows[key.kind]
         row = rows.get(key.parts)
+        if isinstance(row, PackedEntry):
+            return self._unpack(key, row)
         if row is not None or key.parts in rows:
             return row
         if self._is_certainly_new(key):
@@ -91,16 +101,27 @@ class IdentityMap:
         return (rows is not None and key.parts in rows) or self._is_certainly_new(key)
 
     def _is_certainly_new(self, key: Key) -> bool:
-        return (
-            self._seen_keys is not None
-            and key.kind == IDEMPOTENCY
-            and not self._seen_keys.may_hold(key.parts)
-        )
+        return key.kind == IDEMPOTENCY and not self.may_be_used(key.parts)
+
+    def may_be_used(self, parts: tuple[str, ...]) -> bool:
+        """False: there is certainly no idempotency record with these key parts."""
+        return self._seen_keys is None or self._seen_keys.may_hold(parts)
+
+    @property
+    def by_kind(self) -> Mapping[str, Mapping[tuple[str, ...], object]]:
+        """All that is here, by kind and parts, for compiled code to read. Has every kind."""
+        return self._rows
+
+    def _unpack(self, key: Key, entry: PackedEntry) -> Entity:
+        row = entry.order() if key.kind == ORDER else entry.record()
+        self._rows[key.kind][key.parts] = row
+        return row
 
     def peek(self, key: Key) -> Entity | None:
         """The row if it is here; None says nothing."""
         rows = self._rows.get(key.kind)
-        return None if rows is None else rows.get(key.parts)
+        row = None if rows is None else rows.get(key.parts)
+        return self._unpack(key, row) if isinstance(row, PackedEntry) else row
 
     def put_changes(self, changes: Iterable[Entity]) -> None:
         """Takes over what an entry changed."""
@@ -114,6 +135,15 @@ class IdentityMap:
             dirty[key] = row
             if key.kind == IDEMPOTENCY and self._seen_keys is not None:
                 self._seen_keys.add(key.parts)
+
+    def put_packed(self, entries: Sequence[PackedEntry]) -> None:
+        """Takes over the orders and idempotency records that these entries made."""
+        orders, records, seen_keys = self._rows[ORDER], self._rows[IDEMPOTENCY], self._seen_keys
+        for entry in entries:
+            orders[entry.order_parts] = records[entry.record_parts] = entry
+            if seen_keys is not None:
+                seen_keys.add(entry.record_parts)
+        self._packed += entries
 
     def begin_load(self, keys: frozenset[Key]) -> LoadTicket:
         """Call before reading `keys` from the database, and `end_load` afterwards."""
@@ -144,7 +174,7 @@ class IdentityMap:
     @property
     def has_dirty(self) -> bool:
         """Whether anything waits for the next flush."""
-        return bool(self._dirty)
+        return bool(self._dirty or self._packed)
 
     @property
     def count(self) -> int:
@@ -154,12 +184,18 @@ class IdentityMap:
     @property
     def dirty_count(self) -> int:
         """Rows that wait for the next flush."""
-        return len(self._dirty)
+        return len(self._dirty) + 2 * len(self._packed)
+
+    @property
+    def packed_count(self) -> int:
+        """Packed entries that wait for the next flush."""
+        return len(self._packed)
 
     def begin_flush(self) -> tuple[Entity, ...]:
-        """The rows to flush now. One flush at a time."""
+        """The rows to flush now, beside those of packed entries. One flush at a time."""
         assert not self._flushing, "one flush at a time"
         self._flushing, self._dirty = self._dirty, {}
+        self._packed = []
         return tuple(self._flushing.values())
 
     def end_flush(self) -> None:
@@ -170,14 +206,14 @@ class IdentityMap:
             if excess > 0:
                 self._evict(kind, rows, excess)
 
-    def _evict(self, kind: str, rows: dict[tuple[str, ...], Entity | None], excess: int) -> None:
-        victims: list[tuple[str, ...]] = []
-        for parts in rows:
-            if len(victims) >= excess:
-                break
-            if Key(kind, parts) not in self._dirty:
-                victims.append(parts)
+    def _evict(self, kind: str, rows: _Rows, excess: int) -> None:
+        unflushed = {key.parts for key in self._dirty if key.kind == kind}
+        if kind == ORDER:
+            unflushed.update(entry.order_parts for entry in self._packed)
+        elif kind == IDEMPOTENCY:
+            unflushed.update(entry.record_parts for entry in self._packed)
+        victims = list(islice(filterfalse(unflushed.__contains__, rows), excess))
         for parts in victims:
             del rows[parts]
-            for ticket in self._loads:
-                ticket.tainted.add(Key(kind, parts))
+        for ticket in self._loads:
+            ticket.tainted.update(Key(kind, parts) for parts in victims)

@@ -8,12 +8,13 @@ import msgspec
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.names import NameClaim
-from bitebyte.domain.kernel.results import Event
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import DamagedDatabase
+from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.state_digest import StateDigest
 from bitebyte.repository.stored_configuration import encode_conf_state
-from bitebyte.repository.tables import TABLES
+from bitebyte.repository.stored_events import decode_events, encode_events, time_of_events_ms
+from bitebyte.repository.tables import IDEMPOTENCY_RECORDS, ORDERS, TABLES
 from bitebyte.repository.types import AppliedEntry, FlushBatch
 from bitebyte.repository.write_guard import WriteGuard
 
@@ -27,12 +28,25 @@ PRUNE_ROWS_MAX: Final = 4000
 idempotency record and one applied entry per log entry), so that pruning catches up, and few
 enough for some milliseconds."""
 
+COPY_ENTRIES_MIN: Final = 48
+"""COPY takes half as long for a row, but eight more round trips: fewer packed entries are unpacked
+and go with the one statement."""
+
+_COPIED_TABLES: Final = (
+    (ORDERS.name, tuple(ORDERS.columns)),
+    (IDEMPOTENCY_RECORDS.name, tuple(IDEMPOTENCY_RECORDS.columns)),
+    ("applied_entry", ("index", "state_hash", "events")),
+)
+"""In the order of `CopyRows`."""
+_COPY_HEADER: Final = b"PGCOPY\n\xff\r\n\0" + bytes(8)
+_COPY_TRAILER: Final = b"\xff\xff"
+
 _READ_POSITION: Final = """
 SELECT applied_index, (SELECT min(index) FROM applied_entry) FROM applied_state
 """
 _INSERT_APPLIED_ENTRIES: Final = """
 INSERT INTO applied_entry (index, state_hash, events)
-SELECT generate_series($1::bigint, $4::bigint), unnest($2::bytea[]), unnest($3::bytea[])
+SELECT json_array_elements_text($1::json)::bigint, unnest($2::bytea[]), unnest($3::bytea[])
 """
 _MOVE_APPLIED_STATE: Final = """
 UPDATE applied_state SET applied_index = $4, state_hash = $5, log_time_ms = $6,
@@ -63,17 +77,6 @@ WHERE index > $1 AND events IS NOT NULL ORDER BY index LIMIT $2
 _ALL_ROWS_PREFETCH: Final = 500
 _KEYS_PAGE_ROWS: Final = 4000
 """Some milliseconds of work, between which the loop turns."""
-
-
-class _Dated(msgspec.Struct):
-    """What is kept of an event besides itself. An older program reads past it."""
-
-    at_ms: int = 0
-
-
-_events_encoder = msgspec.json.Encoder()
-_events_decoder = msgspec.json.Decoder(tuple[Event, ...])
-_times_decoder = msgspec.json.Decoder(tuple[_Dated, ...])
 
 
 class StateStore:
@@ -169,29 +172,57 @@ class StateStore:
         for index, entry in enumerate(batch.applied, self._applied_index + 1):
             assert entry.index == index, "applied entries follow each other"
         assert batch.applied[-1].index == batch.applied_index, "the index is the last entry's"
+        with self.guard.writing():
+            if not await self._copy(batch):
+                await self._write(batch, batch.all_rows(), batch.applied)
+            self._applied_index = batch.applied_index
+            await self._prune(batch.log_time_ms)
+
+    async def _copy(self, batch: FlushBatch) -> bool:
+        """Writes a batch with many packed entries; False where nothing was written."""
+        others = [entry for entry in batch.applied if not isinstance(entry, PackedEntry)]
+        if len(batch.applied) - len(others) < COPY_ENTRIES_MIN:
+            return False
+        tables = zip(*map(msgspec.structs.astuple, batch.copy_rows), strict=True)
+        try:
+            async with self._connection.transaction():
+                for (name, columns), rows in zip(_COPIED_TABLES, tables, strict=True):
+                    source = memoryview(b"".join((_COPY_HEADER, *rows, _COPY_TRAILER)))
+                    await self._connection.copy_to_table(
+                        name, source=source, columns=columns, format="binary"
+                    )
+                # Afterwards: an order may have moved on since it was packed.
+                await self._write(batch, batch.rows, others)
+        except asyncpg.UniqueViolationError:
+            return False  # The id of an order came twice. By the rules the later one counts.
+        return True
+
+    async def _write(
+        self,
+        batch: FlushBatch,
+        rows: Sequence[Entity],
+        entries: Sequence[AppliedEntry | PackedEntry],
+    ) -> None:
+        """These rows and entries, and where the batch leads to, in one statement."""
         by_kind: dict[str, list[Entity]] = {}
-        for row in batch.rows:
+        for row in rows:
             by_kind.setdefault(row.KIND, []).append(row)
         forgotten = _take_forgotten(by_kind)
         kinds = tuple(kind for kind in TABLES if kind in by_kind)
-        rows = [column for kind in kinds for column in TABLES[kind].to_columns(by_kind[kind])]
-        with self.guard.writing():
-            status = await self._connection.execute(
-                self._flush_statement(kinds, forgets=bool(forgotten)),
-                batch.applied[0].index,
-                [entry.state_hash for entry in batch.applied],
-                [_encode_events(entry) for entry in batch.applied],
-                batch.applied_index,
-                batch.state_hash,
-                batch.log_time_ms,
-                self._applied_index,
-                None if batch.conf_state is None else encode_conf_state(batch.conf_state),
-                *rows,
-                *([forgotten] if forgotten else []),
-            )
-            assert status == "UPDATE 1", "nobody else moves the applied index"
-            self._applied_index = batch.applied_index
-            await self._prune(batch.log_time_ms)
+        status = await self._connection.execute(
+            self._flush_statement(kinds, forgets=bool(forgotten)),
+            msgspec.json.encode([entry.index for entry in entries]).decode(),
+            [entry.state_hash for entry in entries],
+            list(map(_stored_events, entries)),
+            batch.applied_index,
+            batch.state_hash,
+            batch.log_time_ms,
+            self._applied_index,
+            None if batch.conf_state is None else encode_conf_state(batch.conf_state),
+            *(column for kind in kinds for column in TABLES[kind].to_columns(by_kind[kind])),
+            *([forgotten] if forgotten else []),
+        )
+        assert status == "UPDATE 1", "nobody else moves the applied index"
 
     async def hashes(self, last_n: int) -> tuple[tuple[int, bytes], ...]:
         """(index, state hash) of the newest `last_n` applied entries that are kept, oldest
@@ -206,12 +237,7 @@ class StateStore:
         with reaching_the_database():
             rows = await self._readers.fetch(_EVENTS_AFTER, index, limit)
         return tuple(
-            AppliedEntry(
-                row[0],
-                row[1],
-                _events_decoder.decode(row[2]),
-                max(one.at_ms for one in _times_decoder.decode(row[2])),
-            )
+            AppliedEntry(row[0], row[1], decode_events(row[2]), time_of_events_ms(row[2]))
             for row in rows
         )
 
@@ -303,9 +329,7 @@ def _take_forgotten(by_kind: dict[str, list[Entity]]) -> list[str]:
     return forgotten
 
 
-def _encode_events(entry: AppliedEntry) -> bytes | None:
-    """A list of events, of which the first one says when all of them happened."""
-    if not entry.events:
-        return None
-    first = {**msgspec.structs.asdict(entry.events[0]), "at_ms": entry.at_ms}
-    return _events_encoder.encode((first, *entry.events[1:]))
+def _stored_events(entry: AppliedEntry | PackedEntry) -> bytes | None:
+    if isinstance(entry, PackedEntry):
+        return entry.events
+    return encode_events(entry.events, entry.at_ms)

@@ -231,6 +231,13 @@ INGREDIENT_CONTENTS: Final = Table(
     uuids=("ingredient_id", "bar_id"),
 )
 ORDERS: Final = Table("orders", Order, key=("id",), uuids=("id", "bar_id", "customer_id"))
+IDEMPOTENCY_RECORDS: Final = Table(
+    "idempotency_records",
+    IdempotencyRecord,
+    key=("account_id", "idempotency_key"),
+    uuids=("account_id",),
+    delete_after_ms=IDEMPOTENCY_DELETE_AFTER_MS,
+)
 STOCK_MOVEMENTS: Final = Table(
     "stock_movements",
     StockMovement,
@@ -273,13 +280,7 @@ TABLES: Final[Mapping[str, Table]] = {
             uuids=("id", "bar_id", "created_by"),
             delete_after_ms=MENU_IMPORT_DELETE_AFTER_MS,
         ),
-        Table(
-            "idempotency_records",
-            IdempotencyRecord,
-            key=("account_id", "idempotency_key"),
-            uuids=("account_id",),
-            delete_after_ms=IDEMPOTENCY_DELETE_AFTER_MS,
-        ),
+        IDEMPOTENCY_RECORDS,
         Table(
             "open_orders",
             OpenOrders,

@@ -85,7 +85,7 @@ MUTANTS = (
     mutant(
         "changed rows leave memory before they are flushed",
         "hot rows of a write-behind cache",
-        Edit(IdentityMap._evict, "if Key(kind, parts) not in self._dirty:", "if True:"),
+        Edit(IdentityMap._evict, "if key.kind == kind}", "if False}"),
     ),
     # The caller of one command is given the answer of another.
     mutant(

@@ -1,0 +1,168 @@
+//! Places plain orders, many at once, with the very bytes that the rules in Python make.
+//!
+//! Those rules are the reference: `app/tests/node/test_node_plain_orders.py` holds this to them.
+//! `app/bitebyte/node/plain_orders.py` is the only caller, and says the types of what it passes.
+
+mod command;
+mod copy;
+mod order;
+mod packing;
+mod placing;
+mod rows;
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use pyo3::exceptions::PyAssertionError;
+use pyo3::intern;
+use pyo3::prelude::*;
+use pyo3::types::{PyBytes, PyDict};
+
+use command::Limits;
+use packing::Packer;
+use placing::{Run, Shelves};
+use rows::Shelf;
+
+/// `plain_orders.INTERFACE`. Whoever changes what passes between the two raises both.
+const INTERFACE: u32 = 1;
+
+/// `EntryKind.NORMAL`.
+const NORMAL: u8 = 0;
+
+/// For the rows of one member.
+#[pyclass]
+struct Placer {
+    limits: Limits,
+    shelves: Shelves,
+    packer: Packer,
+    replace: Py<PyAny>,
+    new_entry: Py<PyAny>,
+}
+
+type Objects<'py> = Vec<Bound<'py, PyAny>>;
+type Outcome<'py> = (Objects<'py>, Objects<'py>, [Bound<'py, PyBytes>; 3]);
+
+#[pymethods]
+impl Placer {
+    #[new]
+    fn new(plain: &Bound<'_, PyAny>, new_entry: Py<PyAny>) -> PyResult<Self> {
+        Ok(Self {
+            limits: plain.getattr("LIMITS")?.extract()?,
+            shelves: Shelves {
+                bars: Shelf::new(plain.getattr("describe_bar")?),
+                products: Shelf::new(plain.getattr("describe_product")?),
+                ingredients: Shelf::new(plain.getattr("describe_ingredient")?),
+                is_plain_account: plain.getattr("is_plain_account")?.unbind(),
+            },
+            packer: Packer::default(),
+            replace: plain
+                .py()
+                .import("msgspec.structs")?
+                .getattr("replace")?
+                .unbind(),
+            new_entry,
+        })
+    }
+
+    /// Places `entries` up to the first that is no plain order; None if that is the very first.
+    /// Returns them packed, the bars and ingredients as they are now, and the rows for COPY.
+    fn place<'py>(
+        &mut self,
+        entries: &Bound<'py, PyAny>,
+        rows: &Bound<'py, PyAny>,
+        may_be_used: Bound<'py, PyAny>,
+        state_hash: &[u8],
+        log_time_ms: i64,
+    ) -> PyResult<Option<Outcome<'py>>> {
+        let run = Run::new(rows, may_be_used)?;
+        self.packer.begin(state_hash.try_into()?);
+        // PyO3 makes a BaseException of a panic, which would pass whatever stops a member at a bug.
+        catch_unwind(AssertUnwindSafe(|| {
+            self.place_all(run, entries, log_time_ms)
+        }))
+        .unwrap_or_else(|_| Err(PyAssertionError::new_err("bitebyte_native has panicked")))
+    }
+}
+
+impl Placer {
+    fn place_all<'py>(
+        &mut self,
+        mut run: Run<'py>,
+        entries: &Bound<'py, PyAny>,
+        mut log_time_ms: i64,
+    ) -> PyResult<Option<Outcome<'py>>> {
+        let py = entries.py();
+        let Self {
+            limits,
+            shelves,
+            packer,
+            ..
+        } = self;
+        shelves.bars.tidy();
+        shelves.products.tidy();
+        shelves.ingredients.tidy();
+        let mut packed = Vec::new();
+        for entry in entries.try_iter()? {
+            let entry = entry?;
+            if entry.getattr(intern!(py, "kind"))?.extract::<u8>()? != NORMAL {
+                break;
+            }
+            let data = entry.getattr(intern!(py, "data"))?;
+            let Some((envelope, mut command)) = command::open(data.extract()?, limits) else {
+                break;
+            };
+            command.at_ms = command.at_ms.max(log_time_ms);
+            let index = entry.getattr(intern!(py, "index"))?;
+            let Some(keys) = run.place(shelves, packer, &command, index.extract()?)? else {
+                break;
+            };
+            log_time_ms = command.at_ms;
+            let bytes = |value: &[u8]| PyBytes::new(py, value);
+            packed.push(self.new_entry.bind(py).call1((
+                index,
+                bytes(&packer.state_hash),
+                bytes(&packer.events),
+                log_time_ms,
+                envelope.origin,
+                envelope.sequence,
+                keys.order,
+                keys.record,
+                command.request_hash,
+                bytes(&packer.answer),
+            ))?);
+        }
+        if packed.is_empty() {
+            return Ok(None);
+        }
+        let tables = [
+            &packer.orders,
+            &packer.idempotency_records,
+            &packer.applied_entries,
+        ];
+        let copied = tables.map(|rows| PyBytes::new(py, &rows.0));
+        Ok(Some((packed, self.changed_rows(py)?, copied)))
+    }
+
+    fn changed_rows<'py>(&mut self, py: Python<'py>) -> PyResult<Objects<'py>> {
+        let (replace, fields) = (self.replace.bind(py), PyDict::new(py));
+        let mut rows = Vec::new();
+        self.shelves.bars.renew_changed(&mut rows, |row, bar| {
+            fields.set_item(intern!(py, "order_day"), &bar.order_day)?;
+            fields.set_item(intern!(py, "order_number_last"), bar.order_number_last)?;
+            replace.call((row,), Some(&fields))
+        })?;
+        fields.clear();
+        self.shelves
+            .ingredients
+            .renew_changed(&mut rows, |row, ingredient| {
+                fields.set_item(intern!(py, "reserved"), ingredient.reserved)?;
+                replace.call((row,), Some(&fields))
+            })?;
+        Ok(rows)
+    }
+}
+
+#[pymodule]
+fn bitebyte_native(module: &Bound<'_, PyModule>) -> PyResult<()> {
+    module.add("INTERFACE", INTERFACE)?;
+    module.add_class::<Placer>()
+}

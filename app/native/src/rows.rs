@@ -1,0 +1,203 @@
+//! The rows in memory, as `domain/orders/plain.py` describes them.
+//!
+//! Rows are frozen. So a description holds for as long as the very same object is in memory, and
+//! nobody has to tell of a change.
+
+use std::collections::HashMap;
+use std::sync::Arc;
+
+use pyo3::prelude::*;
+use pyo3::pybacked::PyBackedBytes;
+use pyo3::types::{PyDict, PyTuple};
+
+/// Descriptions kept of each kind, some 10 MB. Beyond it they are all made anew.
+const KNOWN_ROWS_MAX: usize = 16_384;
+
+/// `PlainBar`.
+#[derive(FromPyObject)]
+pub struct Bar {
+    pub currency: String,
+    pub accepts_at_once: bool,
+    pub order_day: String,
+    pub order_number_last: i64,
+    pub before: PyBackedBytes,
+    pub after: PyBackedBytes,
+}
+
+/// `PlainProduct`.
+#[derive(FromPyObject)]
+pub struct Product {
+    pub bar_id: String,
+    pub name: String,
+    pub price_minor: i64,
+    pub recipe_version: i64,
+    pub takes: Vec<(String, i64)>,
+}
+
+/// `PlainIngredient`.
+#[derive(FromPyObject)]
+pub struct Ingredient {
+    pub is_counted: bool,
+    pub on_hand: i64,
+    pub reserved: i64,
+    pub reserved_max: i64,
+    pub before: PyBackedBytes,
+    pub after: PyBackedBytes,
+}
+
+/// What memory knows of a key.
+pub enum Found<'py> {
+    Row(Bound<'py, PyAny>),
+    Absent,
+    NotLoaded,
+}
+
+/// The rows of one kind that are in memory, by the parts of their keys.
+pub struct Kind<'py>(Bound<'py, PyDict>);
+
+impl<'py> Kind<'py> {
+    pub fn of(
+        rows: &Bound<'py, PyAny>,
+        kind: &Bound<'py, pyo3::types::PyString>,
+    ) -> PyResult<Self> {
+        Ok(Self(rows.get_item(kind)?.cast_into()?))
+    }
+
+    pub fn find(&self, parts: &Bound<'py, PyTuple>) -> PyResult<Found<'py>> {
+        Ok(match self.0.get_item(parts)? {
+            None => Found::NotLoaded,
+            Some(row) if row.is_none() => Found::Absent,
+            Some(row) => Found::Row(row),
+        })
+    }
+
+    /// Whether it is known that there is no such row.
+    pub fn lacks(&self, parts: &Bound<'py, PyTuple>) -> PyResult<bool> {
+        Ok(matches!(self.find(parts)?, Found::Absent))
+    }
+}
+
+/// A row, with what orders have made of it since.
+pub struct Known<T> {
+    pub parts: Py<PyTuple>,
+    row: Py<PyAny>,
+    /// None: no plain order has to do with such a row.
+    plain: Option<T>,
+    is_changed: bool,
+}
+
+/// Where a description is kept, until the end of the run.
+pub type Slot = usize;
+
+/// Descriptions of the rows of one kind, by id.
+pub struct Shelf<T> {
+    describe: Py<PyAny>,
+    slots: HashMap<String, Slot>,
+    known: Vec<Known<T>>,
+    changed: Vec<Slot>,
+}
+
+/// Shared, so that an order can borrow from it while other rows are looked up.
+pub type Products = Shelf<Arc<Product>>;
+
+impl<T> Shelf<T> {
+    pub fn new(describe: Bound<'_, PyAny>) -> Self {
+        Self {
+            describe: describe.unbind(),
+            slots: HashMap::new(),
+            known: Vec::new(),
+            changed: Vec::new(),
+        }
+    }
+
+    /// Before each run. What one that failed has left is not believed.
+    pub fn tidy(&mut self) {
+        if self.known.len() > KNOWN_ROWS_MAX || !self.changed.is_empty() {
+            self.slots.clear();
+            self.known.clear();
+            self.changed.clear();
+        }
+    }
+
+    /// The slot of the row with that id, if it is in memory and plain.
+    pub fn find<'py, D>(&mut self, kind: &Kind<'py>, id: &str) -> PyResult<Option<Slot>>
+    where
+        D: FromPyObjectOwned<'py> + Into<T>,
+    {
+        let py = kind.0.py();
+        let slot = self.slots.get(id).copied();
+        let parts = match slot {
+            Some(slot) => self.known[slot].parts.bind(py).clone(),
+            None => PyTuple::new(py, [id])?,
+        };
+        let Found::Row(row) = kind.find(&parts)? else {
+            return Ok(None);
+        };
+        let slot = match slot {
+            Some(slot) if self.known[slot].row.is(&row) => slot,
+            _ => {
+                // What does not fit 64 bits is for the rules in Python.
+                let plain = self.describe.bind(py).call1((&row,))?.extract::<D>().ok();
+                let known = Known {
+                    parts: parts.unbind(),
+                    row: row.unbind(),
+                    plain: plain.map(Into::into),
+                    is_changed: false,
+                };
+                self.keep(id, slot, known)
+            }
+        };
+        Ok(self.known[slot].plain.is_some().then_some(slot))
+    }
+
+    fn keep(&mut self, id: &str, slot: Option<Slot>, known: Known<T>) -> Slot {
+        if let Some(slot) = slot {
+            assert!(
+                !self.known[slot].is_changed,
+                "memory stands still during a run"
+            );
+            self.known[slot] = known;
+            return slot;
+        }
+        self.slots.insert(id.to_owned(), self.known.len());
+        self.known.push(known);
+        self.known.len() - 1
+    }
+
+    pub fn parts<'py>(&self, py: Python<'py>, slot: Slot) -> &Bound<'py, PyTuple> {
+        self.known[slot].parts.bind(py)
+    }
+
+    pub fn get(&self, slot: Slot) -> &T {
+        self.known[slot]
+            .plain
+            .as_ref()
+            .expect("only plain rows are found")
+    }
+
+    /// For an order that is placed: the row is made anew at the end of the run.
+    pub fn change(&mut self, slot: Slot) -> &mut T {
+        let known = &mut self.known[slot];
+        if !known.is_changed {
+            known.is_changed = true;
+            self.changed.push(slot);
+        }
+        known.plain.as_mut().expect("only plain rows are found")
+    }
+
+    /// Adds the rows that the run has changed, each made by `renew` of the one before.
+    pub fn renew_changed<'py>(
+        &mut self,
+        rows: &mut Vec<Bound<'py, PyAny>>,
+        renew: impl Fn(&Py<PyAny>, &T) -> PyResult<Bound<'py, PyAny>>,
+    ) -> PyResult<()> {
+        for &slot in &self.changed {
+            let row = renew(&self.known[slot].row, self.get(slot))?;
+            self.known[slot].row = row.clone().unbind();
+            self.known[slot].is_changed = false;
+            rows.push(row);
+        }
+        self.changed.clear();
+        Ok(())
+    }
+}

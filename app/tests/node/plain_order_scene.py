@@ -1,0 +1,142 @@
+"""A bar in memory, and a log applied to it by the rules in Python or by their compiled twin."""
+
+import asyncio
+from collections.abc import Collection, Sequence
+from uuid import UUID
+
+from msgspec.structs import replace
+
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.goods.ingredient import Ingredient
+from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.menu.product import Product, RecipeLine
+from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.domain.orders.placing import PlaceOrder
+from bitebyte.domain.people.accounts import Account
+from bitebyte.domain.people.bar import Bar
+from bitebyte.node.applier import Applier
+from bitebyte.node.envelope import seal
+from bitebyte.node.event_feed import EventFeed
+from bitebyte.node.meter import NodeMeter
+from bitebyte.node.plain_orders import PlainOrders
+from bitebyte.node.seen_keys import SeenKeys
+from bitebyte.raft.types import Entry
+from bitebyte.repository.packed import PackedEntry
+from bitebyte.repository.types import FlushBatch
+
+OWN_ID = 7
+AT_MS = 1_800_000_000_000
+DAY = "2027-01-15"
+
+
+def id_of(number: int) -> str:
+    return str(UUID(int=number))
+
+
+def ingredient(number: int, name: str) -> Ingredient:
+    stock = (10**9, 0, None, None, None, False, None)
+    return Ingredient(id_of(number), BAR.id, name, "ml", "ul", "exact", *stock, AT_MS)
+
+
+def product(number: int, name: str, *parts: Ingredient) -> Product:
+    recipe = tuple(RecipeLine(part.id, "40", "ml", 40_000) for part in parts)
+    return Product(id_of(number), BAR.id, name, "All", number, "", 950, recipe, 1, "active", AT_MS)
+
+
+ANNA = Account(id_of(1), "anna@example.org", "Anna", "customer", "hash", "en", "ml", AT_MS)
+BAR = Bar(id_of(2), "owl", "Owl", "EUR", "UTC", id_of(99), AT_MS, order_day=DAY)
+GIN, LIME = ingredient(3, "Gin"), ingredient(4, "Lime")
+GIMLET, NEAT = product(5, "Gimlet", GIN, LIME), product(6, "Neat", GIN)
+ROWS = (ANNA, BAR, GIN, LIME, GIMLET, NEAT)
+
+
+def order(number: int, **changes: object) -> PlaceOrder:
+    """Of one of each drink."""
+    command = PlaceOrder(
+        id=id_of(1000 + number),
+        at_ms=AT_MS + number,
+        actor_id=ANNA.id,
+        bar_id=BAR.id,
+        lines=(OrderLineInput(GIMLET.id, 1), OrderLineInput(NEAT.id, 1)),
+        idempotency_key=f"key-{number}",
+        request_hash="0" * 64,
+        business_day=DAY,
+    )
+    return replace(command, **changes)
+
+
+class Member:
+    """An applier on rows in a dictionary. Remembers all that it told anybody."""
+
+    def __init__(self, rows: Sequence[Entity], *, is_compiled: bool) -> None:
+        self.stored = {row.key: row for row in rows}
+        self.batches = list[FlushBatch]()
+        self.results, self.failures = {}, []
+        self.feed = EventFeed(None, last_index=0)
+        self.applier = Applier(
+            self,
+            applied_index=0,
+            state_hash=bytes(32),
+            log_time_ms=0,
+            hash_history=(),
+            on_applied=self._note_result,
+            on_progress=lambda: None,
+            on_events=lambda events: self.feed.publish(events, flushed_index=0),
+            on_fatal=self._note_failure,
+            seen_keys=SeenKeys(),
+            meter=NodeMeter(),
+        )
+        if is_compiled:
+            self.applier.plain_orders = PlainOrders.load(OWN_ID)
+            assert self.applier.plain_orders, "`make setup` builds app/native, with Rust 1.85"
+        self.applier.start()
+
+    def _note_result(self, entry: Entry, origin: int, sequence: int, result: object) -> None:
+        if origin == OWN_ID:
+            self.results[entry.index] = (sequence, result)
+
+    def _note_failure(self, error: BaseException) -> None:
+        self.failures.append(error)
+        self.applier.applied.stop()
+
+    async def load(self, keys: Collection[Key]) -> dict[Key, Entity]:
+        return {key: self.stored[key] for key in keys if key in self.stored}
+
+    async def flush(self, batch: FlushBatch) -> None:
+        self.batches.append(batch)
+        self.stored.update((row.key, row) for row in batch.all_rows())
+
+    async def apply(self, commands: Sequence[AnyCommand]) -> None:
+        """As one batch of the log, of which two commands in three are this member's."""
+        numbered = list(enumerate(commands, self.applier.applied_index + 1))
+        self.applier.submit(
+            [Entry(1, at, seal(OWN_ID if at % 3 else 2**63, at, one)) for at, one in numbered]
+        )
+        await self.applier.applied.wait(numbered[-1][0], timeout_s=60)
+
+    async def flush_now(self) -> None:
+        self.applier.want_flush()
+        await self.applier.flushed.wait(self.applier.applied_index, timeout_s=60)
+
+    @property
+    def packed_indexes(self) -> list[int]:
+        """Of the flushed entries that the compiled code has applied."""
+        applied = (entry for batch in self.batches for entry in batch.applied)
+        return [entry.index for entry in applied if isinstance(entry, PackedEntry)]
+
+    async def all_that_is_known(self) -> dict[str, object]:
+        """Ends it."""
+        await self.applier.stop()
+        streamed, stream = [], self.feed.follow(0)
+        async with asyncio.timeout(60):
+            while (streamed[-1][0] if streamed else 0) < self.feed.newest_index:
+                entry = await anext(stream)
+                streamed.append((entry.index, entry.at_ms, entry.events))
+        await stream.aclose()
+        return {
+            "entries": [entry for batch in self.batches for entry in batch.unpacked_entries()],
+            "results": self.results,
+            "stored": self.stored,
+            "in memory": await self.applier.load_rows(self.stored.keys()),
+            "streamed": streamed,
+        }
