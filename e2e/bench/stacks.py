@@ -6,17 +6,15 @@ from types import FrameType
 from typing import Final
 
 LOOP: Final = "event loop and sockets"
-HASH: Final = "state hash"
-RULES: Final = "rules of the bar"
+RULES: Final = "rules and state hash"
 STATE: Final = "writing the state"
 MEMORY: Final = "rows and events in memory"
-TAKEN_OUT: Final = (STATE, HASH, MEMORY, RULES)
+TAKEN_OUT: Final = (STATE, MEMORY, RULES)
 """One after the other. Without any of the other parts no order is answered."""
 
 PARTS: Final = {
-    HASH: ("next_state_hash ",),
-    RULES: ("domain/apply.py",),
-    MEMORY: ("identity_map.py", "event_feed.py"),
+    MEMORY: ("IdentityMap.put_packed", "IdentityMap.end_flush", "event_feed.py"),
+    RULES: ("node/plain_orders.py", "domain/apply.py", "next_state_hash "),
     STATE: ("state_store.py",),
     "applying, besides": ("node/applier.py",),
     "writing the log": ("log_store.py", "log_writer.py"),

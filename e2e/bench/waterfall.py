@@ -21,6 +21,7 @@ from bench import cpu, ours, stacks
 from bench.load import LoadFailed, Measured, Target, run_load, write_load_file
 from bench.menu import order_mix
 from bench.probe.outside import PROBED, Probed, read_probe, shares_saved
+from bitebyte.node.plain_orders import PlainOrders
 from bitebyte_e2e.cluster import Cluster, running_cluster
 
 
@@ -133,6 +134,8 @@ def main() -> int:
         if not (options.beside / "app" / "bitebyte").is_dir():
             parser.error(f"--beside: {options.beside} has no app/bitebyte, so it is no checkout")
         programs["beside"] = options.beside.absolute()
+    if PlainOrders.load(member_id=0) is None:
+        parser.error("the probe takes the compiled code apart, which needs Rust to be built")
     options.out.mkdir(parents=True, exist_ok=True)
     try:
         with ExitStack() as stack:

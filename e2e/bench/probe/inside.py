@@ -11,25 +11,26 @@ import signal
 import sys
 import time
 from collections import Counter
+from collections.abc import Callable, Iterable
 from pathlib import Path
 from types import FrameType
 from typing import Any, Final
 
 import msgspec
 
-from bench.stacks import HASH, MEMORY, RULES, STATE, TAKEN_OUT, fold
-from bitebyte.domain.apply import apply
-from bitebyte.domain.codec import next_state_hash
-from bitebyte.domain.commands import AnyCommand
-from bitebyte.domain.kernel.results import Applied
-from bitebyte.domain.kernel.view import View
-from bitebyte.domain.orders.placing import PlaceOrder
-from bitebyte.node import applier
+from bench.stacks import MEMORY, RULES, STATE, TAKEN_OUT, fold
+from bitebyte.node.applier import Applier
+from bitebyte.node.envelope import Envelope
+from bitebyte.node.event_feed import EventFeed
+from bitebyte.node.identity_map import IdentityMap
+from bitebyte.node.plain_orders import PlainOrders
+from bitebyte.raft.types import Entry
+from bitebyte.repository.packed import CopyRows, PackedEntry
 from bitebyte.repository.state_store import StateStore
-from bitebyte.repository.types import AppliedEntry, FlushBatch
+from bitebyte.repository.types import FlushBatch
 
-BLOCK_ENTRIES: Final = 1000
-"""Several flushes. The bars are opened within the first block, which lacks nothing."""
+BLOCK_ENTRIES: Final = 1280
+"""Two flushes. The bars are opened within the first block, which lacks nothing."""
 
 SAMPLE_INTERVAL_S: Final = 0.003
 """Of CPU: a node that waits, be it for a core, is not sampled."""
@@ -44,7 +45,7 @@ class _Probe:
         self._blocks: list[tuple[int, float]] = []
         """How many parts each lacked, and its µs an entry."""
         self._began_s: float | None = None
-        self._order: Applied[Any] | None = None
+        self._began_index = 0
 
     def sample(self, _: int, frame: FrameType | None) -> None:
         # Folded in any case, so that sampling costs all blocks the same.
@@ -57,40 +58,65 @@ class _Probe:
         draft.replace(path)
         self._stacks, self._blocks, self._began_s = Counter(), [], None
 
-    def apply(self, view: View, command: AnyCommand, index: int) -> Applied[Any]:
-        if type(command) is not PlaceOrder:
-            return apply(view, command, index)
-        if RULES not in self.lacking or self._order is None:
-            self._order = apply(view, command, index)
-        return Applied(self._order.result) if MEMORY in self.lacking else self._order
+    def note_applied(self, index: int) -> None:
+        """The next block may begin."""
+        if index // BLOCK_ENTRIES == self._began_index // BLOCK_ENTRIES:
+            return
+        now_s = time.process_time()
+        if self._began_s is not None:
+            used_us = (now_s - self._began_s) * 1e6 / (index - self._began_index)
+            self._blocks.append((len(self.lacking), used_us))
+        self._began_s, self._began_index = now_s, index
+        self.lacking = TAKEN_OUT[: index // BLOCK_ENTRIES % (len(TAKEN_OUT) + 1)]
 
-    def chain(self, previous: bytes, index: int, applied: Applied[Any]) -> bytes:
-        if index % BLOCK_ENTRIES == 0:
-            now_s = time.process_time()
-            if self._began_s is not None:
-                used_us = (now_s - self._began_s) * 1e6 / BLOCK_ENTRIES
-                self._blocks.append((len(self.lacking), used_us))
-            self._began_s = now_s
-            self.lacking = TAKEN_OUT[: index // BLOCK_ENTRIES % (len(TAKEN_OUT) + 1)]
-        return previous if HASH in self.lacking else next_state_hash(previous, index, applied)
+    def leave_out(self, part: str, owner: type, name: str, instead: Callable[..., Any]) -> None:
+        """While that part is lacking, the method is this."""
+        method = getattr(owner, name)
+        setattr(owner, name, lambda *a, **k: (instead if part in self.lacking else method)(*a, **k))
+
+
+def _leave_out_rules(probe: _Probe) -> None:
+    """Each order is answered with one that was placed before."""
+    place, placed = PlainOrders.place, list[PackedEntry]()
+    open_envelope = msgspec.msgpack.Decoder(Envelope).decode
+
+    def place_or_repeat(plain: PlainOrders, entries: Iterable[Entry], *more: Any) -> Any:
+        if RULES not in probe.lacking or not placed:
+            run = place(plain, entries, *more)
+            placed[:] = run[0][:1] if run else placed
+            return run
+        return [
+            msgspec.structs.replace(
+                placed[0], index=entry.index, origin=sealed.origin, sequence=sealed.sequence
+            )
+            for entry in entries
+            for sealed in [open_envelope(entry.data) if entry.data else Envelope(1, 0, 0, b"")]
+        ], CopyRows(b"", b"", b"")
+
+    PlainOrders.place = place_or_repeat
 
 
 def install() -> None:
     """Before the node starts."""
-    probe, flush = _Probe(), StateStore.flush
+    probe, pump, write = _Probe(), Applier._pump, StateStore._write
 
-    async def flush_unless_out(store: StateStore, batch: FlushBatch) -> None:
-        if STATE in probe.lacking:
-            bare = tuple(AppliedEntry(one.index, one.state_hash, ()) for one in batch.applied)
-            batch = msgspec.structs.replace(batch, rows=(), applied=bare)
-        await flush(store, batch)
+    def pump_in_blocks(applier: Applier) -> None:
+        pump(applier)
+        probe.note_applied(applier.applied_index)
+
+    async def write_position(store: StateStore, batch: FlushBatch) -> bool:
+        await write(store, batch, (), ())
+        return True
 
     def write_and_sample(*_: object) -> None:
         probe.write()
         signal.setitimer(signal.ITIMER_PROF, SAMPLE_INTERVAL_S, SAMPLE_INTERVAL_S)
 
-    vars(applier).update(apply=probe.apply, next_state_hash=probe.chain)
-    StateStore.flush = flush_unless_out  # pyright: ignore[reportAttributeAccessIssue]  a probe
+    Applier._pump = pump_in_blocks
+    probe.leave_out(STATE, StateStore, "_copy", write_position)
+    for owner, name in ((IdentityMap, "put_packed"), (EventFeed, "publish")):
+        probe.leave_out(MEMORY, owner, name, lambda *_, **__: None)
+    _leave_out_rules(probe)
     signal.signal(signal.SIGPROF, probe.sample)
     signal.signal(signal.SIGUSR1, write_and_sample)
     atexit.register(signal.setitimer, signal.ITIMER_PROF, 0)
