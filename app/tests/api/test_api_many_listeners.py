@@ -10,18 +10,23 @@ from api_scene import BarScene, Http, hire, open_bar, order, receive
 from member_waiting import until
 from starlette.types import Message
 from test_api_events import watch
+from test_api_http_protocol import Wire
 
 from bitebyte.api.http import event_stream
+from bitebyte.api.http.event_hub import Frame
+from bitebyte.api.http.event_stream import SEND_AT_ONCE
 from bitebyte.main import OpenMember
 
 pytestmark = pytest.mark.anyio
 
 
-@pytest.fixture(autouse=True)
-def brisk(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.fixture(autouse=True, params=["at once", "by ASGI alone"])
+def brisk(monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest) -> None:
+    if request.param != "at once":
+        monkeypatch.setattr(event_stream, "SEND_AT_ONCE", "what no server offers")
     monkeypatch.setattr(event_stream, "PERMISSION_CHECK_S", 0.01)
     monkeypatch.setattr(event_stream, "ROUND_STREAMS_MAX", 1)
-    monkeypatch.setattr(event_stream, "WOKEN_AT_ONCE_MAX", 2)
+    monkeypatch.setattr(event_stream, "SERVED_AT_ONCE_MAX", 2)
 
 
 class Screen:
@@ -44,6 +49,11 @@ class Screen:
         await self.reads.wait()
         self.text += message.get("body", b"").decode()
 
+    def send_at_once(self, data: bytes) -> bool:
+        if self.reads.is_set():
+            self.text += data.decode()
+        return self.reads.is_set()
+
     async def receive(self) -> Message:
         await self.has_left.wait()
         return {"type": "http.disconnect"}
@@ -59,6 +69,7 @@ async def board(member: OpenMember, scene: BarScene, after: str = "") -> AsyncGe
         "path": f"/api/v1/bars/{scene.bar.slug}/events",
         "query_string": b"",
         "headers": [(name, value.encode()) for name, value in headers.items()],
+        SEND_AT_ONCE: screen.send_at_once,
     }
     screen.reads.set()
     served = asyncio.create_task(member.app(scope, screen.receive, screen.send))
@@ -167,3 +178,22 @@ async def test_after_a_snapshot_all_are_reset_and_go_on(
         await until(lambda: "reset" in one.text and "reset" in other.text, "both are reset")
         placed = await ordered(scene, 3)
         await until(lambda: one.orders == other.orders == placed, "both go on")
+
+
+async def test_what_a_real_socket_does_not_take_waits_in_the_queue_and_comes_in_order(
+    scene: BarScene, base_url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    streams, join = list[event_stream._Stream](), event_stream._Stream._join
+    monkeypatch.setattr(event_stream._Stream, "_join", lambda one: streams.append(one) or join(one))
+    async with Wire.open(base_url) as wire:
+        wire.writer.write(f"GET /api/v1/bars/{scene.bar.slug}/events HTTP/1.1\r\n\r\n".encode())
+        await wire.reader.readuntil(b"event: hello")
+        stream, count = streams[0], 0
+        while len(stream._queue) < 10:
+            assert count < 2000, "a client that reads nothing has been sent 64 MB"
+            stream.put(Frame(b": %d %b\n\n" % (count, b"x" * 32_000)))
+            count += 1
+            await asyncio.sleep(0)
+            await asyncio.sleep(0)
+        for number in range(count):
+            await wire.reader.readuntil(b"\r\n: %d x" % number)

@@ -9,6 +9,7 @@ import contextlib
 import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
+from functools import lru_cache, partial
 from typing import Any, Final
 
 import msgspec
@@ -36,8 +37,12 @@ reads three rows in memory."""
 ROUND_STREAMS_MAX: Final = 250
 """Looked at in one turn of the loop: a millisecond."""
 
-WOKEN_AT_ONCE_MAX: Final = 100
-"""Writers in one turn of the loop, some milliseconds: while thousands are told, orders and peers
+SEND_AT_ONCE: Final = "bitebyte.send_at_once"
+"""In the scope, where the server offers it: `(data) -> bool` sends more of an answer that has begun
+without a length, if that takes no waiting. Waking a stream's task costs as much as the write itself."""
+
+SERVED_AT_ONCE_MAX: Final = 200
+"""Streams in one turn of the loop, some milliseconds: while thousands are told, orders and peers
 have their turns in between."""
 
 SEND_TIMEOUT_S: Final = 20.0
@@ -48,6 +53,9 @@ QUEUE_MAX: Final = 1_000
 
 HINT_INTERVAL_S: Final = 1.0
 """Between two hints of a kind: a busy bar changes more often than anybody looks."""
+
+HINTS_CACHED_MAX: Final = 16
+"""All who are told at one moment are sent the same, and nobody later."""
 
 RETRY_MS: Final = 1_000
 
@@ -105,6 +113,10 @@ class _Round:
             look()
 
 
+def _hint_frame(kind: str, index: int, position: int) -> Frame:
+    return Frame(encode_event(kind, index, {}, position=position))
+
+
 class OpenStreams:
     """How many streams this node serves; bounded, and all of them can be ended."""
 
@@ -114,8 +126,9 @@ class OpenStreams:
         self._tasks = set[asyncio.Task[None]]()
         self._is_closed = False
         self._round: _Round | None = None
-        self._to_wake = deque[asyncio.Future[None]]()
+        self._waiting = deque[Callable[[], None]]()
         self.hub = EventHub()
+        self.hint_frame = lru_cache(maxsize=HINTS_CACHED_MAX)(_hint_frame)
 
     @property
     def count(self) -> int:
@@ -129,19 +142,19 @@ class OpenStreams:
         self._round.looks.add(look)
         return self._round.looks
 
-    def wake(self, writer: asyncio.Future[None]) -> None:
-        """In its turn."""
-        if not self._to_wake:
-            writer.get_loop().call_soon(self._wake_some)
-        self._to_wake.append(writer)
+    def in_turn(self, work: Callable[[], None]) -> None:
+        """Has it done for a stream, after what others have asked for."""
+        if not self._waiting:
+            asyncio.get_running_loop().call_soon(self._serve_some)
+        self._waiting.append(work)
 
-    def _wake_some(self) -> None:
-        for _ in range(min(WOKEN_AT_ONCE_MAX, len(self._to_wake))):
-            writer = self._to_wake.popleft()
-            if not writer.done():
-                writer.set_result(None)
-        if self._to_wake:
-            asyncio.get_running_loop().call_soon(self._wake_some)
+    def _serve_some(self) -> None:
+        waiting = self._waiting
+        some = [waiting.popleft() for _ in range(min(SERVED_AT_ONCE_MAX, len(waiting)))]
+        if waiting:
+            asyncio.get_running_loop().call_soon(self._serve_some)
+        for work in some:
+            work()
 
     def note_sent(self, frame: Frame) -> None:
         """A viewer was sent what just happened."""
@@ -203,7 +216,7 @@ class EventStream(Response):
             }
         )
         if not scope.get("bitebyte.is_head"):
-            stream = _Stream(self._viewer, self._streams)
+            stream = _Stream(self._viewer, self._streams, scope.get(SEND_AT_ONCE))
             await self._streams.run(stream.serve(self._after_index, receive, send))
         with contextlib.suppress(OSError):
             await send({"type": "http.response.body", "body": b"", "more_body": False})
@@ -212,8 +225,11 @@ class EventStream(Response):
 class _Stream:
     """The body of an EventStream, and the hub's Listener."""
 
-    def __init__(self, viewer: Viewer, streams: OpenStreams) -> None:
+    def __init__(
+        self, viewer: Viewer, streams: OpenStreams, send_at_once: Callable[[bytes], bool] | None
+    ) -> None:
         self.position = 0
+        self._send_at_once = send_at_once
         self._viewer = viewer
         self._events = viewer.services.events
         self._streams = streams
@@ -223,6 +239,7 @@ class _Stream:
         self._queue = [Frame(b"retry: %d\n\n" % RETRY_MS)]
         self._has_overflowed = False
         self._woken: asyncio.Future[None] | None = None
+        self._is_waiting_its_turn = False
         self._is_sending = False
         self._is_in_doubt = False
         self._silent_rounds = 0
@@ -332,13 +349,17 @@ class _Stream:
     def note_hint(self, kind: str) -> None:
         if kind not in self._hints_due:
             self._hints_due[kind] = 0
-            self._loop.call_at(self._hints_at_s.get(kind, 0.0), self._put_hint, kind)
+            due_s = self._hints_at_s.get(kind, 0.0)
+            if due_s > self._loop.time():
+                self._loop.call_at(due_s, self._put_hint, kind)
+            else:
+                self._streams.in_turn(partial(self._put_hint, kind))
 
     def _put_hint(self, kind: str) -> None:
         if self._writer is not None:
             self._hints_at_s[kind] = self._loop.time() + HINT_INTERVAL_S
             index = max(self._hints_due.pop(kind), self._group.take_hint(self, kind))
-            self.put(Frame(encode_event(kind, index, {}, position=self._told_up_to())))
+            self.put(self._streams.hint_frame(kind, index, self._told_up_to()))
 
     def _told_up_to(self) -> int:
         """The position that a client may resume from after all that was put."""
@@ -359,9 +380,28 @@ class _Stream:
     # The writer.
 
     def _wake(self) -> None:
-        if self._woken is not None:
-            self._streams.wake(self._woken)
+        if self._woken is not None and not self._is_waiting_its_turn:
+            self._is_waiting_its_turn = True
+            self._streams.in_turn(self._go_on)
+
+    def _go_on(self) -> None:
+        """Does the writer's work as far as that takes no waiting, and wakes it for the rest."""
+        self._is_waiting_its_turn = False
+        woken, queue = self._woken, self._queue
+        # Only while the writer rests: after its end the connection may be another answer's.
+        if woken is None or woken.done():
+            return
+        is_plain = self._error is None and not self._is_in_doubt
+        while is_plain and queue and self._send_at_once and self._send_at_once(queue[0].data):
+            self._silent_rounds = 0
+            self._note_sent(queue.pop(0))
+        if queue or not is_plain or self._has_overflowed:
             self._woken = None
+            woken.set_result(None)
+
+    def _note_sent(self, frame: Frame) -> None:
+        self._streams.note_sent(frame)
+        self._events.note_sent(frame.index)
 
     async def _write(self, send: Send) -> None:
         """Ends when the client has fallen behind or may no longer watch. Nothing is sent while the
@@ -376,8 +416,7 @@ class _Stream:
                 self._is_sending, self._silent_rounds = True, 0
                 await send({"type": "http.response.body", "body": frame.data, "more_body": True})
                 self._is_sending = False
-                self._streams.note_sent(frame)
-                self._events.note_sent(frame.index)
+                self._note_sent(frame)
             elif self._has_overflowed:
                 return
             else:

@@ -1,11 +1,14 @@
 """uvicorn's HTTP protocol, with bounds on what a client may take: memory, time, connections."""
 
 import asyncio
+from functools import partial
 from typing import Any, Final, cast
 
 from uvicorn._types import ASGI3Application
+from uvicorn.protocols.http.flow_control import FlowControl
 from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol, RequestResponseCycle
 
+from bitebyte.api.http.event_stream import SEND_AT_ONCE
 from bitebyte.api.wire.idle_connections import IDLE_S_MAX, IdleConnections, has_unread
 from bitebyte.api.wire.joined_writes import JoinedWrites
 
@@ -32,6 +35,13 @@ class HeadTooLarge(Exception):
 
 class TooManyPipelined(Exception):
     """Ends the parser's work. The connection is closed already."""
+
+
+def _send_chunk(flow: FlowControl, writes: JoinedWrites, data: bytes) -> bool:
+    if flow.write_paused or writes.is_closing():
+        return False
+    writes.write_now(b"%x\r\n%b\r\n" % (len(data), data))
+    return True
 
 
 class BoundedProtocol(HttpToolsProtocol):
@@ -143,6 +153,8 @@ class BoundedProtocol(HttpToolsProtocol):
 
     def _start_asgi_task(self, cycle: RequestResponseCycle, app: ASGI3Application) -> None:
         self._served = cycle
+        # No method: the scope would lead back here, and only the collector could free a connection.
+        cast("Any", cycle.scope)[SEND_AT_ONCE] = partial(_send_chunk, self.flow, self._writes)
         super()._start_asgi_task(cycle, app)
 
     def on_response_complete(self) -> None:
