@@ -23,7 +23,7 @@ _Rows = dict[tuple[str, ...], Entity | PackedEntry | None]
 
 ROWS_PER_KIND_MAX: Mapping[str, int] = {
     "order": 4096,
-    "idempotency": 8192,
+    "idempotency": 4096,
     "stock_movement": 0,
     "audit_event": 0,
     "menu_import": 16,
