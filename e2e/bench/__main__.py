@@ -19,6 +19,7 @@ from bench.alternative.replicated import ReplicatedPostgres
 from bench.alternative.system import POOL_BY_WORKERS, Alternative
 from bench.load import LoadFailed, Shop, Target, require_wrk, run_load, write_load_file
 from bench.menu import BAR_PRODUCTS, ORDERS, order_mix
+from bitebyte.node.plain_orders import PlainOrders
 from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import pause
 
@@ -155,6 +156,7 @@ def machine() -> dict[str, Any]:
         "memory": f"{memory_kib / 1024 / 1024:.0f} GiB",
         "kernel": platform.release(),
         "Python": platform.python_version(),
+        "plain orders": "compiled" if PlainOrders.load(member_id=0) else "NOT compiled",
     }
 
 
@@ -240,6 +242,7 @@ def main() -> int:
     parser.add_argument("--seed", type=int, default=1, help="of the order mix")
     parser.add_argument("--bars", type=int, help="that the customers spread over")
     parser.add_argument("--repeats", type=int, help="instead of the default of 3")
+    parser.add_argument("--connections", type=int, nargs="+", help="instead of 1 and 64")
     for option, alternative in (("--ratio-min", "obvious"), ("--tuned-ratio-min", "tuned")):
         parser.add_argument(
             option,
@@ -253,6 +256,7 @@ def main() -> int:
     options = parser.parse_args()
     plan = QUICK if options.quick else FULL
     plan = replace(plan, bars=options.bars or plan.bars, repeats=options.repeats or plan.repeats)
+    plan = replace(plan, connections=tuple(options.connections or plan.connections))
     try:
         require_wrk()
         comparisons = run(plan, options.out.absolute(), options.seed)
