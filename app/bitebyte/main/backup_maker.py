@@ -109,6 +109,7 @@ class BackupMaker:
         async with self._making:
             began_s = time.time()
             try:
+                self._node.traffic.sender.require_all_rows()
                 name = written or await create_backup(
                     BackupSource(self._dsn),
                     store,

@@ -8,7 +8,7 @@ import structlog
 
 from bitebyte.main.stepping_back import can_be_spared, let_another_lead
 from bitebyte.node.node import Node
-from bitebyte.repository.errors import DamagedDatabase
+from bitebyte.repository.errors import DamagedDatabase, RowsLost
 from bitebyte.repository.scrubbing import Scrubber, damage_in
 
 GLANCE_EVERY_S: Final = 5.0
@@ -30,7 +30,8 @@ async def wait_until_damaged_and_spared(node: Node, dsn: str) -> str:
     """Returns what is damaged, as soon as the bar can do without this member.
 
     Until then the member goes on as well as it can: PostgreSQL gives it no page with a wrong
-    checksum, and one that has lost entries of its log does not vote (`raft/lost_log.py`).
+    checksum, one that has lost entries of its log does not vote (`raft/lost_log.py`), and one that
+    has lost rows gives nobody a copy of its state.
     """
     damage = await _find_damage(node, dsn)
     log.critical("node.damaged", reason=damage, hint="it goes as soon as the bar can spare it")
@@ -52,6 +53,7 @@ async def _find_damage(node: Node, dsn: str) -> str:
                     await _scrub(node, scrubber)
         except Exception as error:  # noqa: BLE001  what is no damage must not end the member
             if (damage := damage_in(error)) is not None:
+                node.traffic.sender.has_lost_rows = isinstance(error, RowsLost)
                 return damage
             if told != str(error):
                 told = str(error)

@@ -10,6 +10,7 @@ from bitebyte.node.meter import NodeMeter
 from bitebyte.node.ports import Links, SnapshotIntake, SnapshotStage, SnapshotStore
 from bitebyte.raft.messages import MsgSnap, SnapshotRequest, SnapshotStatus
 from bitebyte.raft.types import Snapshot
+from bitebyte.repository.errors import RowsLost
 from bitebyte.repository.types import SnapshotMeta
 from bitebyte.transport.frames import SnapshotBegin
 
@@ -58,6 +59,8 @@ class SnapshotSender:
         self._tasks: dict[int, asyncio.Task[None]] = {}
         self.outgoing: dict[int, Outgoing] = {}
         """By peer: those under way and those that wait for their turn."""
+        self.has_lost_rows = False
+        """Set by whoever finds that the state has: no copy of it must pass for a sound one."""
 
     def start(self, request: SnapshotRequest, links: Links) -> None:
         """Begins to send. One that is still under way to the same peer is given up."""
@@ -75,6 +78,11 @@ class SnapshotSender:
         return tuple(
             outgoing.index + 1 for outgoing in self.outgoing.values() if outgoing.index is not None
         )
+
+    def require_all_rows(self) -> None:
+        """For whoever copies the state. Raises RowsLost."""
+        if self.has_lost_rows:
+            raise RowsLost("the database of this member has lost rows: see docs/damaged-disks.md")
 
     async def stop(self) -> None:
         """Gives up what is under way."""
@@ -113,6 +121,7 @@ class SnapshotSender:
     async def _stream(self, request: SnapshotRequest, links: Links, outgoing: Outgoing) -> int:
         if self._store is None:
             raise RuntimeError("this member keeps no snapshots")
+        self.require_all_rows()
         await self._wait_flushed(request.index_min, FLUSH_WAIT_S)
         reader = await self._store.open_snapshot()
         try:
@@ -135,6 +144,7 @@ class SnapshotSender:
                     digest.update(chunk)
                     await sink.send(chunk)
                     outgoing.sent_bytes += len(chunk)
+                self.require_all_rows()
                 await sink.finish(digest.digest())
             finally:
                 await sink.close()

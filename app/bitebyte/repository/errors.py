@@ -7,6 +7,7 @@ RepositoryError
 ├── DatabaseInUse      another process holds this database
 ├── ForeignDatabase    it belongs to another cluster or member
 ├── DamagedDatabase    its tables contradict each other: the node must not take part
+│   └── RowsLost       a table lacks rows, and PostgreSQL reads it without an error
 ├── WriteFailed        a write failed: what is on disk is unknown, the process must end
 ├── EmbeddedPostgresError  the embedded server did not start; the text says what to do
 │   └── DataDirInUse   it runs already, for another process
@@ -46,6 +47,10 @@ class ForeignDatabase(RepositoryError):
 class DamagedDatabase(RepositoryError):
     """What is stored can't have been written by this program: a gap in the log, state that is
     ahead of the log. Let the member join anew; if it is the only one, `bitebyte backup restore`."""
+
+
+class RowsLost(DamagedDatabase):
+    """Pages of a table are gone, and whoever reads all of it is told nothing."""
 
 
 class WriteFailed(RepositoryError):

@@ -14,7 +14,7 @@ from typing import Any, Final
 import asyncpg
 
 from bitebyte.repository.database import connect_view
-from bitebyte.repository.errors import DamagedDatabase
+from bitebyte.repository.errors import DamagedDatabase, RowsLost
 
 PAGES_AT_ONCE: Final = 128
 """1 MiB: a few milliseconds."""
@@ -125,9 +125,9 @@ class Scrubber:
             raise DamagedDatabase("PostgreSQL has read a page with a wrong checksum")
 
     async def check_tables(self) -> None:
-        """That none has lost its oldest rows."""
+        """That none has lost its oldest rows. Raises RowsLost."""
         for table, key in await self._connection.fetch(_KEYS):
-            await self._check(_LOST_PAGE, table, key)
+            await self._check(_LOST_PAGE, table, key, error=RowsLost)
 
     async def check_pages(self) -> AsyncGenerator[int]:
         """All checksums, of PAGES_AT_ONCE at most in a step; yields how many they were."""
@@ -137,9 +137,11 @@ class Scrubber:
                 await self._check(_ROTTEN_PAGE, name, path, first, first + count - 1)
                 yield count
 
-    async def _check(self, query: str, *arguments: object) -> None:
+    async def _check(
+        self, query: str, *arguments: object, error: type[DamagedDatabase] = DamagedDatabase
+    ) -> None:
         found = await self._connection.fetchval(query, *arguments)
         if found is not None:
             await asyncio.sleep(LOOK_AGAIN_S)
             if await self._connection.fetchval(query, *arguments) == found:
-                raise DamagedDatabase(found)
+                raise error(found)

@@ -2,12 +2,15 @@
 
 import asyncio
 from pathlib import Path
+from typing import Any
 
 import pytest
 from node_processes import joining, serving
 from structlog.testing import capture_logs
 from test_main_joining_anew import found
+from test_main_site_tls import ANN
 
+from bitebyte.backup.store import BackupStore
 from bitebyte.config import load_node_config
 from bitebyte.main import damage_watch, repair
 from bitebyte.main.process import NodeProcess
@@ -84,3 +87,44 @@ async def test_the_only_member_serves_while_it_can_and_its_data_never_moves(
     await is_refused("could not read block")
     (pg_data / "global/pg_control").unlink()
     await is_refused("pg_control is gone")
+
+
+@pytest.mark.anyio
+async def test_a_member_that_has_lost_rows_passes_its_state_to_no_member_and_no_backup(
+    tmp_path: Path, joiner_dsn: str
+) -> None:
+    """A page of zeros has no wrong checksum: a copy would lack its rows, and look sound."""
+    pg_data, store, password = tmp_path / "node" / "postgres", tmp_path / "store", tmp_path / "key"
+    make_data_dir(pg_data.parent)
+    options = joining(tmp_path, "node-1", "", database_dsn_file=None, data_dir=pg_data.parent)
+    async with serving(**options) as node, asyncio.timeout(60):
+        await found(node)
+        assert (await node.http.post("/api/v1/accounts", json=ANN)).status_code == 201
+        accounts = file_of(pg_data, "accounts")
+    accounts.write_bytes(bytes(accounts.stat().st_size))
+    password.write_text("a long enough pass phrase")
+    await BackupStore.open_with_file(str(store), password, may_begin=True)
+    options |= {"backup_store": str(store), "backup_password_file": password}
+
+    async def until_said(*events: str) -> dict[str, Any]:
+        while not (said := [line for line in lines if line["event"] in events]):
+            await asyncio.sleep(0.05)
+        return dict(said[0])
+
+    with capture_logs() as lines:
+        async with (
+            serving(**options) as node,
+            serving(**joining(tmp_path, "node-2", joiner_dsn)) as new,
+            asyncio.timeout(60),
+        ):
+            assert "of accounts is gone" in (await until_said("node.damaged"))["reason"]
+            said = await new.identity()
+            learner = {key: said[key] for key in ("id", "name", "peer_address")}
+            await node.answer("POST", "/members", learner | {"wants_vote": False})
+            sending = await until_said("snapshot.sent", "snapshot.not_sent")
+            assert "has lost rows" in sending.get("reason", "it was sent")
+            backup = {"state": "running"}
+            while backup["state"] == "running":
+                await asyncio.sleep(0.05)
+                backup = (await node.answer("PUT", "/backups/asked", {"store": str(store)})).json()
+            assert "has lost rows" in backup["reason"]
