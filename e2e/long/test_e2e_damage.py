@@ -62,6 +62,51 @@ def test_an_old_volume_and_a_leader_without_a_file_cost_no_order(tmp_path: Path,
 
 
 @pytest.mark.timeout(400)
+def test_an_old_volume_gets_no_vote_from_a_witness_that_was_killed_meanwhile(
+    tmp_path: Path, seed: int
+) -> None:
+    """The order is on one disk only, which comes back last."""
+    with running_cluster(tmp_path, seed=seed) as cluster:
+        holder = cluster.nodes[cluster.wait_leader().name]
+        node, witness = (one for one in cluster.nodes.values() if one is not holder)
+        pg_data, old = node.spec.data_dir / "postgres", tmp_path / "old"
+        node.stop()
+        shutil.copytree(pg_data, old)
+        node.start()
+        cluster.wait_ready()
+        with Client(holder.spec.url) as owner:
+            bar = open_bar(owner, slug="put-back")
+            seen_index = cluster.wait_settled()
+            saved = f"SELECT count(*) FROM member_held_index WHERE held_index >= {seen_index}"
+            wait_until(
+                lambda: sql(witness.spec.data_dir / "postgres", saved) == "2",
+                what="the witness has saved how far the others are",
+                timeout_s=60,
+            )
+            witness.kill()
+            lines = [{"product_id": bar.products["Negroni"], "quantity": 1}]
+            order = owner.place_order(bar.id, {"lines": lines}, key="on-two-disks").body
+
+            holder.kill()
+            node.stop()
+            shutil.rmtree(pg_data)
+            old.rename(pg_data)
+            node.start("--join")
+            witness.start()
+            wait_until(
+                lambda: "node.damaged" in node.log_path.read_text() or cluster.leader(),
+                what="the two have tried to elect",
+                timeout_s=90,
+            )
+            assert cluster.leader() is None
+
+            holder.start()
+            take_back(cluster, node, said="lacks entries that it had acknowledged")
+            assert [one["id"] for one in owner.every(f"/bars/{bar.id}/orders")] == [order["id"]]
+        assert len(set(cluster.state_hashes(cluster.wait_settled()).values())) == 1
+
+
+@pytest.mark.timeout(400)
 def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed: int) -> None:
     with contextlib.closing(Cluster(tmp_path, seed=seed)) as cluster, socket_folder() as sockets:
         first = cluster.start_joiner("first")

@@ -19,6 +19,7 @@ from bitebyte.api.http.settings import ApiSettings
 from bitebyte.config import NodeConfig
 from bitebyte.main.certificates import Certificates
 from bitebyte.main.listeners import streams_max
+from bitebyte.main.witnessing import witnessing
 from bitebyte.node.applier import HASH_HISTORY_ENTRIES
 from bitebyte.node.configuration import ids_of
 from bitebyte.node.envelope import is_garbled
@@ -114,6 +115,7 @@ async def open_member(
         )
         if tracer is not None:
             node.trace_with(tracer)
+        await stack.enter_async_context(witnessing(node, database.held_indexes))
         peer_tls = (certificates or Certificates(config)).peer
         links = _build_links(config, identity, node, metrics.peers, peer_tls)
         await links.start()

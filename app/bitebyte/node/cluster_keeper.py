@@ -2,7 +2,7 @@
 under way and, while it leads, the duties."""
 
 import asyncio
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from bitebyte.domain.cluster.membership import ChangeMembers
 from bitebyte.domain.cluster.roster import CLUSTER_KEY, Cluster
@@ -20,7 +20,7 @@ from bitebyte.node.room import Volume
 from bitebyte.node.types import MemberStatus, NodeOptions, Proposed
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.types import ConfState, Role, SingleChange
-from bitebyte.transport.frames import BackupReport, StatusReport
+from bitebyte.transport.frames import BackupReport, CheckpointReport, StatusReport
 
 GREETERS_MAX = 16
 """More members than a cluster has."""
@@ -143,11 +143,38 @@ class ClusterKeeper:
         if self._links is not None:
             self._links.set_peers(self._membership.peers(self._applier.conf_state))
 
+    def own_report(self, checkpoint: CheckpointReport | None) -> StatusReport:
+        """What this member tells the others now."""
+        return StatusReport(
+            commit_index=self._raw.commit_index,
+            applied_index=self._applier.applied_index,
+            flushed_index=self._applier.flushed.index,
+            program_version=self.program_version,
+            level_known=self._options.level_known,
+            checkpoint=checkpoint,
+            state_hash=self._applier.state_hash.hex(),
+            backups=self.own_backups,
+            is_full=self.is_full,
+            is_damaged=self.is_damaged,
+            held_indexes=tuple(self.held_indexes.items()),
+        )
+
     # What others say ------------------------------------------------------------------------
 
     def note_report(self, member_id: int, report: StatusReport) -> None:
         """A peer has told how it is."""
         self._membership.note(member_id, report, self._loop.time())
+        self.note_held(((member_id, report.applied_index), *report.held_indexes))
+
+    def note_held(self, held_indexes: Iterable[tuple[int, int]]) -> None:
+        """Each of these members has applied that index at some time: see `raft/lost_log.py`."""
+        for member_id, index in held_indexes:
+            self._raw.note_held(member_id, index)
+
+    @property
+    def held_indexes(self) -> Mapping[int, int]:
+        """By other member, the highest index that it is known to have applied."""
+        return self._raw.held_indexes
 
     def note_hello(self, member_id: int, name: str, peer_address: str) -> None:
         """A peer has connected and said who and where it is."""

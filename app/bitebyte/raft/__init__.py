@@ -72,7 +72,8 @@ appends it as void. Where the configuration says auto_leave, the leader leaves t
 itself. A leader that loses its vote hands leadership over and steps down.
 
 `has_lost_log` says that the disk of a member forgot what it had acknowledged: it goes on as a copy,
-but has to be replaced (see `lost_log`).
+but has to be replaced (see `lost_log`). For that to be noticed whoever leads, tell the core how far
+the others have applied (`note_held`), also what was known before this start.
 
 What the caller may rely on
 ===========================

@@ -8,6 +8,7 @@ twice in one term, with a shorter log, and count votes that were given to the lo
 
 from bitebyte.raft.core import Core
 from bitebyte.raft.follower import step_follower
+from bitebyte.raft.lost_log import is_unanimous
 from bitebyte.raft.messages import (
     MsgApp,
     MsgHeartbeat,
@@ -66,6 +67,7 @@ def answer_vote_request(core: Core, message: MsgVote) -> None:
     is_granted = is_free and is_up_to_date and core.may_vote
     if is_granted and not message.is_pre:
         core.grant_vote(message.sender)
+    consents = core.has_lost_log and is_free and is_up_to_date
     answer = MsgVoteResp(
         to=message.sender,
         sender=core.id,
@@ -74,6 +76,8 @@ def answer_vote_request(core: Core, message: MsgVote) -> None:
         is_rejected=not is_granted,
         commit=core.log.committed,
         commit_term=core.log.term(core.log.committed),
+        held_index=core.held_indexes.get(message.sender, 0),
+        consent_term=message.term if consents else 0,
     )
     if not message.is_pre:
         core.respond(answer)
@@ -104,6 +108,17 @@ def learn_commit(core: Core, message: MsgVoteResp) -> None:
             core.become_follower(core.term, NONE_ID)
 
 
+def count_consent(core: Core, message: MsgVoteResp) -> None:
+    """Counts the answer of a member that has lost its log, if it is to the question that is open.
+    The sender's own term does not matter: a pre-vote does not raise it."""
+    role, term = (
+        (Role.PRE_CANDIDATE, core.term + 1) if message.is_pre else (Role.CANDIDATE, core.term)
+    )
+    if core.role is role and message.consent_term == term:
+        core.consents.add(message.sender)
+        _conclude(core)
+
+
 def _stand_for_election(core: Core, *, is_forced: bool = False) -> None:
     core.become_candidate()
     for voter in core.quorum.voters:
@@ -125,6 +140,7 @@ def _vote_request(
         last_term=core.log.last_term,
         is_pre=is_pre,
         is_forced=is_forced,
+        held_index=core.held_indexes.get(voter, 0),
     )
 
 
@@ -136,14 +152,14 @@ def _handle_vote_response(core: Core, message: MsgVoteResp) -> None:
         return
     if message.is_pre and not message.is_rejected and message.term != core.term + 1:
         return
-    if message.sender not in core.quorum.voters:
+    if message.sender not in core.quorum.voters or message.consent_term:
         return
     core.votes.setdefault(message.sender, not message.is_rejected)
     _conclude(core)
 
 
 def _conclude(core: Core) -> None:
-    match core.quorum.vote_result(core.votes):
+    match VoteResult.WON if is_unanimous(core) else core.quorum.vote_result(core.votes):
         case VoteResult.WON:
             if core.role is Role.PRE_CANDIDATE:
                 _stand_for_election(core)

@@ -40,11 +40,13 @@ class Core:
         "_random",
         "conf_state",
         "config",
+        "consents",
         "disk_stall_elapsed_ticks",
         "election_elapsed_ticks",
         "fetches",
         "has_lost_log",
         "heartbeat_elapsed_ticks",
+        "held_indexes",
         "id",
         "is_campaign_owed",
         "is_heartbeat_due",
@@ -92,6 +94,8 @@ class Core:
         self.vote = hard_state.vote
         self.has_lost_log = hard_state.has_lost_log
         """See `lost_log`. Once set it stays."""
+        self.held_indexes: dict[int, int] = {}
+        """By other member, the highest index that it is known to have applied: see `lost_log`."""
         self.role = Role.FOLLOWER
         self.leader_id = NONE_ID
         self.conf_state = conf_state
@@ -113,6 +117,8 @@ class Core:
 
         self.votes: dict[int, bool] = {}
         """Per distinct voter, its first answer in this campaign."""
+        self.consents: set[int] = set()
+        """Voters that would grant in this campaign, had they not lost their logs."""
         self.progress: dict[int, Progress] = {}
         """While leading: every member including this one, in order of id."""
         self.peers: tuple[Progress, ...] = ()
@@ -194,6 +200,9 @@ class Core:
         """Puts a configuration in force; `membership` and `snapshots` draw the conclusions."""
         self.conf_state = conf_state
         self.quorum = Quorum(conf_state)
+        self.held_indexes = {
+            one: index for one, index in self.held_indexes.items() if self.is_member(one)
+        }
 
     def track_members(self) -> None:
         """A leader keeps a progress for every member, and always for itself. Who is new is first
@@ -253,6 +262,7 @@ class Core:
         self.role = Role.PRE_CANDIDATE
         self.leader_id = NONE_ID
         self.votes = {}
+        self.consents = set()
         self._restart_election_timer()
 
     def become_candidate(self) -> None:
@@ -311,6 +321,7 @@ class Core:
         self.leader_id = NONE_ID
         self.heartbeat_elapsed_ticks = 0
         self.votes = {}
+        self.consents = set()
         self.progress = {}
         self.peers = ()
         self.reads.drop_all()

@@ -3,6 +3,7 @@
 from bitebyte.raft.candidate import (
     answer_vote_request,
     campaign,
+    count_consent,
     learn_commit,
     step_candidate,
     take_over,
@@ -15,6 +16,7 @@ from bitebyte.raft.leader import (
     step_leader,
     tick_leader,
 )
+from bitebyte.raft.lost_log import hear_witness
 from bitebyte.raft.membership import take_effect
 from bitebyte.raft.messages import (
     LocalMessage,
@@ -96,8 +98,11 @@ def _step_local(core: Core, message: LocalMessage) -> None:
 
 
 def _step_peer(core: Core, message: PeerMessage) -> None:
+    if isinstance(message, MsgVote | MsgVoteResp):
+        hear_witness(core, message.held_index)
     if isinstance(message, MsgVoteResp):
         learn_commit(core, message)
+        count_consent(core, message)
     if message.term > core.term:
         if not _enter_higher_term(core, message):
             return

@@ -67,6 +67,8 @@ class MsgVote(Message, frozen=True, gc=False, tag="vote", kw_only=True):
     is_pre: bool = False
     is_forced: bool = False
     """A leadership transfer asks for it: the stickiness to a live leader does not apply."""
+    held_index: int = 0
+    """How far the receiver's log is known to have reached for good: see `lost_log`."""
 
 
 class MsgVoteResp(Message, frozen=True, gc=False, tag="vote_resp", kw_only=True):
@@ -78,6 +80,10 @@ class MsgVoteResp(Message, frozen=True, gc=False, tag="vote_resp", kw_only=True)
     commit_term: int = 0
     """The entry up to which the sender knows the log to be committed: whoever has it too knows it
     now, and may learn in this way that its sender's vote does not count any more."""
+    held_index: int = 0
+    """As in MsgVote."""
+    consent_term: int = 0
+    """The term that was asked for, where the sender refuses only because it has lost its log."""
 
 
 class MsgHeartbeat(Message, frozen=True, gc=False, tag="hb", kw_only=True):
@@ -87,6 +93,8 @@ class MsgHeartbeat(Message, frozen=True, gc=False, tag="hb", kw_only=True):
     read_seq: int = 0
     match_index: int = 0
     """What the receiver has acknowledged in this term, as the sender remembers it."""
+    held_index: int = 0
+    """As in MsgVote."""
 
 
 class MsgHeartbeatResp(Message, frozen=True, gc=False, tag="hb_resp", kw_only=True):

@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from bitebyte.raft import candidate, dispatch, follower, leader, replication, transfer
+from bitebyte.raft import candidate, dispatch, follower, leader, lost_log, replication, transfer
 from bitebyte.raft.confchange import encode_change
 from bitebyte.raft.config import RaftConfig
 from bitebyte.raft.core import Core, RandomSource
@@ -147,6 +147,12 @@ class RawNode:
         if self.core.role is Role.FOLLOWER:
             self.core.leader_id = NONE_ID
 
+    def note_held(self, member_id: int, index: int) -> None:
+        """That member has applied `index` at some time, by its own word or that of a witness. It
+        will be told, and never votes again if its log is shorter: so this must be certain. Lower
+        indexes, strangers and this member itself are ignored."""
+        lost_log.note_held(self.core, member_id, index)
+
     def read_index(self, request_id: int) -> bool:
         """Asks for an index that, once applied here, makes a read linearizable. It comes as a
         ReadState, or never: after a timeout ask again under a *new* id. False: not asked, because
@@ -283,6 +289,11 @@ class RawNode:
         """Whether the disk of this member once forgot what it had acknowledged. It goes on as a
         copy, but has to be replaced under a new identity."""
         return self.core.has_lost_log
+
+    @property
+    def held_indexes(self) -> Mapping[int, int]:
+        """By other member of the configuration in force, the highest index of `note_held`."""
+        return self.core.held_indexes
 
     @property
     def lead_transferee(self) -> int:

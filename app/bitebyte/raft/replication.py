@@ -123,6 +123,7 @@ def send_heartbeat(core: Core, peer: Progress) -> None:
             commit=min(peer.match_index, core.log.committed),
             read_seq=core.reads.seq,
             match_index=peer.match_index,
+            held_index=core.held_indexes.get(peer.id, 0),
         )
     )
 

@@ -4,7 +4,7 @@ Who uses which connection:
 
     log writer   1   holds the lock of the log; Raft appends only
     flusher      1   holds the lock of the state; flushes only
-    readers      4   rows by key, log entries for lagging peers, events
+    readers      4   rows by key, log entries for lagging peers, events; held indexes
     queries      4   lists and searches of users
     views        ≤ 4   one for each snapshot or digest under way, two of them going out at most
     scrubber     1   looks for damage, where a new member could follow
@@ -31,6 +31,7 @@ from bitebyte.repository.errors import (
     RepositoryError,
     UnsafeDatabase,
 )
+from bitebyte.repository.held_indexes import HeldIndexStore
 from bitebyte.repository.log_store import LogStore
 from bitebyte.repository.migrations import load_migrations, migrate, require_migrated
 from bitebyte.repository.queries import Queries
@@ -133,6 +134,7 @@ class Database:
         self._connect = connect
         self._query_pool = queries
         self.log = LogStore(log_writer, readers)
+        self.held_indexes = HeldIndexStore(readers)
         self.state = state
         self.snapshots = PostgresSnapshots(connect, log_writer, self.log, state)
         self.queries = Queries(queries)

@@ -74,6 +74,7 @@ class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):
 
     commit_index: int
     applied_index: int
+    """Committed and durable in the sender's log: others hold it to that for ever."""
     flushed_index: int
     program_version: str
     level_known: int = 1
@@ -88,6 +89,8 @@ class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):
     """Its volume is, so it takes no writes."""
     is_damaged: bool = False
     """Its database is, and it goes as soon as it can be spared."""
+    held_indexes: tuple[tuple[int, int], ...] = ()
+    """Other members, each with the highest index that it is known to have applied."""
 
 
 class SnapshotBegin(msgspec.Struct, frozen=True, tag="sb", tag_field="f"):

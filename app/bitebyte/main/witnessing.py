@@ -1,0 +1,72 @@
+"""A member remembers over its restarts how far the others have come: decision 0046."""
+
+import asyncio
+import contextlib
+from collections.abc import AsyncGenerator
+from typing import Final
+
+import structlog
+
+from bitebyte.node.configuration import is_voter
+from bitebyte.node.node import Node
+from bitebyte.repository.held_indexes import HeldIndexStore
+
+SAVE_EVERY_S: Final = 1.0
+"""One small statement however many orders come, and none at rest. A crash forgets as much."""
+
+SAVE_S_MAX: Final = 2.0
+"""A database that hangs must not keep the member from stopping."""
+
+log = structlog.get_logger()
+
+
+@contextlib.asynccontextmanager
+async def witnessing(node: Node, store: HeldIndexStore) -> AsyncGenerator[None]:
+    """Tells the node, which is not started yet, what it knew before, and saves what it learns until
+    the context ends. Raises RepositoryError at the beginning only.
+
+    Only what a voter holds itself outlasts a restart. So when all volumes are put back, from
+    whatever moments, nobody can tell the voter with the newest log that it is behind.
+    """
+    notes = _Notes(node, store)
+    if is_voter(node.conf_state, node.identity.member_id):
+        await notes.recall()
+    saving = asyncio.create_task(notes.save_forever())
+    try:
+        yield
+    finally:
+        saving.cancel()
+        await asyncio.gather(saving, return_exceptions=True)
+        await notes.save()
+
+
+class _Notes:
+    def __init__(self, node: Node, store: HeldIndexStore) -> None:
+        self._node = node
+        self._store = store
+        self._saved: dict[int, int] = {}
+        self._is_failing = False
+
+    async def recall(self) -> None:
+        self._saved = await self._store.load()
+        self._node.keeper.note_held(self._saved.items())
+
+    async def save_forever(self) -> None:
+        while True:
+            await asyncio.sleep(SAVE_EVERY_S)
+            await self.save()
+
+    async def save(self) -> None:
+        keeper, own_index = self._node.keeper, self._node.applied_index
+        held = {one: min(index, own_index) for one, index in keeper.held_indexes.items()}
+        if held == self._saved or keeper.is_full:
+            return
+        try:
+            async with asyncio.timeout(SAVE_S_MAX):
+                await self._store.save(held)
+        except Exception as error:  # noqa: BLE001  what ends a member, its log or its scrubber meets
+            if not self._is_failing:
+                log.warning("node.held_indexes_not_saved", reason=str(error) or "timeout")
+            self._is_failing = True
+        else:
+            self._saved, self._is_failing = held, False
