@@ -268,7 +268,7 @@ class NodeLoop:
             self.keeper.keep(applied_term=self._applied_term)
             self.traffic.keep_log_short(self.progress.flushed_index)
             if self._links is not None:
-                self._links.broadcast(self._report())
+                self._links.broadcast(self.keeper.own_report(self.checkpoints.newest))
         self._turn()
 
     def _turn(self) -> None:
@@ -467,20 +467,6 @@ class NodeLoop:
         self.keeper.reload()
         self.feed.reset(meta.index)
         self._applied_term = max(self._applied_term, meta.term)
-
-    def _report(self) -> StatusReport:
-        return StatusReport(
-            commit_index=self.raw.commit_index,
-            applied_index=self.progress.applied_index,
-            flushed_index=self.progress.flushed_index,
-            program_version=self.keeper.program_version,
-            level_known=self.options.level_known,
-            checkpoint=self.checkpoints.newest,
-            state_hash=self.applier.state_hash.hex(),
-            backups=self.keeper.own_backups,
-            is_full=self.keeper.is_full,
-            is_damaged=self.keeper.is_damaged,
-        )
 
     def _note_role(self, soft_state: SoftState) -> None:
         self.leadership.note_change()
