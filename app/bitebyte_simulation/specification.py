@@ -178,7 +178,7 @@ class Specification:
         )
         self.require(
             member.is_asked_to_lead
-            or member.configuration.is_quorum(member.pre_votes | {member.id}),
+            or member.has_won(member.pre_votes | {member.id}, step.term, is_pre=True),
             "a candidate has won the pre-vote, or was asked to lead (thesis §9.6, §3.10)",
             f"only {sorted(member.pre_votes)} would vote for it",
         )
@@ -193,7 +193,7 @@ class Specification:
         other = self.leader_of.setdefault(step.term, member.id)
         self.require(other == member.id, "Election Safety", f"{other} leads this term")
         self.require(
-            member.configuration.is_quorum(member.voters),
+            member.has_won(member.voters, step.term, is_pre=False),
             rule,
             f"it has the votes of {sorted(member.voters)} only",
         )

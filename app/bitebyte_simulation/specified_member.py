@@ -56,6 +56,8 @@ class SpecifiedMember:
     pre_votes: set[int] = field(default_factory=set[int])
     voters: set[int] = field(default_factory=set[int])
     """Who has given it a vote in its term."""
+    consents: set[tuple[int, int, bool]] = field(default_factory=set[tuple[int, int, bool]])
+    """Sender, term and is_pre of answers of members that have lost their logs, and would vote."""
     requests: set[tuple[int, int, bool]] = field(default_factory=set[tuple[int, int, bool]])
     """(candidate, term, is_pre) of requests that it may grant, as far as logs go."""
     acks: dict[int, int] = field(default_factory=dict[int, int])
@@ -87,6 +89,13 @@ class SpecifiedMember:
         """Whether a log that ends so is at least as up-to-date as its own (§5.4.1)."""
         own_term = self.log[-1].term if self.log else 0
         return last_term > own_term or (last_term == own_term and last_index >= len(self.log))
+
+    def has_won(self, granted: set[int], term: int, *, is_pre: bool) -> bool:
+        """Whether a quorum has granted, or all voters but those that consent."""
+        return self.configuration.is_quorum(granted) or all(
+            one in granted or (one, term, is_pre) in self.consents
+            for one in self.configuration.electorate
+        )
 
     def restarted(self, start: Started, configuration: Configuration) -> "SpecifiedMember":
         """The same member as a new process finds it."""

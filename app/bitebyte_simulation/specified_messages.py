@@ -209,6 +209,8 @@ def receive(spec: Evidence, member: SpecifiedMember, message: PeerMessage | Loca
 def _receive_vote(member: SpecifiedMember, message: MsgVoteResp) -> None:
     if member.has(message.commit, message.commit_term):
         member.told_commit = max(member.told_commit, message.commit)
+    if message.consent_term:
+        member.consents.add((message.sender, message.consent_term, message.is_pre))
     if message.is_rejected:
         return
     if message.is_pre:

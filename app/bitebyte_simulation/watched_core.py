@@ -105,6 +105,8 @@ class WatchedRawNode(RawNode):
         campaign if it changes the configuration."""
         before, committed = self._counted(answer.sender), self.core.log.committed
         super().step(answer)
+        if isinstance(answer, MsgVoteResp) and (answer.consent_term or self.core.has_lost_log):
+            return  # neither a consent nor a witness goes by the sender's term
         if self._counted(answer.sender) != before and self.core.log.committed == committed:
             self.invariants.report(
                 "answers of an earlier term count for nothing (§5.1)",
@@ -178,6 +180,7 @@ def _is_vote_due(core: Core, request: MsgVote) -> bool:
         and (request.last_term, request.last_index) >= (log.last_term, log.last_index)
         and core.id in members
         and not core.has_lost_log
+        and request.held_index <= log.last_index
     )
 
 
