@@ -55,12 +55,19 @@ class Client:
     For use from one thread. Close it, or use it in a `with`.
     """
 
-    def __init__(self, base_url: str, *, token: str | None = None, host: str | None = None) -> None:
+    def __init__(
+        self,
+        base_url: str,
+        *,
+        token: str | None = None,
+        host: str | None = None,
+        timeout_s: float = REQUEST_TIMEOUT_S,
+    ) -> None:
         self.base_url = base_url
         self.token = token
         self._host = host
         self.min_index = 0
-        self._http = httpx.Client(timeout=REQUEST_TIMEOUT_S)
+        self._http = httpx.Client(timeout=timeout_s)
 
     def __enter__(self) -> "Client":
         return self

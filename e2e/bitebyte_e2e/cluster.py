@@ -2,7 +2,7 @@
 fewer as members come and go."""
 
 import random
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
@@ -39,14 +39,17 @@ class Cluster:
         site_dir: Path | None = None,
         arguments: tuple[str, ...] = (),
         program: Path | None = None,
+        place: Callable[[NodeSpec], NodeSpec] = lambda spec: spec,
     ) -> None:
         """Lays the cluster out; nothing runs yet. Same seed, same ids (ports differ).
-        `arguments`: more of them, for every node. `program`: see NodeProcess."""
+        `arguments`: more of them, for every node. `program`: see NodeProcess. `place` may give each
+        node another address and folder."""
         chance = random.Random(seed)
         self.folder = folder
         self._site_dir = site_dir
         self._more_arguments = arguments
         self._program = program
+        self._place = place
         self.cluster_id = chance.getrandbits(62) + 1
         self._ports: list[int] = []
         """Of all nodes that were ever laid out."""
@@ -63,7 +66,7 @@ class Cluster:
         ports = free_ports(4, besides=self._ports)
         self._ports += ports
         http_port, peer_port, admin_port, metrics_port = ports
-        return NodeSpec(
+        spec = NodeSpec(
             name=name,
             member_id=member_id,
             http_port=http_port,
@@ -72,6 +75,7 @@ class Cluster:
             metrics_port=metrics_port,
             data_dir=self.folder / name,
         )
+        return self._place(spec)
 
     def _node(self, spec: NodeSpec, *arguments: str) -> NodeProcess:
         log_path = self.folder / f"{spec.name}.out"
@@ -80,10 +84,10 @@ class Cluster:
 
     def _arguments(self, spec: NodeSpec) -> tuple[str, ...]:
         arguments = ["--name", spec.name, "--data-dir", str(spec.data_dir)]
-        arguments += ["--http-listen", f"127.0.0.1:{spec.http_port}"]
-        arguments += ["--peer-listen", f"127.0.0.1:{spec.peer_port}"]
-        arguments += ["--admin-listen", f"127.0.0.1:{spec.admin_port}"]
-        arguments += ["--metrics-listen", f"127.0.0.1:{spec.metrics_port}"]
+        arguments += ["--http-listen", f"{spec.host}:{spec.http_port}"]
+        arguments += ["--peer-listen", f"{spec.host}:{spec.peer_port}"]
+        arguments += ["--admin-listen", f"{spec.host}:{spec.admin_port}"]
+        arguments += ["--metrics-listen", f"{spec.host}:{spec.metrics_port}"]
         if spec in self._founders:
             for member in self._founders:
                 arguments += ["--member", member.member]

@@ -25,23 +25,26 @@ class NodeSpec:
     admin_port: int
     metrics_port: int
     data_dir: Path
+    host: str = "127.0.0.1"
+    launcher: tuple[str, ...] = ()
+    """A command that becomes the program which follows it, such as `nsenter`."""
 
     @property
     def url(self) -> str:
-        return f"http://127.0.0.1:{self.http_port}"
+        return f"http://{self.host}:{self.http_port}"
 
     @property
     def admin_url(self) -> str:
-        return f"http://127.0.0.1:{self.admin_port}"
+        return f"http://{self.host}:{self.admin_port}"
 
     @property
     def metrics_url(self) -> str:
-        return f"http://127.0.0.1:{self.metrics_port}/metrics"
+        return f"http://{self.host}:{self.metrics_port}/metrics"
 
     @property
     def member(self) -> str:
         """In the form of the `--member` flag."""
-        return f"{self.name}={self.member_id}@127.0.0.1:{self.peer_port}"
+        return f"{self.name}={self.member_id}@{self.host}:{self.peer_port}"
 
 
 @dataclass
@@ -77,10 +80,11 @@ class NodeProcess:
         environment = child_environment()
         if self.program is not None:
             environment["PYTHONPATH"] = str(self.program / "app")
+        command = [*self.spec.launcher, sys.executable, "-m", "bitebyte", "node"]
         log: IO[bytes]
         with self.log_path.open("ab") as log:
             self._process = subprocess.Popen(
-                [sys.executable, "-m", "bitebyte", "node", *self.arguments, *extra_arguments],
+                [*command, *self.arguments, *extra_arguments],
                 stdin=subprocess.DEVNULL,
                 stdout=log,
                 stderr=subprocess.STDOUT,

@@ -6,16 +6,18 @@ from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster
 
 
-def node_state(name: str, url: str, bar: Bar, *, token: str, at_least: int) -> NodeState:
+def node_state(name: str, url: str, bar: Bar, *, token: str, at_least: int | None) -> NodeState:
     """Orders and stock of the bar as the node's own database has them.
 
     A session read with `BiteByte-Min-Index` is answered by the node that was asked, from its
-    own rows, no earlier than `at_least`. `token` is of the bar's merchant.
+    own rows, no earlier than `at_least`; None: than all that was confirmed. `token` is of the
+    bar's merchant.
     """
+    consistency = "linearizable" if at_least is None else "session"
     with Client(url, token=token) as client:
-        client.min_index = at_least
-        orders = list(client.every(f"/bars/{bar.id}/orders", consistency="session"))
-        ingredients = list(client.every(f"/bars/{bar.id}/ingredients", consistency="session"))
+        client.min_index = at_least or 0
+        orders = list(client.every(f"/bars/{bar.id}/orders", consistency=consistency))
+        ingredients = list(client.every(f"/bars/{bar.id}/ingredients", consistency=consistency))
     stock = {
         ingredient["id"]: Stock(
             on_hand=ingredient["stock"]["on_hand"]["base"],

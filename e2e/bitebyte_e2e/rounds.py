@@ -81,19 +81,25 @@ def _first_confirmation(history: History, after_ns: int) -> Operation:
 
 
 @dataclass(frozen=True)
-class Round:
-    """What a round did and was told."""
+class Evidence:
+    """What the people of a bar did and were told."""
 
     bar: Bar
     merchant_token: str
     workload: Workload
-    before: Leader
-    after: Leader
-    outage: Outage
 
     @property
     def history(self) -> History:
         return self.workload.history
+
+
+@dataclass(frozen=True)
+class Round(Evidence):
+    """That, and how the cluster took its one fault."""
+
+    before: Leader
+    after: Leader
+    outage: Outage
 
 
 def play_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random) -> Round:
@@ -127,7 +133,7 @@ def _wait_confirmed(history: History, count: int) -> None:
     )
 
 
-def replay_some(cluster: Cluster, played: Round, chance: random.Random) -> list[str]:
+def replay_some(cluster: Cluster, played: Evidence, chance: random.Random) -> list[str]:
     """Repeats definite orders with their first key, each at a random node; those whose first
     answer came only after a retry before all others."""
     definite = played.history.confirmed + played.history.refused
@@ -147,8 +153,11 @@ def replay_some(cluster: Cluster, played: Round, chance: random.Random) -> list[
     return broken
 
 
-def broken_promises(cluster: Cluster, played: Round, chance: random.Random) -> list[str]:
-    """Everything that must hold once the cluster is whole again."""
+def broken_promises(
+    cluster: Cluster, played: Evidence, chance: random.Random, *, earlier_hashes: int = 10
+) -> list[str]:
+    """Everything that must hold once the cluster is whole again. Beside the last state hash, so
+    many earlier ones are compared, which a member that has just had a snapshot does not know."""
     broken = replay_some(cluster, played, chance)
     index = cluster.wait_settled()
     states = node_states(cluster, played.bar, token=played.merchant_token, at_least=index)
@@ -164,7 +173,7 @@ def broken_promises(cluster: Cluster, played: Round, chance: random.Random) -> l
         broken += check_rows(rows, state, definite)
     broken += checks.check_same_everywhere(states)
     broken += checks.check_refusals(played.history)
-    sampled = {index, *chance.sample(range(max(1, index - 500), index + 1), 10)}
+    sampled = {index, *chance.sample(range(max(1, index - 500), index + 1), earlier_hashes)}
     return broken + checks.check_hashes({at: cluster.state_hashes(at) for at in sampled})
 
 

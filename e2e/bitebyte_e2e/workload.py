@@ -15,7 +15,7 @@ from dataclasses import dataclass
 import httpx
 
 from bitebyte_e2e.bar import Bar
-from bitebyte_e2e.client import Client, Json
+from bitebyte_e2e.client import REQUEST_TIMEOUT_S, Client, Json
 from bitebyte_e2e.history import History, Operation, attempt_of
 from bitebyte_e2e.waiting import pause
 
@@ -64,12 +64,16 @@ class Workload:
         merchant_token: str,
         seed: int,
         host: str | None = None,
+        think_s_max: float = _THINK_PAUSE_S_MAX,
+        request_timeout_s: float = REQUEST_TIMEOUT_S,
     ) -> None:
         self.history = History()
         self.transitions: list[ConfirmedTransition] = []
         self._urls = urls
         self._bar = bar
         self._host = host
+        self._think_s_max = think_s_max
+        self._request_timeout_s = request_timeout_s
         self._stopping = threading.Event()
         self._is_hopeless = False
         self._failures: list[BaseException] = []
@@ -110,7 +114,8 @@ class Workload:
 
     def _run(self, job: Job, token: str, seed: str) -> None:
         try:
-            with Client("", token=token, host=self._host) as client:
+            timeout_s = self._request_timeout_s
+            with Client("", token=token, host=self._host, timeout_s=timeout_s) as client:
                 job(client, random.Random(seed))
         except BaseException as problem:  # noqa: BLE001  a thread's outermost frame; stop() raises it
             self._failures.append(problem)
@@ -123,7 +128,7 @@ class Workload:
                 key=key, token=client.token, body=random_order(chance, self._bar, key)
             )
             self._finish(client, chance, operation)
-            pause(chance.uniform(0, _THINK_PAUSE_S_MAX))
+            pause(chance.uniform(0, self._think_s_max))
 
     def _finish(self, client: Client, chance: random.Random, operation: Operation) -> None:
         """Attempts the order until its outcome is definite or the customer gives up."""
