@@ -96,6 +96,15 @@ e2e-containers: setup images ## Open, lose and restore a bar with Docker Compose
 e2e-monitoring: setup ## Cause every fault, and see what boards and alerts say of it: ten idle minutes
 	$(BIN)/pytest e2e/monitoring
 
+# Only what is typed behind `make` counts: SECONDS is also the clock of a shell, which may export it.
+typed = $(if $(filter command line,$(origin $(1))),$(2) $($(1)))
+
+.PHONY: nemesis
+nemesis: .venv/.installed ## Random faults on real processes, judged (root; SECONDS=300 SEED= ONLY= EPISODES=)
+	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_nemesis $(call typed,SECONDS,--seconds) $(call typed,SEED,--seed) \
+		$(call typed,ONLY,--only) $(call typed,WITHOUT,--without) $(call typed,EPISODES,--episodes) \
+		$(call typed,MIXED,--mixed) $(call typed,PLANT,--plant)
+
 # Which Debian the images stand on. That of a registry: `make images BASE_IMAGE=debian:trixie-slim`.
 BASE_IMAGE ?= localhost/debian:trixie-slim
 IMAGE_TAG ?= dev

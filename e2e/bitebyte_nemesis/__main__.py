@@ -1,0 +1,143 @@
+"""Random faults on real processes while a bar is busy; every round is judged. Needs root.
+
+Exit codes: 0 all promises were kept; 1 one was broken, or the bar did not recover; 2 wrong options,
+or this machine cannot make a fault.
+"""
+
+import argparse
+import itertools
+import math
+import os
+import shutil
+import sys
+import time
+from collections import Counter
+from pathlib import Path
+from typing import Final
+
+from bitebyte_cluster.commands import ClusterError
+from bitebyte_e2e.released_program import REPOSITORY, unpack_release
+from bitebyte_nemesis.equipment import build_bad_hardware, check_machine
+from bitebyte_nemesis.planted import BUGS, plant
+from bitebyte_nemesis.play import Plan, Result
+from bitebyte_nemesis.sandbox import play_in_sandbox
+from bitebyte_nemesis.schedule import EPISODES, KINDS
+
+_RELEASE: Final = 1
+_MIXED_EVERY: Final = 4
+"""A round whose seed is a multiple of it begins with the release."""
+_SHOWN_MAX: Final = 10
+
+
+def _kinds(text: str) -> frozenset[str]:
+    kinds = frozenset(text.split(","))
+    if unknown := kinds - KINDS.keys():
+        raise argparse.ArgumentTypeError(f"{min(unknown)!r} is none of {', '.join(KINDS)}")
+    return kinds
+
+
+def _positive(text: str) -> int:
+    if not text.isdecimal() or int(text) < 1:
+        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 1")
+    return int(text)
+
+
+def _options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(prog="python -m bitebyte_nemesis", description=__doc__)
+    add = parser.add_argument
+    add("--seconds", type=_positive, help="no episode begins later; 300 without --episodes")
+    add("--episodes", type=_positive, help="so many, of one to three faults each")
+    add("--seed", type=int, default=int.from_bytes(os.urandom(3)), help="of the first round")
+    add("--only", type=_kinds, default=frozenset(KINDS), help=f"some of {', '.join(KINDS)}")
+    add("--without", type=_kinds, default=frozenset[str](), help="all but these")
+    add(
+        "--mixed",
+        choices=("never", "sometimes", "always"),
+        default="sometimes",
+        help="rounds with members of the release beside today's",
+    )
+    add("--plant", choices=BUGS, help="run a copy of the program that has this bug")
+    options = parser.parse_args()
+    options.kinds = tuple(kind for kind in KINDS if kind in options.only - options.without)
+    if not options.kinds:
+        parser.error("--only and --without leave no kind of fault")
+    options.seconds = options.seconds or (math.inf if options.episodes else 300)
+    return options
+
+
+def _rounds(options: argparse.Namespace, folder: Path) -> list[Result]:
+    """Until time or episodes are used up, or one has failed."""
+    bad_hardware = build_bad_hardware(options.kinds, folder)
+    program = str(plant(BUGS[options.plant], folder / "planted")) if options.plant else None
+    until_s = time.monotonic() + options.seconds
+    results: list[Result] = []
+    for seed in itertools.count(options.seed):
+        played = sum(result.episodes for result in results)
+        episodes_left = options.episodes - played if options.episodes else EPISODES
+        if results and (episodes_left <= 0 or time.monotonic() >= until_s):
+            break
+        is_due = options.mixed == "sometimes" and seed % _MIXED_EVERY == 0
+        plan = Plan(
+            seed=seed,
+            kinds=options.kinds,
+            episodes_max=episodes_left,
+            seconds_max=min(until_s - time.monotonic(), sys.maxsize),
+            folder=str(folder / f"round-{seed}"),
+            bad_hardware=None if bad_hardware is None else str(bad_hardware),
+            program=program,
+            release=str(unpack_release(_RELEASE)) if is_due or options.mixed == "always" else None,
+        )
+        print(f"== round with seed {seed}", flush=True)
+        Path(plan.folder).mkdir()
+        results.append(result := play_in_sandbox(plan))
+        if result.broken or result.stuck:
+            _tell_failure(plan, result)
+            break
+        shutil.rmtree(plan.folder)
+    return results
+
+
+def _tell_failure(plan: Plan, result: Result) -> None:
+    for promise in result.broken[:_SHOWN_MAX]:
+        print(f"BROKEN: {promise}")
+    if len(result.broken) > _SHOWN_MAX:
+        print(f"... and {len(result.broken) - _SHOWN_MAX} more")
+    if result.stuck:
+        print(f"STUCK: {result.stuck}")
+    print(f"All of it, and the members' logs: {plan.folder}")
+    print(f"The same faults again: the same options, and --seed {plan.seed}")
+
+
+def _tell_totals(options: argparse.Namespace, results: list[Result]) -> None:
+    faults = sum((Counter(result.faults) for result in results), Counter[str]())
+    mixed = sum(result.is_mixed for result in results)
+    print(f"rounds: {len(results)}, {mixed} of them with the release")
+    print(f"episodes: {sum(result.episodes for result in results)}")
+    print(f"faults: {faults.total()}:", ", ".join(f"{k} {faults[k]}" for k in options.kinds))
+    print("left out:", ", ".join(kind for kind in KINDS if kind not in options.kinds) or "none")
+    print(f"orders confirmed: {sum(result.orders_confirmed for result in results)}")
+    print(f"operations on the last limes: {sum(one.operations_on_limes for one in results)}")
+
+
+def main() -> int:
+    options, began_s = _options(), time.monotonic()
+    folder = REPOSITORY / "build" / "nemesis" / str(options.seed)
+    print(f"seed {options.seed}", flush=True)
+    try:
+        check_machine()
+        shutil.rmtree(folder, ignore_errors=True)
+        folder.mkdir(parents=True)
+        results = _rounds(options, folder)
+    except ClusterError as problem:
+        print(f"nemesis: {problem}", file=sys.stderr)
+        return 2
+    _tell_totals(options, results)
+    has_failed = bool(results[-1].broken or results[-1].stuck)
+    print(f"{'FAILED' if has_failed else 'PASSED'} after {time.monotonic() - began_s:.0f} s")
+    if not has_failed:
+        shutil.rmtree(folder)
+    return int(has_failed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,86 @@
+/* Preloaded into the processes of one member: their clocks are ahead, and their fsync is slow or
+ * fails, as the file $NEMESIS_DIALS says at that moment (`Dials` in machine.py).
+ *
+ * libfaketime does not do: with its monotonic clock Python's timed waits never end, and its
+ * processes share a semaphore that a killed one may hold. */
+#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <pthread.h>
+#include <semaphore.h>
+#include <stdatomic.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/time.h>
+#include <time.h>
+#include <unistd.h>
+
+#define BILLION 1000000000LL
+#define REAL(name) \
+    ({ static typeof(name) *found; found ? found : (found = dlsym(RTLD_NEXT, #name)); })
+
+static struct dials {
+    _Atomic int64_t wall_ahead_ns, monotonic_ahead_ns, fsync_delay_us, fsync_fails;
+} at_rest, *dials = &at_rest;
+
+__attribute__((constructor)) static void begin(void) {
+    int fd = open(getenv("NEMESIS_DIALS"), O_RDWR);
+    dials = mmap(NULL, sizeof *dials, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+    if (dials == MAP_FAILED) abort();
+    close(fd);
+}
+
+/* `sign` 1: from the machine's time to the member's; -1: back. */
+static struct timespec shifted(struct timespec time, clockid_t clock, int sign) {
+    int64_t ns = 0;
+    if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE) ns = dials->wall_ahead_ns;
+    if (clock == CLOCK_MONOTONIC || clock == CLOCK_MONOTONIC_COARSE) ns = dials->monotonic_ahead_ns;
+    ns = time.tv_sec * BILLION + time.tv_nsec + sign * ns;
+    return (struct timespec){ns / BILLION, ns % BILLION};
+}
+
+int clock_gettime(clockid_t clock, struct timespec *now) {
+    int result = REAL(clock_gettime)(clock, now);
+    if (result == 0) *now = shifted(*now, clock, 1);
+    return result;
+}
+
+int gettimeofday(struct timeval *now, void *zone) {
+    struct timespec exact;
+    clock_gettime(CLOCK_REALTIME, &exact);
+    *now = (struct timeval){exact.tv_sec, exact.tv_nsec / 1000};
+    return 0;
+}
+
+time_t time(time_t *also) {
+    struct timespec exact;
+    clock_gettime(CLOCK_REALTIME, &exact);
+    return also ? (*also = exact.tv_sec) : exact.tv_sec;
+}
+
+/* Deadlines go to the kernel, which knows the machine's time only. */
+int sem_clockwait(sem_t *semaphore, clockid_t clock, const struct timespec *until) {
+    struct timespec real = shifted(*until, clock, -1);
+    return REAL(sem_clockwait)(semaphore, clock, &real);
+}
+
+int pthread_cond_timedwait(pthread_cond_t *cond, pthread_mutex_t *mutex,
+                           const struct timespec *until) {
+    /* Nobody tells a condition's clock, but no machine has been up for thirty years. */
+    clockid_t clock = until->tv_sec < BILLION ? CLOCK_MONOTONIC : CLOCK_REALTIME;
+    struct timespec real = shifted(*until, clock, -1);
+    return REAL(pthread_cond_timedwait)(cond, mutex, &real);
+}
+
+/* A failure happens once. The next fsync succeeds, as on Linux, where that proves nothing. */
+static int fails(void) {
+    if (dials->fsync_delay_us) usleep(dials->fsync_delay_us);
+    if (!atomic_exchange(&dials->fsync_fails, 0)) return 0;
+    errno = EIO;
+    return 1;
+}
+
+int fsync(int fd) { return fails() ? -1 : REAL(fsync)(fd); }
+int fdatasync(int fd) { return fails() ? -1 : REAL(fdatasync)(fd); }

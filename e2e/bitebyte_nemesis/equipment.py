@@ -1,0 +1,38 @@
+"""What the faults need of this machine. What it lacks is an error that says so."""
+
+import os
+import shutil
+from collections.abc import Collection
+from pathlib import Path
+from typing import Final
+
+from bitebyte_cluster.commands import ClusterError, run
+from bitebyte_nemesis.schedule import KINDS
+
+_DEVICES: Final = ("/dev/net/tun", "/dev/loop-control")
+_PACKAGES: Final = {"ip": "iproute2", "mkfs.ext4": "e2fsprogs", "unshare": "util-linux"}
+
+
+def check_machine() -> None:
+    """For any round. Raises ClusterError."""
+    if os.geteuid() != 0:
+        raise ClusterError("it needs root, for namespaces and loop devices of its own")
+    for device in _DEVICES:
+        if not Path(device).exists():
+            raise ClusterError(f"it needs {device}, which this machine lacks")
+    for program, package in _PACKAGES.items():
+        if not shutil.which(program, path=f"{os.environ['PATH']}:/usr/sbin:/sbin"):
+            raise ClusterError(f"it needs {program}: install the package {package}")
+
+
+def build_bad_hardware(kinds: Collection[str], folder: Path) -> Path | None:
+    """The library of bad_hardware.c in `folder`, if one of these kinds needs it. Raises
+    ClusterError."""
+    needing = [kind for kind in kinds if KINDS[kind].family in ("clock", "fsync")]
+    if not needing:
+        return None
+    if not shutil.which("cc"):
+        raise ClusterError(f"install the package gcc, or leave out: --without {','.join(needing)}")
+    library, source = folder / "bad_hardware.so", Path(__file__).with_name("bad_hardware.c")
+    run("cc", "-shared", "-fPIC", "-O2", "-Wall", "-o", library, source)
+    return library

@@ -1,0 +1,76 @@
+"""The verdict on a round: the promises that it broke, each as a sentence."""
+
+import random
+import re
+from typing import Final
+
+import httpx
+
+from bitebyte_e2e import checks, operators
+from bitebyte_e2e.client import UnexpectedAnswer
+from bitebyte_e2e.observe import node_state
+from bitebyte_e2e.rounds import Evidence, broken_promises
+from bitebyte_nemesis.last_limes import LastLimes
+from bitebyte_nemesis.stage import Stage
+from bitebyte_simulation.history import write_history
+from bitebyte_simulation.linearizability import Verdict, check_history
+
+_OWN_BUG: Final = re.compile(
+    r"AssertionError|state\.diverged|order\.missing|(process|thread)\.crashed"
+)
+_DAMAGE: Final = re.compile(r"node\.damaged|node\.stopped_by_damage|DamagedDatabase")
+
+
+def judge_whole(
+    stage: Stage, played: Evidence, limes: LastLimes, chance: random.Random
+) -> list[str]:
+    """Of a cluster that has recovered: everything, at every member."""
+    broken: list[str] = []
+    if limes.read_everywhere() < len(stage.cluster.nodes):
+        broken.append("not every member answers a linearizable read")
+    broken += broken_promises(stage.cluster, played, chance, earlier_hashes=0)
+    for name, node in stage.cluster.nodes.items():
+        if node.program != stage.program:  # rows of two schemas cannot be compared
+            stage.upgrade(name)
+    if not operators.verify(stage.cluster)["is_equal"]:
+        broken.append("`bitebyte verify` finds that the members' databases differ")
+    return broken
+
+
+def judge_remains(stage: Stage, played: Evidence, limes: LastLimes) -> list[str]:
+    """Of one that has not: the orders at each member that can still confirm that it is current."""
+    limes.read_everywhere()
+    broken: list[str] = []
+    for name, url in stage.cluster.urls.items():
+        try:
+            state = node_state(name, url, played.bar, token=played.merchant_token, at_least=None)
+        except (httpx.TransportError, UnexpectedAnswer) as problem:
+            stage.say(f"the orders at {name} are not judged: {problem}")
+            continue
+        broken += checks.check_orders(state, played.history)
+        broken += checks.check_order_numbers(state, played.history)
+    return broken
+
+
+def judge_story(stage: Stage, played: Evidence, limes: LastLimes) -> list[str]:
+    """What people were told and what members said, whatever state these are in now."""
+    lines = write_history(limes.operations)
+    (stage.cluster.folder / "limes.jsonl").write_text("".join(f"{line}\n" for line in lines))
+    broken = [
+        f"the history of the limes is not shown to be linearizable: {judgement}"
+        for judgement in check_history(limes.operations)
+        if judgement.verdict is not Verdict.OK
+    ]
+    broken += limes.wrong_answers + list(stage.surprises.values())
+    broken += checks.check_refusals(played.history)
+    broken += {
+        f"{attempt.node} answered an order with 500"
+        for operation in played.history.operations
+        for attempt in operation.attempts
+        if attempt.status == 500
+    }
+    for name in stage.machines:
+        said = (stage.cluster.folder / f"{name}.out").read_text(errors="replace").splitlines()
+        for alarm in (_OWN_BUG,) if name in stage.may_be_damaged else (_OWN_BUG, _DAMAGE):
+            broken += [f"{name} said: {line[:600]}" for line in filter(alarm.search, said)][:1]
+    return broken

@@ -1,0 +1,175 @@
+"""One round: a new cluster, people who act all the time, episodes of faults, and the verdict."""
+
+import random
+import time
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+import httpx
+import msgspec
+
+from bitebyte_e2e.bar import open_bar, register_customers
+from bitebyte_e2e.client import Client
+from bitebyte_e2e.rounds import Evidence
+from bitebyte_e2e.waiting import WaitExpired
+from bitebyte_e2e.workload import Workload
+from bitebyte_nemesis.faults import INJECTIONS
+from bitebyte_nemesis.judge import judge_remains, judge_story, judge_whole
+from bitebyte_nemesis.last_limes import REQUEST_S_MAX, THINK_S_MAX, LastLimes
+from bitebyte_nemesis.network import Network
+from bitebyte_nemesis.schedule import KINDS, Episode, choose_victims, draw_episodes
+from bitebyte_nemesis.stage import RECOVERY_S_MAX, Stage
+
+_CUSTOMERS: Final = 5
+_GUESTS: Final = 2
+"""Of them, those who order the last limes, too."""
+_ORDERS_BETWEEN: Final = 10
+"""Confirmed before each episode, so that there is always something fresh to lose."""
+
+
+class Plan(msgspec.Struct, frozen=True, kw_only=True):
+    """All that a round is told. Paths are absolute."""
+
+    seed: int
+    kinds: tuple[str, ...]
+    episodes_max: int
+    seconds_max: float
+    """No episode but the first begins later."""
+    folder: str
+    bad_hardware: str | None
+    program: str | None
+    """Sources to run in place of those that are checked out."""
+    release: str | None
+    """Sources that the cluster is founded with. One member is upgraded before the first fault."""
+
+
+class Result(msgspec.Struct, kw_only=True):
+    """What a round did and found."""
+
+    is_mixed: bool
+    episodes: int = 0
+    faults: dict[str, int] = {}
+    orders_confirmed: int = 0
+    operations_on_limes: int = 0
+    broken: list[str] = []
+    """Promises of safety."""
+    stuck: str = ""
+    """What did not happen in time once the faults were over."""
+
+
+def play(plan: Plan, scratch: Path) -> Result:
+    """Only for a sandbox, whose end takes away all that this leaves."""
+    until_s = time.monotonic() + plan.seconds_max
+    with Network(plan.seed) as network:
+        program = None if plan.program is None else Path(plan.program)
+        stage = Stage(
+            Path(plan.folder),
+            scratch,
+            network,
+            seed=plan.seed,
+            bad_hardware=None if plan.bad_hardware is None else Path(plan.bad_hardware),
+            program=program,
+            founders_program=program if plan.release is None else Path(plan.release),
+        )
+        try:
+            return _play_on(stage, plan, until_s)
+        finally:
+            for name in stage.cluster.nodes:
+                stage.keep_database_log(name)
+
+
+def _play_on(stage: Stage, plan: Plan, until_s: float) -> Result:
+    evidence, limes = _open_bars(stage, plan)
+    workload, counts = evidence.workload, Counter[str]()
+    result = Result(is_mixed=plan.release is not None)
+    limes.start()
+    with workload:
+        try:
+            _wait_for_orders(stage, workload)
+            for episode in draw_episodes(plan.seed, plan.kinds)[: plan.episodes_max]:
+                if result.episodes and time.monotonic() > until_s:
+                    break
+                result.episodes += 1
+                _play_episode(stage, episode, counts)
+                _wait_for_orders(stage, workload)
+                if episode.waits_for_all:
+                    stage.wait_all_ready()
+            stage.wait_all_ready()
+        except WaitExpired as problem:
+            result.stuck = str(problem)
+            workload.give_up()
+        finally:
+            limes.stop()
+    if not result.stuck:
+        try:
+            result.broken = judge_whole(stage, evidence, limes, random.Random(plan.seed))
+        except (AssertionError, httpx.TransportError) as problem:
+            result.stuck = f"the members cannot be compared: {problem!r}"
+    if result.stuck:
+        result.broken = judge_remains(stage, evidence, limes)
+    result.broken = list(dict.fromkeys(result.broken + judge_story(stage, evidence, limes)))
+    result.faults = dict(counts)
+    result.orders_confirmed = workload.history.confirmed_count()
+    result.operations_on_limes = len(limes.operations)
+    return result
+
+
+def _open_bars(stage: Stage, plan: Plan) -> tuple[Evidence, LastLimes]:
+    cluster = stage.cluster
+    cluster.bootstrap()
+    with Client(cluster.urls["node-1"], timeout_s=RECOVERY_S_MAX) as client:
+        customers = register_customers(client, slug="night-owl", count=_CUSTOMERS)
+        bar = open_bar(client, slug="night-owl", timezone=_zone_at_noon())
+        merchant, client.token = str(client.token), None
+        limes = LastLimes(client, customers[:_GUESTS], lambda: cluster.urls, plan.seed)
+    if plan.release is not None:
+        stage.upgrade("node-1")
+    workload = Workload(
+        urls=lambda: cluster.urls,
+        bar=bar,
+        customer_tokens=customers,
+        merchant_token=merchant,
+        seed=plan.seed,
+        think_s_max=THINK_S_MAX,
+        request_timeout_s=REQUEST_S_MAX,
+    )
+    return Evidence(bar, merchant, workload), limes
+
+
+def _zone_at_noon() -> str:
+    """Where no business day ends during the round, which would begin the order numbers anew."""
+    return f"Etc/GMT{time.gmtime().tm_hour - 12:+}"
+
+
+def _play_episode(stage: Stage, episode: Episode, counts: Counter[str]) -> None:
+    if any(KINDS[fault.kind].is_alone for fault in episode.faults):
+        stage.wait_all_ready()
+    over_s = max(fault.begin_s + fault.hold_s for fault in episode.faults)
+    moments = [(fault.begin_s, False, fault) for fault in episode.faults]
+    for fault in episode.faults:
+        ends_last = KINDS[fault.kind].family == "members"
+        moments.append((over_s if ends_last else fault.begin_s + fault.hold_s, ends_last, fault))
+    under_way: dict[str, Iterator[str]] = {}
+    last_s = 0.0
+    for at_s, _, fault in sorted(moments, key=lambda moment: moment[:2]):
+        stage.run_until(time.monotonic() + at_s - last_s)
+        last_s = at_s
+        if fault.kind in under_way:
+            next(under_way[fault.kind], None)
+            continue
+        chance, leader = random.Random(fault.seed), stage.leader()
+        names = choose_victims(fault.victims, stage.cluster.nodes, leader, chance)
+        under_way[fault.kind] = INJECTIONS[fault.kind](stage, names, chance)
+        chosen = next(under_way[fault.kind])
+        counts[fault.kind] += 1
+        stage.say(f"{fault}: {', '.join(names)}{chosen and '; '}{chosen}")
+    stage.end_episode()
+
+
+def _wait_for_orders(stage: Stage, workload: Workload) -> None:
+    enough = workload.history.confirmed_count() + _ORDERS_BETWEEN
+    stage.wait_until(
+        lambda: workload.history.confirmed_count() >= enough, what="orders are confirmed again"
+    )

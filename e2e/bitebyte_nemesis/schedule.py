@@ -1,0 +1,129 @@
+"""Which faults happen in a round, to whom and when: a pure function of its seed."""
+
+import random
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass
+from typing import Final, Literal
+
+EPISODES: Final = 10
+"""Of a round: about a minute and a half, so that a failure is soon played again."""
+BEGIN_S_MAX: Final = 2.0
+HOLD_S_MIN: Final = 0.2
+HOLD_S_MAX: Final = 6.0
+"""From less than an election timeout to twice the time after which a peer counts as dead."""
+
+Victims = Literal["leader", "follower", "minority", "majority", "all"]
+_ONE: Final[tuple[Victims, ...]] = ("leader", "leader", "follower")
+_ANY: Final[tuple[Victims, ...]] = (*_ONE, "minority", "majority", "all")
+
+
+@dataclass(frozen=True)
+class Kind:
+    """What the schedule has to know of a kind of fault."""
+
+    family: str
+    """Faults of one family never overlap: one would undo the other."""
+    victims: tuple[Victims, ...] = _ANY
+    weight: int = 1
+    is_alone: bool = False
+    """Together with another fault it is more than BiteByte promises to survive."""
+
+
+KINDS: Final[Mapping[str, Kind]] = {
+    "kill": Kind("process", weight=3),
+    "kill-postgres": Kind("process", weight=2),
+    "restart": Kind("process", _ONE, weight=2),
+    "pause": Kind("pause", weight=3),
+    "partition": Kind("partition", (*_ONE, "minority", "all"), weight=3),
+    "one-way": Kind("partition", _ONE, weight=2),
+    "bridge": Kind("partition", _ONE, weight=2),
+    "flapping": Kind("partition", (*_ONE, "minority")),
+    "slow-links": Kind("links"),
+    "lossy-links": Kind("links"),
+    "lost-answers": Kind("links"),
+    "power-cut": Kind("volume", (*_ONE, "majority"), weight=3),
+    "power-cut-all": Kind("volume", ("all",), weight=2),
+    "full-disk": Kind("volume"),
+    "failing-disk": Kind("volume"),
+    "slow-fsync": Kind("fsync"),
+    "failing-fsync": Kind("fsync"),
+    "clock-jump": Kind("clock"),
+    "clock-drift": Kind("clock"),
+    "hand-over": Kind("members", ("follower",)),
+    "resize": Kind("members", _ONE, weight=2),
+    "replace": Kind("members", _ONE),
+    "lost-volume": Kind("members", _ONE),
+    "old-volume": Kind("members", _ONE, is_alone=True),
+}
+
+
+@dataclass(frozen=True)
+class Fault:
+    """One of them. Who the victims are is looked up when it begins."""
+
+    kind: str
+    victims: Victims
+    begin_s: float
+    """After the begin of its episode."""
+    hold_s: float
+    seed: int
+    """For all that it chooses itself: which follower, how slow, how far."""
+
+    def __str__(self) -> str:
+        return f"{self.kind} ({self.victims}) at {self.begin_s:.1f} s for {self.hold_s:.1f} s"
+
+
+@dataclass(frozen=True)
+class Episode:
+    """One to three faults that may overlap. After them orders have to be confirmed again."""
+
+    faults: tuple[Fault, ...]
+    waits_for_all: bool
+    """Otherwise the next episode may meet members that are still recovering."""
+
+
+def draw_episodes(seed: int, kinds: Collection[str]) -> tuple[Episode, ...]:
+    """The `EPISODES` of a round, of these kinds only."""
+    chance = random.Random(f"episodes-{seed}")
+    return tuple(_episode(chance, sorted(kinds)) for _ in range(EPISODES))
+
+
+def _episode(chance: random.Random, kinds: list[str]) -> Episode:
+    faults: list[Fault] = []
+    for _ in range(chance.choice((1, 2, 2, 3, 3))):
+        [name] = chance.choices(kinds, [KINDS[name].weight for name in kinds])
+        kind = KINDS[name]
+        fault = Fault(
+            kind=name,
+            victims=chance.choice(kind.victims),
+            begin_s=chance.uniform(0, BEGIN_S_MAX),
+            hold_s=chance.uniform(HOLD_S_MIN, HOLD_S_MAX),
+            seed=chance.getrandbits(32),
+        )
+        if kind.is_alone:
+            return Episode((fault,), waits_for_all=True)
+        faults.append(fault)
+        kinds = [other for other in kinds if KINDS[other].family != kind.family]
+        if not kinds:
+            break
+    faults.sort(key=lambda fault: fault.begin_s)
+    return Episode(tuple(faults), waits_for_all=chance.random() < 0.5)
+
+
+def choose_victims(
+    victims: Victims, names: Collection[str], leader: str | None, chance: random.Random
+) -> list[str]:
+    """Who they are among these members. Where nobody leads, anybody stands in for the leader."""
+    anybody = chance.sample(sorted(names), len(names))
+    leader_first = sorted(anybody, key=lambda name: name != leader)
+    match victims:
+        case "leader":
+            return leader_first[:1]
+        case "follower":
+            return leader_first[-1:]
+        case "minority":
+            return leader_first[: (len(names) - 1) // 2]
+        case "majority":
+            return anybody[: len(names) // 2 + 1]
+        case "all":
+            return anybody
