@@ -1,7 +1,7 @@
 """Random faults on real processes while a bar is busy; every round is judged. Needs root.
 
 Exit codes: 0 all promises were kept; 1 one was broken, or the bar did not recover; 2 wrong options,
-or this machine cannot make a fault.
+this machine cannot make a fault, or a round came to no verdict.
 """
 
 import argparse
@@ -12,6 +12,7 @@ import shutil
 import sys
 import time
 from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
@@ -27,6 +28,7 @@ _RELEASE: Final = 1
 _MIXED_EVERY: Final = 4
 """A round whose seed is a multiple of it begins with the release."""
 _SHOWN_MAX: Final = 10
+_SHOWN_CHARACTERS_MAX: Final = 2000
 
 
 def _kinds(text: str) -> frozenset[str]:
@@ -65,16 +67,15 @@ def _options() -> argparse.Namespace:
     return options
 
 
-def _rounds(options: argparse.Namespace, folder: Path) -> list[Result]:
+def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
     """Until time or episodes are used up, or one has failed."""
     bad_hardware = build_bad_hardware(options.kinds, folder)
     program = str(plant(BUGS[options.plant], folder / "planted")) if options.plant else None
     until_s = time.monotonic() + options.seconds
-    results: list[Result] = []
+    played = 0
     for seed in itertools.count(options.seed):
-        played = sum(result.episodes for result in results)
         episodes_left = options.episodes - played if options.episodes else EPISODES
-        if results and (episodes_left <= 0 or time.monotonic() >= until_s):
+        if played and (episodes_left <= 0 or time.monotonic() >= until_s):
             break
         is_due = options.mixed == "sometimes" and seed % _MIXED_EVERY == 0
         plan = Plan(
@@ -89,17 +90,17 @@ def _rounds(options: argparse.Namespace, folder: Path) -> list[Result]:
         )
         print(f"== round with seed {seed}", flush=True)
         Path(plan.folder).mkdir()
-        results.append(result := play_in_sandbox(plan))
+        yield (result := play_in_sandbox(plan))
+        played += result.episodes
         if result.broken or result.stuck:
             _tell_failure(plan, result)
             break
         shutil.rmtree(plan.folder)
-    return results
 
 
 def _tell_failure(plan: Plan, result: Result) -> None:
     for promise in result.broken[:_SHOWN_MAX]:
-        print(f"BROKEN: {promise}")
+        print(f"BROKEN: {promise[:_SHOWN_CHARACTERS_MAX]}")
     if len(result.broken) > _SHOWN_MAX:
         print(f"... and {len(result.broken) - _SHOWN_MAX} more")
     if result.stuck:
@@ -123,15 +124,18 @@ def main() -> int:
     options, began_s = _options(), time.monotonic()
     folder = REPOSITORY / "build" / "nemesis" / str(options.seed)
     print(f"seed {options.seed}", flush=True)
+    results: list[Result] = []
     try:
         check_machine()
         shutil.rmtree(folder, ignore_errors=True)
         folder.mkdir(parents=True)
-        results = _rounds(options, folder)
-    except ClusterError as problem:
-        print(f"nemesis: {problem}", file=sys.stderr)
+        results.extend(_rounds(options, folder))
+    except (ClusterError, KeyboardInterrupt) as problem:
+        print(f"nemesis: {str(problem) or 'interrupted'}", file=sys.stderr)
         return 2
-    _tell_totals(options, results)
+    finally:
+        if results:
+            _tell_totals(options, results)
     has_failed = bool(results[-1].broken or results[-1].stuck)
     print(f"{'FAILED' if has_failed else 'PASSED'} after {time.monotonic() - began_s:.0f} s")
     if not has_failed:

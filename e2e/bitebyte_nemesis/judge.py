@@ -21,19 +21,30 @@ _OWN_BUG: Final = re.compile(
 _DAMAGE: Final = re.compile(r"node\.damaged|node\.stopped_by_damage|DamagedDatabase")
 
 
-def judge_whole(
-    stage: Stage, played: Evidence, limes: LastLimes, chance: random.Random
-) -> list[str]:
-    """Of a cluster that has recovered: everything, at every member."""
-    broken: list[str] = []
-    if limes.read_everywhere() < len(stage.cluster.nodes):
-        broken.append("not every member answers a linearizable read")
-    broken += broken_promises(stage.cluster, played, chance, earlier_hashes=0)
-    for name, node in stage.cluster.nodes.items():
+def judge_whole(stage: Stage, played: Evidence, limes: LastLimes, seed: int) -> list[str]:
+    """Of a cluster that has recovered: everything, at every member. Raises WaitExpired if they do
+    not keep still for long enough."""
+    cluster = stage.cluster
+
+    def compare() -> tuple[list[str]] | None:
+        """An election on a busy machine makes members answer 503. What is broken stays so."""
+        try:
+            leader = cluster.wait_leader()
+            broken = broken_promises(cluster, played, random.Random(seed), earlier_hashes=0)
+        except (AssertionError, httpx.TransportError) as problem:
+            stage.say(f"the members are not compared yet: {problem!r}")
+            return None
+        return (broken,) if cluster.leader() == leader else None
+
+    stage.wait_until(limes.read_everywhere, what="every member answers a linearizable read")
+    [broken] = stage.wait_until(compare, what="the members are compared")
+    for name, node in cluster.nodes.items():
         if node.program != stage.program:  # rows of two schemas cannot be compared
             stage.upgrade(name)
-    if not operators.verify(stage.cluster)["is_equal"]:
-        broken.append("`bitebyte verify` finds that the members' databases differ")
+    try:
+        operators.verify(cluster)
+    except operators.CommandFailed as problem:
+        broken.append(f"`bitebyte verify` does not find the databases equal: {problem}")
     return broken
 
 

@@ -67,10 +67,11 @@ class LastLimes:
         for thread in self._threads:
             thread.join()
 
-    def read_everywhere(self) -> int:
-        """The last words of the history; how many members said theirs."""
+    def read_everywhere(self) -> bool:
+        """The last words of the history; whether every member has said its own."""
         with Client("", token=self._owner) as client:
-            return sum(self._read_at(0, client, url) for url in self._urls().values())
+            answered = [self._read_at(0, client, url) for url in self._urls().values()]
+        return all(answered)
 
     def _run(self, number: int, act: Act, token: str, seed: int) -> None:
         chance = random.Random(f"limes-{seed}-{number}")

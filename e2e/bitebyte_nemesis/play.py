@@ -7,7 +7,6 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-import httpx
 import msgspec
 
 from bitebyte_e2e.bar import open_bar, register_customers
@@ -21,7 +20,9 @@ from bitebyte_nemesis.last_limes import REQUEST_S_MAX, THINK_S_MAX, LastLimes
 from bitebyte_nemesis.network import Network
 from bitebyte_nemesis.schedule import KINDS, Episode, choose_victims, draw_episodes
 from bitebyte_nemesis.stage import RECOVERY_S_MAX, Stage
+from bitebyte_simulation.history import Outcome
 
+_DEFINITE: Final = (Outcome.OK, Outcome.REFUSED)
 _CUSTOMERS: Final = 5
 _GUESTS: Final = 2
 """Of them, those who order the last limes, too."""
@@ -53,6 +54,7 @@ class Result(msgspec.Struct, kw_only=True):
     faults: dict[str, int] = {}
     orders_confirmed: int = 0
     operations_on_limes: int = 0
+    """With a definite answer."""
     broken: list[str] = []
     """Promises of safety."""
     stuck: str = ""
@@ -104,15 +106,15 @@ def _play_on(stage: Stage, plan: Plan, until_s: float) -> Result:
             limes.stop()
     if not result.stuck:
         try:
-            result.broken = judge_whole(stage, evidence, limes, random.Random(plan.seed))
-        except (AssertionError, httpx.TransportError) as problem:
-            result.stuck = f"the members cannot be compared: {problem!r}"
+            result.broken = judge_whole(stage, evidence, limes, plan.seed)
+        except WaitExpired as problem:
+            result.stuck = str(problem)
     if result.stuck:
         result.broken = judge_remains(stage, evidence, limes)
     result.broken = list(dict.fromkeys(result.broken + judge_story(stage, evidence, limes)))
     result.faults = dict(counts)
     result.orders_confirmed = workload.history.confirmed_count()
-    result.operations_on_limes = len(limes.operations)
+    result.operations_on_limes = sum(one.outcome in _DEFINITE for one in limes.operations)
     return result
 
 

@@ -1,0 +1,90 @@
+"""`make nemesis`, briefly: it passes BiteByte, fails one with a bug, and leaves nothing behind.
+Needs root."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
+
+import pytest
+
+from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.reader import of_page
+from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_nemesis.equipment import build_bad_hardware
+from bitebyte_nemesis.machine import Dials
+from bitebyte_nemesis.planted import BUGS, plant
+
+PAGE = REPOSITORY / "docs" / "nemesis.md"
+NEMESIS = (sys.executable, "-m", "bitebyte_nemesis")
+MAKE_FAILED = 2
+
+pytestmark = pytest.mark.timeout(900)
+
+
+def make(command: str, *more: str) -> subprocess.CompletedProcess[str]:
+    """A command of the page; of two values for a variable, make takes the last."""
+    words = [*of_page(PAGE, command).split(), *more]
+    return subprocess.run(
+        words, cwd=REPOSITORY, env=child_environment(), check=False, capture_output=True, text=True
+    )
+
+
+def volumes() -> list[str]:
+    files = Path("/sys/block").glob("loop*/loop/backing_file")
+    return [file.parts[3] for file in files if "/volume.ext4" in file.read_text()]
+
+
+def test_the_bar_keeps_its_promises_beside_the_release() -> None:
+    done = make("make nemesis SECONDS=1200", "SEED=1", "EPISODES=3", "MIXED=always")
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "rounds: 1, 1 of them with the release\nepisodes: 3\n" in done.stdout
+    assert "power-cut-all 1," in done.stdout
+
+
+def test_power_cuts_find_a_member_that_acknowledges_too_early() -> None:
+    """Now and then a cut comes when all is flushed by chance, so there are several tries."""
+    command, bug = "make nemesis ONLY=power-cut-all EPISODES=1000", "acknowledges-before-durable"
+    for seed in (1, 2, 3, 5, 6):
+        done = make(command, f"SEED={seed}", "EPISODES=2", f"PLANT={bug}")
+        if done.returncode != 0:
+            break
+    assert done.returncode == MAKE_FAILED
+    assert "BROKEN: " in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("name", BUGS)
+def test_every_bug_still_fits_the_source(name: str, tmp_path: Path) -> None:
+    planted = plant(BUGS[name], tmp_path) / "app" / "bitebyte" / BUGS[name].file
+    compile(planted.read_text(), planted, "exec")
+
+
+def test_a_run_that_is_killed_leaves_no_disk_and_so_no_member() -> None:
+    environment = child_environment() | {"PYTHONPATH": str(REPOSITORY / "e2e")}
+    with subprocess.Popen([*NEMESIS, "--seed", "3"], env=environment) as run:
+        try:
+            wait_until(lambda: len(volumes()) == 3, what="three disks", timeout_s=120)
+        finally:
+            run.kill()
+    wait_until(lambda: not volumes(), what="no disk is left", timeout_s=120)
+
+
+def test_bad_hardware_shifts_clocks_and_fails_one_fsync(tmp_path: Path) -> None:
+    year_s = 365 * 86400
+    dials = tmp_path / "dials"
+    dials.write_bytes(bytes(Dials(-year_s * 10**9, year_s * 10**9, 0, 1)))
+    library = build_bad_hardware(["clock-jump"], tmp_path)
+    program = f"""
+import os, threading, time
+assert time.time() < {dials.stat().st_mtime - year_s / 2} and time.monotonic() > {year_s}
+threading.Event().wait(0.01)
+for _ in range(2):
+    try:
+        print(os.fdatasync(os.open({str(dials)!r}, os.O_RDWR)))
+    except OSError as error:
+        print(error.strerror)
+"""
+    environment = os.environ | {"LD_PRELOAD": str(library), "NEMESIS_DIALS": str(dials)}
+    said = subprocess.check_output([sys.executable, "-c", program], env=environment, timeout=60)
+    assert said == b"Input/output error\nNone\n"
