@@ -111,11 +111,11 @@ class Cluster:
         """Where each node takes orders of its operators, by name."""
         return {spec.name: spec.admin_url for spec in self.specs}
 
-    def bootstrap(self) -> None:
+    def bootstrap(self, *, timeout_s: float = START_TIMEOUT_S) -> None:
         """First start of all nodes, and waits until all are ready."""
         for node in self.nodes.values():
             node.start("--bootstrap")
-        self.wait_ready()
+        self.wait_ready(timeout_s=timeout_s)
 
     def start_joiner(self, name: str) -> NodeProcess:
         """Starts a node with an empty database that waits to be added. It takes part, for this

@@ -120,7 +120,7 @@ def _play_on(stage: Stage, plan: Plan, until_s: float) -> Result:
 
 def _open_bars(stage: Stage, plan: Plan) -> tuple[Evidence, LastLimes]:
     cluster = stage.cluster
-    cluster.bootstrap()
+    cluster.bootstrap(timeout_s=RECOVERY_S_MAX)
     with Client(cluster.urls["node-1"], timeout_s=RECOVERY_S_MAX) as client:
         customers = register_customers(client, slug="night-owl", count=_CUSTOMERS)
         bar = open_bar(client, slug="night-owl", timezone=_zone_at_noon())
@@ -175,3 +175,4 @@ def _wait_for_orders(stage: Stage, workload: Workload) -> None:
     stage.wait_until(
         lambda: workload.history.confirmed_count() >= enough, what="orders are confirmed again"
     )
+    stage.say(f"{enough} orders are confirmed")
