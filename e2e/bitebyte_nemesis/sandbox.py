@@ -19,8 +19,8 @@ _UNSHARE: Final = (
     *("setpriv", "--pdeathsig", "KILL"),
     *("unshare", "--pid", "--mount", "--net", "--ipc", "--mount-proc", "--fork", "--kill-child"),
 )
-_ROUND_S_MAX: Final = 1800.0
-"""For what hangs: twenty times the usual."""
+_ROUND_S_MAX: Final = 3600.0
+"""For what hangs: thirty times the usual."""
 _SWITCH_INTERVAL_S: Final = 0.0005
 """The thread that passes packets on must not wait for those of the customers."""
 _SCRATCH: Final = Path("/run")

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Final, Literal
 
 EPISODES: Final = 10
-"""Of a round: about a minute and a half, so that a failure is soon played again."""
+"""Of a round: about two minutes, so that a failure is soon played again."""
 BEGIN_S_MAX: Final = 2.0
 HOLD_S_MIN: Final = 0.2
 HOLD_S_MAX: Final = 6.0

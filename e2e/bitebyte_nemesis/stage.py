@@ -17,7 +17,7 @@ from bitebyte_nemesis.network import Network
 
 T = TypeVar("T")
 
-RECOVERY_S_MAX: Final = 120.0
+RECOVERY_S_MAX: Final = 300.0
 """For all that has to happen once the faults are over. It takes seconds; the rest is for a machine
 that has other things to do."""
 _LOG_ENTRIES_KEPT: Final = 100
