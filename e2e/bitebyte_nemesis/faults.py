@@ -20,7 +20,7 @@ from bitebyte_nemesis.stage import Stage
 Injection = Callable[[Stage, list[str], random.Random], Iterator[str]]
 
 _CLOCK_OFFSETS_S: Final = (2, 60, 3600)
-"""Less than the hours after which a session ends, which is no fault of a clock that says so."""
+"""After four hours sessions end, and after a day keys: docs/nemesis.md has that limit."""
 
 
 def kill(stage: Stage, names: list[str], _: random.Random) -> Iterator[str]:
