@@ -10,8 +10,8 @@ FETCH_ENTRIES_MAX = 8192
 """Entries asked of storage at once: bounds the answer even if they carry next to nothing."""
 
 SPARE_ENTRIES_MAX = 256
-"""So many entries are worth a message to a spare member, however young they are: some 100 KB, beside
-which a message, a flush of the disk and an answer cost little."""
+"""So many entries are worth a message to a spare member, however young they are: some 100 KB,
+beside which a message, a flush of the disk and an answer cost little."""
 
 
 def replicate(core: Core, peer: Progress) -> None:

@@ -39,7 +39,7 @@ ROUND_STREAMS_MAX: Final = 250
 
 SEND_AT_ONCE: Final = "bitebyte.send_at_once"
 """In the scope, where the server offers it: `(data) -> bool` sends more of an answer that has begun
-without a length, if that takes no waiting. Waking a stream's task costs as much as the write itself."""
+without a length, if that takes no waiting. Waking a stream's task costs as much as the write."""
 
 SERVED_AT_ONCE_MAX: Final = 200
 """Streams in one turn of the loop, some milliseconds: while thousands are told, orders and peers
