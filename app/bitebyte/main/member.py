@@ -115,6 +115,7 @@ async def open_member(
         )
         if tracer is not None:
             node.trace_with(tracer)
+        node.clocks.own_ms = SystemClock().now_ms
         await stack.enter_async_context(witnessing(node, database.held_indexes))
         peer_tls = (certificates or Certificates(config)).peer
         links = _build_links(config, identity, node, metrics.peers, peer_tls)

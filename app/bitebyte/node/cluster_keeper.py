@@ -15,6 +15,7 @@ from bitebyte.node.membership import MembershipView
 from bitebyte.node.membership_changes import MembershipChanges
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.own_commands import OwnCommands
+from bitebyte.node.peer_clocks import PeerClocks
 from bitebyte.node.ports import Links
 from bitebyte.node.room import Volume
 from bitebyte.node.types import MemberStatus, NodeOptions, Proposed
@@ -69,6 +70,7 @@ class ClusterKeeper:
         """Set by whoever looks at it; None: nobody can."""
         self.is_damaged = False
         """Set by whoever finds that this member's database is."""
+        self.clocks = PeerClocks(raw.id, self._loop.time)
         self.changes = MembershipChanges(member_id=raw.id, sequence_base=random_base, meter=meter)
         self.commands = OwnCommands(
             member_id=raw.id, random_base=random_base, log_time_ms=lambda: applier.log_time_ms
@@ -84,6 +86,7 @@ class ClusterKeeper:
     def start(self, links: Links) -> None:
         """Reads the row. From now on the links follow it."""
         self._links = links
+        self._weigh_clocks()
         self.reload()
 
     def stop(self) -> None:
@@ -157,6 +160,7 @@ class ClusterKeeper:
             is_full=self.is_full,
             is_damaged=self.is_damaged,
             held_indexes=tuple(self.held_indexes.items()),
+            wall_ms=0 if self.clocks.own_ms is None else self.clocks.own_ms(),
         )
 
     # What others say ------------------------------------------------------------------------
@@ -165,6 +169,13 @@ class ClusterKeeper:
         """A peer has told how it is."""
         self._membership.note(member_id, report, self._loop.time())
         self.note_held(((member_id, report.applied_index), *report.held_indexes))
+        self.clocks.note(member_id, report.wall_ms)
+        self._weigh_clocks()
+
+    def _weigh_clocks(self) -> None:
+        conf_state = self._applier.conf_state
+        voter_ids = {*conf_state.voters, *conf_state.voters_outgoing}
+        self.clocks.weigh(voter_ids, self._applier.log_time_ms)
 
     def note_held(self, held_indexes: Iterable[tuple[int, int]]) -> None:
         """Each of these members has applied that index at some time: see `raft/lost_log.py`."""
@@ -253,6 +264,7 @@ class ClusterKeeper:
         """To be called at a steady pace."""
         now_s = self._loop.time()
         self.changes.expire(now_s)
+        self._weigh_clocks()
         raw = self._raw
         if raw.role != Role.LEADER:
             self._duties.rest()

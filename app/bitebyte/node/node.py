@@ -56,6 +56,8 @@ class Node:
         """What the database held at the newest checkpoints."""
         self.keeper = loop.keeper
         """What this node keeps of its cluster."""
+        self.clocks = loop.keeper.clocks
+        """What the other members say that the time is."""
         self.traffic = loop.traffic
         """Snapshots on their way."""
         self.link_events = loop.link_events

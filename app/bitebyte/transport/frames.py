@@ -91,6 +91,8 @@ class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):
     """Its database is, and it goes as soon as it can be spared."""
     held_indexes: tuple[tuple[int, int], ...] = ()
     """Other members, each with the highest index that it is known to have applied."""
+    wall_ms: int = 0
+    """The sender's clock, in milliseconds since 1970; 0: an older program, which does not say."""
 
 
 class SnapshotBegin(msgspec.Struct, frozen=True, tag="sb", tag_field="f"):

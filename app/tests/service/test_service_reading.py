@@ -14,6 +14,7 @@ from bitebyte.domain.people.bar import Bar
 from bitebyte.domain.people.membership import BarMember
 from bitebyte.domain.people.sessions import Session
 from bitebyte.node.node import Node
+from bitebyte.node.peer_clocks import PeerClocks
 from bitebyte.node.types import NoLeader
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -45,6 +46,7 @@ class LaggingNode:
         self.applied_index = 5
         self.flushed_index = 5
         self.leader_contact_age_s = 0.0
+        self.clocks = PeerClocks(1, float)
         self.barriers = 0
         self._known: dict[Key, Entity] = {}
         self._coming = {row.key: row for row in rows}

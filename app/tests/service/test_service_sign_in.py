@@ -16,6 +16,7 @@ from bitebyte.domain.people.attempts import (
     RecordAttempt,
 )
 from bitebyte.node.node import Node
+from bitebyte.node.peer_clocks import PeerClocks
 from bitebyte.node.types import Proposed
 from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.backend import Backend
@@ -32,6 +33,9 @@ class CountingNode:
 
     def __init__(self) -> None:
         self.state = MemoryState()
+        self.applied_at_ms = 0
+        self.clocks = PeerClocks(1, float)
+        self.clocks.weigh({1}, 0)
 
     async def rows(self, keys: Collection[Key]) -> dict[Key, Entity]:
         return {key: self.state.rows[key] for key in keys if key in self.state.rows}

@@ -1,5 +1,6 @@
 """What every use case works with."""
 
+import asyncio
 from typing import Any, Final, TypeVar
 
 import msgspec
@@ -7,6 +8,8 @@ import msgspec
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.node.node import Node
+from bitebyte.node.peer_clocks import AHEAD_MS_MAX
+from bitebyte.node.types import NoLeader
 from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.clock import Clock
@@ -17,6 +20,12 @@ from bitebyte.service.kernel.reading import At, Reader
 
 PROPOSE_TIMEOUT_S: Final = 5.0
 """Several elections at the default timeouts; after it the outcome is told as unknown."""
+
+LEAP_MS_MAX: Final = 3600 * 1000
+"""So far a member that has just started may move the time of the log on its own word."""
+
+HEARING_S_MAX: Final = 3.0
+"""Members report twice a second. The rest of a caller's time is for the command."""
 
 R = TypeVar("R")
 
@@ -40,8 +49,8 @@ class Backend(Reader):
         self.ids = ids
 
     def now_ms(self) -> int:
-        """Milliseconds since 1970 UTC; may jump."""
-        return self.clock.now_ms()
+        """Milliseconds since 1970 UTC; may jump. Not far ahead of the other members' clocks."""
+        return self.node.clocks.vouched_ms(self.clock.now_ms())
 
     async def propose(self, by: Caller | None, command: Command[R]) -> Done[R]:
         """Has the command replicated and applied. Its id, its time and who asks are filled in where
@@ -57,8 +66,24 @@ class Backend(Reader):
             at_ms=at_ms,
             actor_id=command.actor_id if by is None else by.account_id,
         )
-        proposed = await self.node.propose(complete, timeout_s=PROPOSE_TIMEOUT_S)
+        timeout_s = PROPOSE_TIMEOUT_S
+        if at_ms > self.node.applied_at_ms + LEAP_MS_MAX:
+            timeout_s -= await self._confirm_leap(at_ms)
+        proposed = await self.node.propose(complete, timeout_s=timeout_s)
         result: Any = proposed.result
         if isinstance(result, Refused):
             raise Denied.from_refused(result, proposed.index)
         return Done(result.answer, proposed.index, result.is_replay)
+
+    async def _confirm_leap(self, at_ms: int) -> float:
+        """Waits until another member has told its time, and returns how many seconds that took.
+        Raises NoLeader if none does, or if `at_ms` is ahead of it."""
+        waited_s = 0.0
+        while not self.node.clocks.has_heard:
+            if waited_s >= HEARING_S_MAX:
+                raise NoLeader("no other member was heard in time")
+            await asyncio.sleep(self.node.options.tick_s)
+            waited_s += self.node.options.tick_s
+        if at_ms > self.now_ms() + AHEAD_MS_MAX:
+            raise NoLeader("this member's clock was ahead of the others': ask again")
+        return waited_s
