@@ -53,7 +53,7 @@ from bitebyte.domain.menu_files.details_text import (
     write_details,
 )
 from bitebyte.domain.menu_files.foreign_recipes import take_recipes
-from bitebyte.domain.menu_files.json_text import Object, Unreadable, load_json
+from bitebyte.domain.menu_files.json_text import TOO_DEEP, Object, Unreadable, load_json
 from bitebyte.domain.menu_files.lines import PendingLine, ReadOptions
 from bitebyte.domain.menu_files.reader import MenuReader, ParsedMenu
 from bitebyte.domain.menu_files.recipe_documents import find_recipes, has_nameless_recipe
@@ -82,10 +82,13 @@ def parse_json(data: bytes, *, currency: str, options: ReadOptions = NO_OPTIONS)
         return reader.finish()
     try:
         document = load_json(text)
+        menu = tidy_menu(document, currency)
     except Unreadable as error:
         reader.fault("", str(error), row=error.line)
         return reader.finish()
-    menu = tidy_menu(document, currency)
+    except RecursionError:
+        reader.fault("", TOO_DEEP)
+        return reader.finish()
     if menu is not None:
         _read_document(reader, menu, currency)
     elif recipes := list(find_recipes(document)):
@@ -148,6 +151,7 @@ def _read_ingredient(reader: MenuReader, item: Any) -> None:
     tracking = fields.get("tracking", Tracking.EXACT.value)
     if tracking not in _TRACKINGS:
         reader.fault("tracking", f"must be one of {', '.join(_TRACKINGS)}")
+        tracking = Tracking.EXACT.value
     try:
         unit = find_unit(fields["unit"])
     except QuantityError as error:
@@ -232,7 +236,9 @@ def _read_pack(
         convert_kept("1", fields["unit"], base_unit=base_unit, conversions=conversions)
     except QuantityError as error:
         reader.fault("unit", str(error))
-    reader.path = path
+        return None, None
+    finally:
+        reader.path = path
     return fields["unit"], price_minor
 
 

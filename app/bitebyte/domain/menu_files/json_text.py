@@ -10,6 +10,8 @@ from typing import Any, Final
 
 from bitebyte.domain.money.typed_numbers import without_exponent
 
+TOO_DEEP: Final = "is nested too deeply to be a menu"
+
 _INTEGER_DIGITS_MAX: Final = 18
 
 _STRING: Final = r'"(?:[^"\\]|\\.)*(?:"|\\?\Z)'
@@ -63,7 +65,7 @@ def _load(text: str) -> Any:
             value, end = _DECODER.raw_decode(text, begin.start())
             values.append(value)
     except RecursionError:
-        raise Unreadable("is nested too deeply to be a menu") from None
+        raise Unreadable(TOO_DEEP) from None
     except _NoNumber as error:
         lines = (
             text.count("\n", 0, found.start()) + 1

@@ -5,8 +5,10 @@ from typing import Any, Final, TypeVar
 
 import msgspec
 
+from bitebyte.domain.codec import decode_command, encode_command
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Refused
+from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.node.node import Node
 from bitebyte.node.peer_clocks import AHEAD_MS_MAX
 from bitebyte.node.types import NoLeader
@@ -66,6 +68,10 @@ class Backend(Reader):
             at_ms=at_ms,
             actor_id=command.actor_id if by is None else by.account_id,
         )
+        # An entry that cannot be read stops every member, at every start: our bug must end here.
+        # Orders are built of checked fields, and too many for it.
+        if not isinstance(complete, PlaceOrder):
+            decode_command(encode_command(complete))
         timeout_s = PROPOSE_TIMEOUT_S
         if at_ms > self.node.applied_at_ms + LEAP_MS_MAX:
             timeout_s -= await self._confirm_leap(at_ms)
