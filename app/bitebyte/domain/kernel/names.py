@@ -12,6 +12,7 @@ from typing import ClassVar, Final
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.ids import is_id
+from bitebyte.domain.kernel.normal_forms import normalize
 from bitebyte.domain.kernel.view import View
 
 _SLUG: Final = re.compile(r"[a-z0-9](?:[a-z0-9]|-(?!-)){1,38}[a-z0-9]")
@@ -39,9 +40,9 @@ def fold(name: str) -> str:
     """
     if name.isascii():
         return " ".join(name.casefold().split())
-    folded = unicodedata.normalize("NFC", name)
+    folded = normalize("NFC", name)
     for _ in range(2):
-        folded = unicodedata.normalize("NFC", folded.casefold())
+        folded = normalize("NFC", folded.casefold())
     return " ".join(folded.split())
 
 
@@ -66,7 +67,7 @@ def clean_text(
             refused = "a character that turns the direction of text"
         if refused is not None:
             raise TextError(f"must not contain {refused} (U+{ord(character):04X})")
-    cleaned = unicodedata.normalize("NFC", text).strip()
+    cleaned = normalize("NFC", text).strip()
     is_blank = all(unicodedata.category(character) == "Cf" for character in cleaned)
     if is_blank and not (is_empty_allowed and not cleaned):
         raise TextError("must not be empty")

@@ -12,6 +12,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte.domain.kernel.normal_forms import normalize
 from bitebyte.domain.menu.search_words import OTHER_LANGUAGE, split_compound
 
 QUERY_WORDS_MAX: Final = 8
@@ -39,7 +40,7 @@ def fold_for_search(text: str) -> str:
     """
     folded = text
     for _ in range(2):
-        folded = unicodedata.normalize("NFKD", folded.casefold())
+        folded = normalize("NFKD", folded.casefold())
     return " ".join("".join(c for c in folded if not unicodedata.combining(c)).split())
 
 
