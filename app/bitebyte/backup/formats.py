@@ -188,7 +188,7 @@ def decode(content: bytes, type_: type[T], path: str) -> T:
         if version > FORMAT_VERSION:
             raise BackupTooNew(_too_new(path, version))
         return msgspec.json.decode(content, type=type_)
-    except msgspec.DecodeError as error:
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
         raise BackupDamaged(f"{path} cannot be read: {error}") from None
 
 
@@ -205,10 +205,10 @@ def decode_segment(content: bytes, name: SegmentName) -> tuple[Entry, ...]:
         if found > FORMAT_VERSION:
             raise BackupTooNew(_too_new(name.path, found))
         segment = msgspec.msgpack.decode(content, type=LogSegment)
-    except (msgspec.DecodeError, IndexError) as error:
+    except (msgspec.DecodeError, IndexError, RecursionError) as error:
         raise BackupDamaged(f"{name.path} cannot be read: {error}") from None
     indexes = [entry.index for entry in segment.entries]
-    expected = list(range(name.first_index, name.last_index + 1))
+    expected = list(range(name.first_index, name.last_index + 1)[: len(indexes) + 1])
     if segment.cluster_id != name.cluster_id or indexes != expected or not indexes:
         raise BackupDamaged(f"{name.path} holds another part of a log than its name says")
     return segment.entries

@@ -78,7 +78,7 @@ def is_garbled(entry: Entry) -> bool:
                 msgspec.msgpack.decode(command)
             case _:
                 pass
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         return True
     return False
 

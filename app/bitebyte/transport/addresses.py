@@ -22,6 +22,12 @@ def parse_address(text: str) -> tuple[str, int]:
     """The inverse of `format_address`. Raises ValueError."""
     host, _, port = text.rpartition(":")
     host = host.removeprefix("[").removesuffix("]")
-    if not host or not port.isascii() or not port.isdigit() or not 0 < int(port[:9]) < 65536:
+    if (
+        not host
+        or not port.isascii()
+        or not port.isdigit()
+        or len(port) > 9
+        or not 0 < int(port) < 65536
+    ):
         raise ValueError(f"{text!r} is not host:port")
     return host, int(port)

@@ -10,7 +10,7 @@ PROTOCOL_VERSION = 1
 
 FRAME_BYTES_MAX = 16 * 1024 * 1024
 """Largest frame accepted. A MsgApp holds at most 1 MiB of payload, or one entry that is
-larger by itself (a menu import, at most 2 MiB as uploaded); a frame holds what one turn of
+larger by itself (a menu import, at most 6 MiB); a frame holds what one turn of
 the loop produced for a peer, which the core bounds by its in-flight cap, and the node by how many
 commands it hands on at once."""
 
@@ -178,7 +178,7 @@ class FrameReader:
                 break
             try:
                 frames.append(_decoder.decode(memoryview(buffer)[start + LENGTH_BYTES : end]))
-            except msgspec.MsgspecError as error:
+            except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
                 raise FrameError(f"a frame that does not decode: {error}") from error
             start = end
         if start:
