@@ -4,7 +4,7 @@ import re
 from typing import Final
 
 _TAG: Final = r'(?:W/)?"([^"]*)"'
-_TAGS: Final = re.compile(rf"[\s,]*{_TAG}\s*(?:,[\s,]*{_TAG}\s*)*,?[\s,]*")
+_TAGS: Final = re.compile(rf"[\s,]*{_TAG}(?:\s*,[\s,]*{_TAG})*[\s,]*")
 _ONE: Final = re.compile(_TAG)
 _ENCODED: Final = re.compile(r"-(?:gzip|br)$")
 """What Apache adds when it compresses an answer. nginx makes the tag weak instead."""

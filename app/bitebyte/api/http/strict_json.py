@@ -7,6 +7,7 @@ deeper than 32. Everything after this module may take the value as it is.
 
 import json
 from collections.abc import Iterator
+from itertools import islice
 from typing import Any, Final, NoReturn
 
 from bitebyte.domain.kernel.results import FieldError
@@ -17,6 +18,10 @@ DEPTH_MAX: Final = 32
 
 NUMBER_DIGITS_MAX: Final = 40
 """More than any bound of any field; Python's own limit for integers is 4,300 digits."""
+
+VALUES_MAX: Final = 150_000
+"""Of one body, counted by the signs that go before a value. A megabyte of translations has fewer;
+one of zeros would hold the event loop for a second."""
 
 ERRORS_MAX: Final = 20
 """Faults listed in one answer."""
@@ -31,11 +36,12 @@ class _DuplicateKeys(dict[str, Any]):
 def parse_json(body: bytes) -> Any:
     """The value in `body`.
 
-    Raises Denied: `body_required`, `invalid_json` (400, with line and column), `json_too_deep`,
-    or `validation_failed` with pointers to the fields at fault.
+    Raises Denied: `body_required`, `body_too_large`, `invalid_json` (400, with line and column),
+    `json_too_deep`, or `validation_failed` with pointers to the fields at fault.
     """
     if not body.strip():
         raise Denied("body_required", "A JSON body is required.")
+    _refuse_many(body, b",")
     try:
         text = body.decode("utf-8")
     except UnicodeDecodeError as error:
@@ -57,7 +63,8 @@ def parse_json(body: bytes) -> Any:
         ) from None
     except RecursionError:
         raise _too_deep() from None
-    faults = tuple(_faults(value))
+    _refuse_many(body, b",[{")  # only now: too deep says more
+    faults = tuple(islice(_faults(value, ()), ERRORS_MAX))
     if faults:
         raise Denied("validation_failed", "The body has faults.", errors=faults)
     return value
@@ -124,25 +131,25 @@ def _refuse_number(digits: str) -> NoReturn:
     )
 
 
+def _refuse_many(body: bytes, signs: bytes) -> None:
+    if len(body) > VALUES_MAX and sum(map(body.count, signs)) > VALUES_MAX:
+        raise Denied("body_too_large", f"The body may have at most {VALUES_MAX:,} values.")
+
+
 def _too_deep() -> Denied:
     return Denied("json_too_deep", f"The body nests deeper than {DEPTH_MAX} levels.")
 
 
-def _faults(value: Any) -> Iterator[FieldError]:
-    """What is wrong inside a parsed value; at most 20 faults."""
-    found = 0
-    stack: list[tuple[tuple[str | int, ...], Any]] = [((), value)]
-    while stack and found < ERRORS_MAX:
-        path, item = stack.pop()
-        if len(path) > DEPTH_MAX:
+def _faults(item: Any, path: tuple[str | int, ...]) -> Iterator[FieldError]:
+    """What is wrong inside a parsed value, in the order of the text."""
+    for message in _faults_of(item):
+        yield FieldError(pointer=_shown(path), message=message)
+    if item and isinstance(item, dict | list):
+        if len(path) == DEPTH_MAX:
             raise _too_deep()
-        for message in _faults_of(item):
-            found += 1
-            yield FieldError(pointer=_shown(path), message=message)
-        if isinstance(item, dict):
-            stack.extend(((*path, key), part) for key, part in reversed(item.items()))
-        elif isinstance(item, list):
-            stack.extend(((*path, n), part) for n, part in reversed(tuple(enumerate(item))))
+        for key, part in item.items() if isinstance(item, dict) else enumerate(item):
+            if part and not isinstance(part, int | float):
+                yield from _faults(part, (*path, key))
 
 
 def _faults_of(item: Any) -> Iterator[str]:
