@@ -47,7 +47,7 @@ from bitebyte.domain.money.typed_numbers import (
 )
 from bitebyte.domain.stocktakes.stocktake import STOCKTAKE_LINES_MAX
 
-_TYPED: Final = re.compile(r"(?P<amount>[0-9][0-9.,' ]*(?:/ ?[0-9]+)?)(?P<unit>[^0-9]*)")
+_TYPED: Final = re.compile(r"(?P<amount>[0-9][0-9.,' ]*+(?:/ ?[0-9]+)?)(?P<unit>[^0-9]*)")
 _BLANK: Final = {str(column): "" for column in COLUMNS}
 _TENTHS: Final = 10
 _NAMES_MAX: Final = 50

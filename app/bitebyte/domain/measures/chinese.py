@@ -50,7 +50,7 @@ _AMOUNT: Final = (
 )
 _JUICE_OF: Final = re.compile(rf".*(?:{_COUNTERS})({'|'.join(_FRUITS)})的?{JUICE}")
 _AMOUNT_FIRST: Final = re.compile(rf"({_AMOUNT})\s*的?(.+)", re.IGNORECASE)
-_AMOUNT_LAST: Final = re.compile(rf"(.+?)[\s:：,，、]*({_AMOUNT})", re.IGNORECASE)
+_AMOUNT_LAST: Final = re.compile(rf"(.*?[^\s:：,，、])[\s:：,，、]*({_AMOUNT})", re.IGNORECASE)
 
 
 def spell_chinese(text: str) -> str:

@@ -61,7 +61,7 @@ _VOWELS: Final = frozenset(
 _BEFORE: Final = "€£¥§°·•–—‘’‚“”„‹›«»…©×´\u00a0№"
 _BEHIND: Final = "€£¥§°·•–—‘’“”‹›«»…©®™×´\u00a0"
 _OPENING: Final = re.compile(r"^[¡¿](?=[A-ZÁÉÍÓÚÑ])|^[½¼¾](?=[a-z.]*$)|[½¼¾]$")
-_WORD: Final = re.compile(r"[A-Za-z]*(?:[^\x00-\x7f]+[A-Za-z]*)+")
+_WORD: Final = re.compile(r"(?<![A-Za-z])[A-Za-z]*+(?:[^\x00-\x7f]+[A-Za-z]*)+")
 _WORDS_MAX: Final = 2_000
 """Different words that are looked at: more do not change the picture."""
 
@@ -238,7 +238,7 @@ def _unknown(data: bytes, readings: list[str]) -> UnknownCodePage:
 def _lines_beyond_ascii(data: bytes) -> Iterator[tuple[int, str]]:
     for number, line in enumerate(re.split(rb"\r\n|\r|\n", data), 1):
         if not line.isascii():
-            found = re.search(rb"[A-Za-z]*[\x80-\xff]+[A-Za-z]*", line)
+            found = re.search(rb"(?<![A-Za-z])[A-Za-z]*+[\x80-\xff]+[A-Za-z]*", line)
             yield number, found[0].decode("ascii", "replace")[:40] if found else ""
 
 

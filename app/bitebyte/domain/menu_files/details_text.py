@@ -80,6 +80,8 @@ def convert_fields(fields: dict[str, Any], kind: type[T]) -> T:
         message, _, path = str(error).partition(" - at `$.")
         field = path.rstrip("`").replace("[", "/").replace("]", "").replace(".", "/")
         raise DetailsError(field, f"is not what is wanted here ({message})") from None
+    except UnicodeEncodeError:
+        raise DetailsError("", "must not contain half of a surrogate pair") from None
 
 
 def read_details(fields: dict[str, Any]) -> DetailsChange | None:

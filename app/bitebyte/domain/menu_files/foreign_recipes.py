@@ -22,6 +22,7 @@ from bitebyte.domain.kernel.limits import (
     SUBSTITUTES_MAX,
 )
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.normal_forms import normalize
 from bitebyte.domain.measures.ingredient_text import split_ingredient
 from bitebyte.domain.menu.product_details import (
     TAG_LENGTH_MAX,
@@ -40,6 +41,7 @@ GARNISH_LENGTH_MAX: Final = 40
 
 _NEW: Final = ImportProduct("", "", "", UNPRICED, ())
 _TAG: Final = re.compile(r"<[^<>]{0,500}>")
+_ENDLESS_REFERENCE: Final = re.compile(r"&#[0-9]{100,};?")
 _ABV: Final = re.compile(r"([0-9]{1,3})(?:[.,]([0-9]))?[0-9]*")
 
 
@@ -57,7 +59,8 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     """A drink as another program has it; empty where it says nothing."""
 
     name: str
-    lines: tuple[ForeignLine, ...]
+    lines: tuple[ForeignLine | str, ...]
+    """A text is taken apart only if the menu has room for it."""
     section: str = ""
     description: str = ""
     garnish: str = ""
@@ -68,7 +71,7 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     """Percent."""
 
 
-def line_of(text: str) -> ForeignLine:
+def _line_of(text: str) -> ForeignLine:
     """A line that is one text: `60 ml (2 oz) white rum`."""
     found = split_ingredient(plain_text(text, NAME_LENGTH_MAX * 2))
     return ForeignLine(found.ingredient, found.amount, found.is_optional, found.is_garnish)
@@ -97,7 +100,10 @@ def _take(reader: MenuReader, recipe: ForeignRecipe, options: ReadOptions) -> No
     reader.begin_product(title)
     name = reader.product_name("name", title)
     today = options.products.get(fold(title), _NEW)
-    lines = [_line(reader, line) for line in recipe.lines[:RECIPE_LINES_MAX] if line.ingredient]
+    said = (
+        _line_of(one) if isinstance(one, str) else one for one in recipe.lines[:RECIPE_LINES_MAX]
+    )
+    lines = [_line(reader, line) for line in said if line.ingredient]
     garnish = plain_text(recipe.garnish, DESCRIPTION_LENGTH_MAX)
     description = plain_text(recipe.description, DESCRIPTION_LENGTH_MAX) or today.description
     if garnish and len(garnish) <= GARNISH_LENGTH_MAX and len(lines) < RECIPE_LINES_MAX:
@@ -156,16 +162,21 @@ _KEPT: Final = "\n\u200c\u200d"
 """Emoji, Persian and Hindi are joined by the last two."""
 
 
+def without_endless_references(text: str) -> str:
+    """Without `&#999…`, which names no character and is more than `html` can take for a number."""
+    return _ENDLESS_REFERENCE.sub(" ", text)
+
+
 def plain_text(text: str, length_max: int) -> str:
     """The text without markup and what cannot be shown, cut where it is too long."""
-    text = _TAG.sub(" ", html.unescape(text)).replace("\r\n", "\n")
+    text = _TAG.sub(" ", html.unescape(without_endless_references(text))).replace("\r\n", "\n")
     text = "".join(
         character if character in _KEPT or unicodedata.category(character) not in _BLANKS else " "
         for character in text
         if unicodedata.category(character) not in {"Cs", "Cn", "Co"}
     )
     lines = (" ".join(line.split()) for line in text.splitlines())
-    text = unicodedata.normalize("NFC", "\n".join(filter(None, lines)))
+    text = normalize("NFC", "\n".join(filter(None, lines)))
     if length_max <= NAME_LENGTH_MAX * 2:
         text = text.replace("\n", " ")
     return text if len(text) <= length_max else text[: length_max - 1].rstrip() + "…"

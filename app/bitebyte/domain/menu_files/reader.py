@@ -61,7 +61,7 @@ MIB: Final = 1024 * 1024
 _FAULT_LENGTH_MAX: Final = 300
 _OVERLOOKED_MAX: Final = 10
 """Fields that a note lists."""
-_LINE_BREAKS: Final = re.compile(r"\s*[\t-\r\u2028\u2029]\s*")
+_LINE_BREAKS: Final = re.compile(r"(?<!\s)\s*?[\t-\r\u2028\u2029]\s*")
 """In names they are what made a long one fit into its cell."""
 
 

@@ -13,6 +13,7 @@ import re
 import zipfile
 import zlib
 from collections.abc import Iterator
+from itertools import chain
 from typing import Any, Final
 
 from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX
@@ -26,6 +27,9 @@ RECIPE_BYTES_MAX: Final = 256 * 1024
 """Of one recipe, unpacked. The longest in the public collection has 8 KiB."""
 UNPACKED_BYTES_MAX: Final = 32 * 1024 * 1024
 """Of all together."""
+
+_METHODS: Final = (zipfile.ZIP_STORED, zipfile.ZIP_DEFLATED)
+"""With bzip2 and LZMA `zipfile` unpacks all, however little is asked for: a gigabyte from 1 KB."""
 
 _RECIPE: Final = re.compile(r"(?:[^/]+/)?cocktails/[^/]+/(?:data|recipe)\.json")
 _OTHER_FORMS: Final = re.compile(r"(?:[^/]+/)?cocktails/[^/]+/recipe\.(?:ya?ml|md|xml)")
@@ -42,9 +46,10 @@ def parse_archive(data: bytes, *, currency: str, options: ReadOptions) -> Parsed
     """Reads the recipes of an archive of at most 2 MiB, which may hold up to 32 MiB of them."""
     del currency
     reader = MenuReader(options)
-    recipes = list(_recipes(reader, data))
-    if recipes:
-        take_recipes(reader, recipes, options)
+    recipes = _recipes(reader, data)
+    first = next(recipes, None)
+    if first is not None:
+        take_recipes(reader, chain((first,), recipes), options)
     else:
         reader.fault(
             "",
@@ -61,10 +66,9 @@ def _recipes(reader: MenuReader, data: bytes) -> Iterator[ForeignRecipe]:
     with zipfile.ZipFile(io.BytesIO(data)) as archive:
         named = [one for one in archive.infolist() if _RECIPE.fullmatch(one.filename)]
         for number, entry in enumerate(named[:MENU_FILE_ROWS_MAX], start=1):
-            try:
-                with archive.open(entry) as file:
-                    content = file.read(RECIPE_BYTES_MAX + 1)
-            except (zipfile.BadZipFile, zlib.error, RuntimeError, NotImplementedError, EOFError):
+            reader.end_products()
+            content = _unpacked(archive, entry)
+            if content is None:
                 reader.fault("", f"{entry.filename} cannot be unpacked", row=number)
                 continue
             left -= len(content)
@@ -72,6 +76,17 @@ def _recipes(reader: MenuReader, data: bytes) -> Iterator[ForeignRecipe]:
                 reader.fault("", f"{entry.filename} is larger than any recipe", row=number)
                 return
             yield from find_recipes(_load(reader, entry.filename, content, number))
+
+
+def _unpacked(archive: zipfile.ZipFile, entry: zipfile.ZipInfo) -> bytes | None:
+    """One byte more than a recipe may have at most. None: it is damaged, or packed otherwise."""
+    if entry.compress_type not in _METHODS:
+        return None
+    try:
+        with archive.open(entry) as file:
+            return file.read(RECIPE_BYTES_MAX + 1)
+    except (zipfile.BadZipFile, zlib.error, RuntimeError, EOFError, ValueError, OverflowError):
+        return None
 
 
 def _load(reader: MenuReader, name: str, content: bytes, number: int) -> Any:

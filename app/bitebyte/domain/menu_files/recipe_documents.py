@@ -13,7 +13,7 @@ from collections.abc import Iterator
 from typing import Any, Final, cast
 
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
-from bitebyte.domain.menu_files.foreign_recipes import ForeignLine, ForeignRecipe, line_of
+from bitebyte.domain.menu_files.foreign_recipes import ForeignLine, ForeignRecipe
 
 COCKTAILDB_LINES: Final = 15
 _UNITS: Final = {"topup": "top up"}
@@ -76,7 +76,7 @@ def _schema_org(fields: Object) -> ForeignRecipe:
     ]
     return ForeignRecipe(
         name=_text(fields.get("name")) or _text(fields.get("headline")),
-        lines=tuple(map(line_of, lines)),
+        lines=tuple(lines),
         section=_first(fields.get("recipeCategory")),
         description=_text(fields.get("description")),
         method=_first(fields.get("cookingMethod")),
@@ -107,9 +107,7 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
     return ForeignRecipe(
         name=_text(fields.get("name")),
         lines=tuple(
-            line_of(_text(item))
-            if isinstance(item, str)
-            else _mixed_line(cast("Object", item), names)
+            _text(item) if isinstance(item, str) else _mixed_line(cast("Object", item), names)
             for item in _items(fields.get("ingredients"))
             if isinstance(item, str | dict)
         ),
@@ -123,10 +121,10 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
     )
 
 
-def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine:
+def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
     special = _text(fields.get("special"))
     if special:
-        return line_of(special)
+        return special
     amount, most = _text(fields.get("amount")), _text(fields.get("amount_max"))
     if most not in {"", "0", amount}:
         amount = f"{amount}-{most}"

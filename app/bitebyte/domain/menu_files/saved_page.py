@@ -9,7 +9,7 @@ from html.parser import HTMLParser
 from typing import Any, Final
 
 from bitebyte.domain.measures.text import words
-from bitebyte.domain.menu_files.foreign_recipes import take_recipes
+from bitebyte.domain.menu_files.foreign_recipes import take_recipes, without_endless_references
 from bitebyte.domain.menu_files.lines import ReadOptions
 from bitebyte.domain.menu_files.reader import MenuReader, ParsedMenu
 from bitebyte.domain.menu_files.recipe_documents import find_recipes
@@ -34,6 +34,10 @@ class _Page(HTMLParser):
         self._item: tuple[int, dict[str, Any]] | None = None
         self._inner: int | None = None
         self._property: tuple[int, str, list[str]] | None = None
+
+    def parse_marked_section(self, i: int, report: int = 1) -> int:
+        """`<![…>` is a comment, as in browsers. Some Pythons fail at what SGML does not know."""
+        return self.parse_bogus_comment(i)
 
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         said = {name: value or "" for name, value in attrs}
@@ -99,7 +103,7 @@ def parse_page(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMen
     if text is None:
         return reader.finish()
     page = _Page()
-    page.feed(text)
+    page.feed(without_endless_references(text))
     documents = [document for one in page.documents if (document := _load(one)) is not None]
     recipes = list(find_recipes(documents)) or list(find_recipes(page.items))
     if not recipes:

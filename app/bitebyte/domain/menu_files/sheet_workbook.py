@@ -42,7 +42,7 @@ def read_cells(data: bytes) -> tuple[Sheet, ...]:
     """The sheets, from `MARK` and what `service.workbook_reader` writes. Raises SheetError."""
     try:
         sheets = msgspec.json.decode(data.removeprefix(MARK), type=tuple[_Sheet, ...])
-    except msgspec.DecodeError:
+    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
         raise SheetError(1, "the file is no workbook that can be read") from None
     return tuple(map(_sheet, sheets))
 

@@ -323,7 +323,7 @@ def _check_repeated(reader: MenuReader, row: Row, product: _OpenProduct) -> None
     """Product columns below the first row are empty or say the same again."""
     for column in ("section", "description", "price", *DETAIL_COLUMNS):
         cell = row.get(column, "").strip()
-        if cell and cell != product.cells[column].strip():
+        if cell and cell != product.cells.get(column, "").strip():
             reader.fault(
                 column,
                 f"must be empty or the same as in row {product.row}, where the product began",

@@ -8,6 +8,7 @@ from typing import Final, Literal, TypeVar
 
 import msgspec
 
+from bitebyte.domain.codec import encode_command
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ingredient_details import IngredientDetails
 from bitebyte.domain.kernel.names import fold
@@ -24,7 +25,7 @@ from bitebyte.domain.menu_files.commit import (
 from bitebyte.domain.menu_files.json_menu import to_json
 from bitebyte.domain.menu_files.lines import KeptLine, LineReading, ReadOptions
 from bitebyte.domain.menu_files.preview import MenuPreview, preview_commit
-from bitebyte.domain.menu_files.reader import ParsedMenu
+from bitebyte.domain.menu_files.reader import MIB, ParsedMenu
 from bitebyte.domain.menu_files.reading import TABLE, choose_format
 from bitebyte.domain.menu_files.tables import to_csv, to_rows
 from bitebyte.domain.menu_files.upload import (
@@ -47,6 +48,10 @@ from bitebyte.service.people.bars import Bars
 QUEUE_MAX: Final = 8
 """Files that wait to be read, 2 MiB each. One thread reads them, so that a large file takes no
 more than every other turn from the event loop."""
+
+IMPORT_BYTES_MAX: Final = 6 * MIB
+"""Of what a file says, as an entry of the log: archives and workbooks unpack to many times their
+size. A frame between members holds 16 MiB, of which 8 may be the entries before it."""
 
 FileFormat = Literal["json", "csv", "xlsx"]
 """In which a menu goes out."""
@@ -144,7 +149,8 @@ class MenuImports:
             lambda: menu_format.parse(content, currency=bar.currency, options=options)
         )
         refuse_unusable(parsed)
-        created = await self._backend.propose(caller, _creating(bar.id, parsed))
+        command = await self._in_pool(lambda: _fitting(_creating(bar.id, parsed)))
+        created = await self._backend.propose(caller, command)
         outcome = msgspec.structs.replace(
             await self._outcome(created.value, bar),
             lines=parsed.lines,
@@ -312,6 +318,16 @@ def _creating(bar_id: str, parsed: ParsedMenu) -> CreateMenuImport:
     return CreateImportWithChoices(
         **msgspec.structs.asdict(plain), choices=parsed.choices, contents=parsed.contents
     )
+
+
+def _fitting(command: CreateMenuImport) -> CreateMenuImport:
+    """Raises Denied `validation_failed` if the members could not hand it to each other."""
+    if len(encode_command(command)) > IMPORT_BYTES_MAX:
+        raise _unusable(
+            f"its drinks and faults come to more than {IMPORT_BYTES_MAX // MIB} MiB once they are"
+            " read: upload them in several files"
+        )
+    return command
 
 
 def summarise(menu_import: MenuImport, preview: MenuPreview) -> ImportSummary:

@@ -32,9 +32,12 @@ ROWS_MAX: Final = 6_000
 COLUMNS_MAX: Final = 100
 TEXT_LENGTH_MAX: Final = 4_000
 """Characters of a cell; the longest that a menu takes have 2,000."""
+OUTPUT_LENGTH_MAX: Final = 16 * 1024 * 1024
+"""Characters of all cells as JSON, which the node holds: a workbook can say one text in each."""
 
 NO_WORKBOOK: Final = 3
 LOCKED: Final = 4
+TOO_LARGE: Final = 5
 
 Cell = (
     str
@@ -88,7 +91,10 @@ def main() -> int:
     except python_calamine.CalamineError as error:
         sys.stderr.write(str(error))
         return NO_WORKBOOK
-    json.dump(sheets, sys.stdout)
+    cells = json.dumps(sheets)
+    if len(cells) > OUTPUT_LENGTH_MAX:
+        return TOO_LARGE
+    sys.stdout.write(cells)
     return 0
 
 

@@ -1,0 +1,78 @@
+"""What a file says goes into the log, which every member must be able to send, read and store."""
+
+import json
+import random
+
+import menu_samples as menus
+import pytest
+from api_scene import BarScene, open_bar
+from damage import damaged
+from parsers import PARSERS, SEEDS
+
+from bitebyte.domain.codec import MalformedCommand
+from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX
+from bitebyte.domain.people.tables import CreateTable
+from bitebyte.main import OpenMember
+from bitebyte.raft.config import RaftConfig
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.clock import SystemClock
+from bitebyte.service.kernel.ids import Uuid7Source
+from bitebyte.service.menu_files.menu_imports import IMPORT_BYTES_MAX
+from bitebyte.transport.frames import FRAME_BYTES_MAX
+
+pytestmark = pytest.mark.anyio
+
+UPLOADS_A_SEED = 25
+
+
+@pytest.mark.parametrize("tracking", [5, [], {}, "\ud800"], ids=ascii)
+async def test_a_value_of_another_type_is_a_fault_of_its_row_and_ends_no_member(
+    tracking: object, scene: BarScene
+) -> None:
+    menu = menus.DOCUMENT | {"ingredients": [{"name": "Gin", "unit": "ml", "tracking": tracking}]}
+    uploaded = await scene.merchant.post(
+        f"/bars/{scene.bar.slug}/menu-imports", content=json.dumps(menu).encode()
+    )
+    assert [error["column"] for error in uploaded["errors"]] == ["/ingredients/0/tracking"]
+
+
+async def test_a_command_that_no_member_could_read_is_never_written(member: OpenMember) -> None:
+    backend = Backend(
+        node=member.node, queries=member.database.queries, clock=SystemClock(), ids=Uuid7Source()
+    )
+    with pytest.raises(MalformedCommand):
+        await backend.propose(None, CreateTable(bar_id="", name=5, code_key=""))
+    await member.node.read_barrier(timeout_s=10)
+
+
+async def test_an_archive_that_unpacks_to_more_than_an_entry_may_hold_is_refused(
+    scene: BarScene,
+) -> None:
+    assert IMPORT_BYTES_MAX + RaftConfig(id=1).inflight_bytes_max < FRAME_BYTES_MAX
+    drink = {"@type": "Recipe", "description": "🍸" * DESCRIPTION_LENGTH_MAX}
+    files = {
+        f"cocktails/{n}/data.json": json.dumps(drink | {"name": f"D{n}"}).encode()
+        for n in range(IMPORT_BYTES_MAX // (4 * DESCRIPTION_LENGTH_MAX) + 1)
+    }
+    refused = await scene.merchant.post(
+        f"/bars/{scene.bar.slug}/menu-imports", content=menus.archive(files), status=422
+    )
+    assert "more than 6 MiB" in refused["detail"]
+
+
+@pytest.mark.parametrize("name", ["menu_table", "menu_json", "recipe_json"])
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_a_damaged_file_is_refused_or_becomes_a_menu_that_is_stored_and_exported(
+    name: str, seed: int, scene: BarScene
+) -> None:
+    owner, chance = scene.other_merchant, random.Random(f"{name} {seed}")
+    bar = f"/bars/{(await open_bar(owner)).slug}"
+    for _ in range(UPLOADS_A_SEED):
+        file = damaged(PARSERS[name].samples, chance)
+        uploaded = await owner.send("POST", f"{bar}/menu-imports", content=file)
+        assert uploaded.status_code < 500, file
+        if uploaded.is_success:
+            commit = f"{bar}/menu-imports/{uploaded.json()['id']}/commit"
+            assert (await owner.send("POST", commit)).status_code < 500, file
+    for path in ("menu", "menu-export", "menu-export?format=csv", "products"):
+        assert (await owner.send("GET", f"{bar}/{path}")).status_code == 200

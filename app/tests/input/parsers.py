@@ -1,0 +1,257 @@
+"""Every parser of the node that reads what somebody else wrote, with good input and its refusals.
+
+A new one gets a line in PARSERS, and is then tried with damaged input and with input that is long.
+"""
+
+import json
+import os
+import zipfile
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any, Final
+
+import menu_samples as menus
+import msgspec
+
+from bitebyte.api import hot_orders
+from bitebyte.api.http import codings, cookies, entity_tags
+from bitebyte.api.http.idempotency import parse_idempotency_key
+from bitebyte.api.http.if_match import parse_if_match
+from bitebyte.api.http.route import BODY_BYTES_MAX
+from bitebyte.api.http.strict_json import parse_json
+from bitebyte.api.routes.orders import OrderRequest
+from bitebyte.api.schemas.fields import INPUT_CHARACTERS_MAX
+from bitebyte.api.wire.http_protocol import HEAD_BYTES_MAX
+from bitebyte.backup import formats
+from bitebyte.backup.errors import BackupDamaged, BackupTooNew
+from bitebyte.cli.stocktake_sheet import Measured, Shelved, Stock, read_sheet
+from bitebyte.domain.codec import CodecError
+from bitebyte.domain.goods.barcodes import BarcodeError, parse_barcode
+from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
+from bitebyte.domain.kernel.names import TextError, clean_email, clean_slug, clean_text
+from bitebyte.domain.measures.ingredient_text import split_ingredient
+from bitebyte.domain.measures.reading import MeasureRefused, parse_stated_sizes, read_measure
+from bitebyte.domain.menu.search import search_words
+from bitebyte.domain.menu_files.lines import ReadOptions
+from bitebyte.domain.menu_files.reader import ParsedMenu
+from bitebyte.domain.menu_files.reading import choose_format
+from bitebyte.domain.menu_files.sheet_workbook import MARK
+from bitebyte.domain.menu_files.sheets import SheetError
+from bitebyte.domain.money.currencies import PriceError, parse_price
+from bitebyte.domain.people.tables import CreateTable
+from bitebyte.home.join_code import BadCode, Code, parse_code
+from bitebyte.node.envelope import UnknownEntry, is_garbled, open_envelope, open_traced, seal
+from bitebyte.raft import confchange
+from bitebyte.raft.messages import MsgApp, MsgProp
+from bitebyte.raft.types import ConfState, Entry
+from bitebyte.repository import snapshot_format
+from bitebyte.repository.cursors import NameCursor, decode_cursor, encode_cursor
+from bitebyte.repository.errors import InvalidCursor, SnapshotDamaged
+from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.outbound.public_client import AddressForbidden, PublicClient
+from bitebyte.service.tabs.payment_codes import clean_iban
+from bitebyte.transport import frames
+from bitebyte.transport.addresses import format_address, parse_address
+
+SEEDS: Final = range(int(os.environ.get("BITEBYTE_FUZZ_SEEDS", "1")))
+
+ID: Final = "01890000-0000-7000-8000-000000000000"
+
+
+@dataclass(frozen=True)
+class Parser:
+    """`read` returns, or raises one of `refusals`, for anything of up to `bytes_max`."""
+
+    read: Callable[[bytes], Any]
+    samples: tuple[bytes, ...]
+    refusals: tuple[type[Exception], ...] = ()
+    bytes_max: int = MENU_FILE_BYTES_MAX
+
+    def outcome(self, data: bytes) -> Any:
+        """What was read, or the refusal, whose text can be sent."""
+        try:
+            return self.read(data)
+        except self.refusals as refusal:
+            str(refusal).encode()
+            return refusal
+
+
+def _of_field(read: Callable[[str], Any], *samples: str, refusal: Any = None) -> Parser:
+    return Parser(
+        lambda data: read(data.decode(errors="replace")),
+        _encoded(*samples),
+        (refusal,) if refusal else (),
+        INPUT_CHARACTERS_MAX,
+    )
+
+
+def _of_header(read: Callable[[str], Any], *samples: str) -> Parser:
+    return Parser(
+        lambda data: read(data.decode("latin-1")), _encoded(*samples), (Denied,), HEAD_BYTES_MAX
+    )
+
+
+def _encoded(*samples: Any) -> tuple[bytes, ...]:
+    return tuple((one if isinstance(one, str) else json.dumps(one)).encode() for one in samples)
+
+
+def read_menu(data: bytes) -> ParsedMenu:
+    """As an upload is read. What it says can be written to the log, and read from there."""
+    parsed = choose_format(data).parse(data, currency="EUR", options=ReadOptions())
+    assert parsed.products or parsed.errors
+    msgspec.msgpack.decode(msgspec.msgpack.encode(parsed), type=ParsedMenu)
+    return parsed
+
+
+def _read_order_both_ways(body: bytes) -> None:
+    """What the short way takes, the long way takes, and reads the same."""
+    lines = hot_orders.decode_lines(body)
+    if lines is not None:
+        asked = OrderRequest.model_validate(parse_json(body)).lines
+        assert [(one.product_id, one.quantity, one.note) for one in asked] == [
+            (one.product_id, one.quantity, one.note) for one in lines
+        ]
+
+
+def _read_cookies(header: str) -> None:
+    cookies.devices_of(header, is_secure=False)
+    index = cookies.index_of_cookie(cookies.cookie_value(header, cookies.INDEX_COOKIE) or "", 1)
+    assert 0 <= index <= cookies.INDEX_MAX
+
+
+def _read_address(text: str) -> None:
+    host, port = parse_address(text)
+    assert 0 < port < 2**16
+    format_address(host, port)
+
+
+def _read_frame(payload: bytes) -> list[frames.Frame]:
+    return frames.FrameReader().feed(len(payload).to_bytes(frames.LENGTH_BYTES) + payload)
+
+
+def _read_entry(data: bytes) -> None:
+    is_garbled(Entry(1, 1, data))
+    open_traced(Entry(1, 1, data))
+    open_envelope(data)
+
+
+_ORDER: Final = {"lines": [{"product_id": ID, "quantity": 2, "note": "no ice"}] * 2}
+_RECIPE_FILE: Final = {"cocktails/daiquiri/recipe.json": _encoded(menus.RECIPE)[0]}
+_CELLS: Final = [{"name": "Menu", "rows": [["product", "price"], ["Pils", "3"]], "dates": [[1, 1]]}]
+_GIN: Final = Shelved(ID, "Gin", "ml", "exact", Stock(Measured("1", "l", 1_000_000, "ul")))
+_ENTRY: Final = seal(1, 2, CreateTable(bar_id=ID, name="Window", code_key="00"))
+_FRAMES: Final = (
+    frames.Hello(1, 2, 3, "node-1", "0.1.0", "127.0.0.1:1"),
+    frames.Messages(
+        (
+            MsgApp(to=1, sender=2, term=3, prev_index=4, prev_term=3, entries=(Entry(3, 5, b"x"),)),
+            MsgProp(to=1, sender=2, term=3, proposals=(b"a",)),
+        )
+    ),
+    frames.StatusReport(3, 2, 1, "0.1.0", checkpoint=frames.CheckpointReport(1, "", {"a": "b"})),
+    frames.SnapshotBegin(1, 2, 1, ConfState(voters=(1, 2)), b"hash", 3, 1),
+)
+_CHANGE: Final = confchange.ConfChange(
+    (confchange.SingleChange(confchange.ChangeKind.ADD_VOTER, 2),)
+)
+_TABLE: Final = snapshot_format.TableStart("bars", {"id": "uuid"})
+_SEGMENT: Final = formats.SegmentName(1, 5, 5)
+_BAD_BACKUP: Final = (BackupDamaged, BackupTooNew)
+
+PARSERS: Final[dict[str, Parser]] = {
+    # Files
+    "menu_table": Parser(read_menu, _encoded(menus.TABLE, menus.PRICE_LIST)),
+    "menu_code_page": Parser(
+        read_menu, (menus.TABLE.encode("cp1252"), menus.TABLE.encode("utf-16"))
+    ),
+    "menu_cells": Parser(lambda data: read_menu(MARK + data), _encoded(_CELLS)),
+    "menu_json": Parser(read_menu, _encoded(menus.DOCUMENT, menus.DRINKS)),
+    "recipe_json": Parser(read_menu, _encoded(menus.RECIPE, menus.OTHER_RECIPES)),
+    "recipe_page": Parser(read_menu, _encoded(menus.PAGE, menus.MARKED_PAGE)),
+    "recipe_archive": Parser(
+        read_menu, (menus.archive(_RECIPE_FILE), menus.archive(_RECIPE_FILE, zipfile.ZIP_STORED))
+    ),
+    "stocktake_sheet": Parser(
+        lambda data: read_sheet(data, [_GIN]),
+        _encoded("Item;On hand (ml);unit\nGin;1 1/2;l\n", "ingredient,amount\nGin,2.5 cl\n"),
+        (SheetError,),
+    ),
+    # Fields
+    "amount": _of_field(
+        lambda text: read_measure(text, ingredient="lime juice"),
+        *("1 1/2 oz (45 ml)", "2-3 dashes", "juice of ½", "1,5 cl", "两盎司半", "2 x 33cl"),
+        refusal=MeasureRefused,
+    ),
+    "sizes": _of_field(parse_stated_sizes, "shot:4 cl; part:1 oz", refusal=MeasureRefused),
+    "recipe_line": _of_field(
+        split_ingredient, "• 2 oz/60 ml rum (optional), to top", "金酒 45毫升"
+    ),
+    "price": _of_field(
+        lambda text: parse_price(text, "EUR"), "EUR 1.999,00", "14.–", "3€50", refusal=PriceError
+    ),
+    "barcode": _of_field(parse_barcode, "4 006381 333931", "96385074", refusal=BarcodeError),
+    "name": _of_field(lambda text: clean_text(text, length_max=120), "Crème", refusal=TextError),
+    "email": _of_field(clean_email, "ada@example.org", refusal=TextError),
+    "slug": _of_field(clean_slug, "night-owl", refusal=TextError),
+    "iban": _of_field(clean_iban, "DE89 3704 0044 0532 0130 00", refusal=ValueError),
+    "search": _of_field(search_words, "Piña colada 莫吉托"),
+    "url": _of_field(
+        PublicClient().parse,  # looks at the form only, and calls nobody
+        *("https://example.org:8443/a?b=c", "https://[::1]/"),
+        refusal=AddressForbidden,
+    ),
+    "cursor": _of_field(
+        lambda text: decode_cursor(text, NameCursor, "bars"),
+        encode_cursor(NameCursor("bars", "gin", ID)),
+        refusal=InvalidCursor,
+    ),
+    "join_code": _of_field(
+        parse_code, str(Code("127.0.0.1", 1, b"f" * 8, b"s" * 4)), refusal=BadCode
+    ),
+    # HTTP
+    "strict_json": Parser(parse_json, _encoded(_ORDER), (Denied,), BODY_BYTES_MAX),
+    "short_way": Parser(_read_order_both_ways, _encoded(_ORDER), (), hot_orders.BODY_BYTES_MAX),
+    "if_match": _of_header(parse_if_match, '"3"', 'W/"3-gzip" , "4"'),
+    "if_none_match": _of_header(lambda text: entity_tags.is_known(text, '"a"'), '"a", W/"b"'),
+    "accept_encoding": _of_header(lambda text: codings.takes(text, "gzip"), "br, gzip;q=0.0"),
+    "idempotency_key": _of_header(parse_idempotency_key, ID),
+    "cookie": _of_header(_read_cookies, f"bitebyte_index=1.17; bitebyte_device={'a' * 64}"),
+    # Between members, and from disks
+    "peer_address": _of_field(_read_address, "node-1:7000", "[::1]:1", refusal=ValueError),
+    "peer_frame": Parser(
+        _read_frame,
+        tuple(frames.encode_frame(frame)[frames.LENGTH_BYTES :] for frame in _FRAMES),
+        (frames.FrameError,),
+    ),
+    "log_entry": Parser(_read_entry, (_ENTRY,), (UnknownEntry, CodecError)),
+    "change_of_members": Parser(
+        confchange.decode_change,
+        (confchange.encode_change(_CHANGE),),
+        (confchange.ConfChangeUnreadable,),
+    ),
+    "snapshot_piece": Parser(
+        lambda data: snapshot_format.decode_piece(data, 0),
+        (snapshot_format.encode_piece(snapshot_format.PieceKind.ROWS, 0, b"rows"),),
+        (SnapshotDamaged,),
+    ),
+    "snapshot_table": Parser(
+        lambda data: snapshot_format.decode_payload(data, snapshot_format.TableStart),
+        (snapshot_format.encode_payload(_TABLE),),
+        (SnapshotDamaged,),
+    ),
+    "backup_header": Parser(
+        lambda data: formats.decode(data, formats.StoreHeader, "header"),
+        (formats.encode(formats.StoreHeader(key="sealed")),),
+        _BAD_BACKUP,
+    ),
+    "backup_part": Parser(
+        lambda data: list(formats.split_pieces(data, "part")),
+        (formats.join_pieces([b"one", b"two"]),),
+        _BAD_BACKUP,
+    ),
+    "backup_log": Parser(
+        lambda data: formats.decode_segment(data, _SEGMENT),
+        (formats.encode_segment(1, (Entry(3, 5, _ENTRY),)),),
+        _BAD_BACKUP,
+    ),
+}

@@ -1,0 +1,75 @@
+"""Whatever a parser is given, it reads it or refuses it by name.
+
+BITEBYTE_FUZZ_SEEDS says how many seeds are tried. A failure has its seed in the name of the test.
+"""
+
+import json
+import random
+import unicodedata
+
+import menu_samples as menus
+import pytest
+from damage import damaged, stretched
+from parsers import PARSERS, SEEDS, read_menu
+
+from bitebyte.domain.kernel.normal_forms import normalize
+
+DAMAGED_A_SEED = 500
+STRETCHED_A_SEED = 3
+STRETCHED_BYTES = 120_000
+"""A table's cell may be that long. What is quadratic takes minutes for it."""
+
+
+@pytest.mark.parametrize("name", PARSERS)
+def test_the_samples_are_good_input(name: str) -> None:
+    for sample in PARSERS[name].samples:
+        assert not getattr(PARSERS[name].read(sample), "errors", ())
+
+
+@pytest.mark.parametrize("name", PARSERS)
+@pytest.mark.parametrize("seed", SEEDS)
+def test_damaged_input_is_read_or_refused(name: str, seed: int) -> None:
+    parser, chance = PARSERS[name], random.Random(f"{name} {seed}")
+    for _ in range(DAMAGED_A_SEED):
+        parser.outcome(damaged(parser.samples, chance))
+
+
+@pytest.mark.timeout(30)
+@pytest.mark.parametrize("name", PARSERS)
+@pytest.mark.parametrize("seed", SEEDS)
+def test_no_run_of_one_thing_makes_a_parser_hang(name: str, seed: int) -> None:
+    parser, chance = PARSERS[name], random.Random(f"{name} {seed}")
+    for _ in range(STRETCHED_A_SEED):
+        head, run, tail = stretched(parser.samples, chance)
+        parser.outcome(head + run * (min(parser.bytes_max, STRETCHED_BYTES) // len(run)) + tail)
+
+
+def _drink(**fields: object) -> bytes:
+    return json.dumps({"name": "Pils", "price": "3"} | fields).encode()
+
+
+@pytest.mark.parametrize(
+    ("data", "told"),
+    [
+        (b"product,price,ingredient,amount,abv\nGimlet,9,Gin,5 cl\n,,Rum,1 cl,24\n", "same as"),
+        (_drink(other=json.loads("[" * 600 + "]" * 600)), "nested too deeply"),
+        (_drink(hours=[{"\ud800": 1}]), "surrogate"),
+        (b"<![if old]><![what]><p>", "without a recipe"),
+        (b"<p>&#" + b"9" * 5000 + b";</p>", "without a recipe"),
+        (menus.archive({"cocktails/a/data.json": b"{}"}).replace(b"PK\1", b"PK\3\4PK\1"), "unpack"),
+    ],
+    ids=["short row", "nesting", "surrogate", "marked section", "reference", "archive"],
+)
+def test_what_once_ended_a_reader_of_menus_is_a_fault_of_the_file(data: bytes, told: str) -> None:
+    assert told in read_menu(data).errors[0].message
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_long_text_has_the_normal_form_that_unicode_gives_it(seed: int) -> None:
+    chance = random.Random(seed)
+    for _ in range(100):
+        text = "".join(
+            chance.choices("aeÅéṩ한ﬁ\u1112\u1161\u0301\u0316\u0323\u0344\u0f73\uff9e", k=300)
+        )
+        for form in ("NFC", "NFKD"):
+            assert normalize(form, text) == unicodedata.normalize(form, text)
