@@ -7,7 +7,7 @@ everybody else has to be refused, which is tried with every one of them:
     "create_table": Access(OWNER, {"name": "Table {new}"}),   # with a body
 
 `{new}` stands for a number that no other call has. Names of path parameters (`{order_id}`) stand
-for things of the scene's bar and of its customer, which `thing_ids` in `test_api_access.py` makes.
+for things of the scene's bar and of its customer, which `make_things` in `api_operations.py` makes.
 """
 
 import enum
@@ -185,7 +185,7 @@ MATRIX: Final[dict[str, Access]] = {
     "list_webhooks": Access(OWNER, refusals=BARTENDER_REFUSED),
     "add_webhook": Access(
         OWNER,
-        {"url": "http://127.0.0.1:9/{new}", "events": ["order.placed"]},
+        {"url": "{own_url}/{new}", "events": ["order.placed"]},
         refusals=BARTENDER_REFUSED,
     ),
     "change_webhook": Access(OWNER, {"is_on": False}, refusals=BARTENDER_REFUSED),

@@ -1,61 +1,41 @@
 """Who may do what: every route of the OpenAPI document, tried by everybody (`access_matrix.py`)."""
 
+import dataclasses
 import re
-from dataclasses import dataclass
-from typing import Any
+from collections.abc import AsyncIterator
 
 import pytest
-from access_matrix import ELSEWHERE, MATRIX, Access, Who
+from access_matrix import ELSEWHERE, MATRIX, PUBLIC, Access, Who
+from api_operations import OPERATIONS, UNKNOWN_ID, call, make_things
 from api_scene import (
+    PASSWORD,
     BarScene,
     Http,
     device,
     hire,
-    new_number,
-    order,
     set_up_table,
     sign_in,
     sign_up,
     sit_down,
 )
-from tab_counter import Counter
 
-from bitebyte.api.openapi import openapi_document
+from bitebyte.service.kernel.clock import SystemClock
+from bitebyte.service.people.sessions import SESSION_LIFETIME_MS
 
 pytestmark = pytest.mark.anyio
 
-UNKNOWN_ID = "01890000-0000-7000-8000-000000000000"
+BARTENDER = {"role": "bartender"}
 
 
-@dataclass(frozen=True)
-class Operation:
-    """A route as the document describes it."""
+@dataclasses.dataclass(frozen=True)
+class Former:
+    """Who could do more at the scene's bar a moment ago."""
 
-    method: str
-    path: str
-    success: int
-    needs_sign_in: bool
-
-    @property
-    def parameters(self) -> set[str]:
-        """Names of the path parameters."""
-        return set(re.findall(r"{(\w+)}", self.path))
-
-
-def _operations() -> dict[str, Operation]:
-    return {
-        operation["operationId"]: Operation(
-            method.upper(),
-            path.removeprefix("/api/v1"),
-            next(int(status) for status in operation["responses"] if status.startswith("2")),
-            "security" in operation,
-        )
-        for path, operations in openapi_document()["paths"].items()
-        for method, operation in operations.items()
-    }
-
-
-OPERATIONS = _operations()
+    sessions: tuple[Http, ...]
+    """Signed out, ended by a new password, expired, and of a guest who was sent away."""
+    dismissed: Http
+    demoted: Http
+    """An owner who is a bartender now."""
 
 
 def test_every_route_says_who_may_call_it() -> None:
@@ -63,8 +43,8 @@ def test_every_route_says_who_may_call_it() -> None:
     assert not missing, (
         f"Nobody has said who may call {', '.join(missing)}. Add a line to MATRIX in"
         f' app/tests/api/access_matrix.py, for example `"{missing[0]}": Access(STAFF)`, with a'
-        " body if the route takes one. If the path names a new kind of thing, let `thing_ids` in"
-        " test_api_access.py make one."
+        " body if the route takes one. If the path names a new kind of thing, let `make_things` in"
+        " api_operations.py make one."
     )
     gone = sorted((MATRIX.keys() | ELSEWHERE.keys()) - OPERATIONS.keys())
     assert not gone, (
@@ -80,65 +60,47 @@ def test_the_document_tells_which_routes_need_a_sign_in(name: str) -> None:
 
 @pytest.fixture(scope="module")
 async def thing_ids(scene: BarScene, base_url: str) -> dict[str, str]:
-    """By path parameter: a thing of the scene's bar and of its customer."""
-    bar = scene.bar
-    placed = await order(scene.customer, bar.slug, bar.martini)
-    menu = (await scene.merchant.send("GET", f"/bars/{bar.slug}/menu-export")).json()
-    uploaded = await scene.merchant.post(f"/bars/{bar.slug}/menu-imports", menu)
-    await scene.merchant.send(
-        "PATCH",
-        f"/ingredients/{bar.gin}",
-        {"low_stock_threshold": {"amount": "500", "unit": "l"}},
-    )
-    alerts = await scene.merchant.get(f"/bars/{bar.slug}/alerts")
+    return await make_things(scene, base_url)
+
+
+@pytest.fixture(scope="module")
+async def other_ids(scene: BarScene, base_url: str) -> dict[str, str]:
+    """The same of the other merchant's bar."""
+    swapped = {"bar": scene.other_bar, "merchant": scene.other_merchant}
+    people = {"customer": scene.other_customer, "bartender": scene.other_merchant}
+    return await make_things(dataclasses.replace(scene, **swapped, **people), base_url)
+
+
+@pytest.fixture(scope="module")
+async def former(scene: BarScene, base_url: str) -> AsyncIterator[Former]:
+    """Each has used the session just before it ended, so that the node remembers it."""
     async with device(base_url) as client:
-        colleague = await sign_up(Http(client), "customer")
-        await hire(scene.merchant, bar.slug, colleague)
-        table = await set_up_table(scene.merchant, bar.slug)
-        guest = await sit_down(Http(client), bar.slug, table)
-    rejected = await order(scene.customer, bar.slug, bar.martini)
-    await scene.merchant.post(
-        f"/orders/{rejected['id']}/transitions",
-        {"to": "rejected"},
-        headers={"If-Match": '"1"'},
-        status=200,
-    )
-    webhook = await scene.merchant.post(
-        f"/bars/{bar.slug}/webhooks",
-        {"url": "http://127.0.0.1:9/", "events": ["stock.low"]},
-    )
-    notifications = await scene.customer.get("/notifications")
-    await sign_in(scene.customer, scene.customer.account["email"])
-    sessions = await scene.customer.get("/me/sessions")
-    stocktake = await scene.merchant.post(f"/bars/{bar.slug}/stocktakes")
-    counter = Counter(scene, bar)
-    await counter.do("PUT /tab-settings", {"is_on": True})
-    tab = await counter.drink()
-    report = await counter.do("POST /till/reports", {"number": 1, "counted_minor": 0})
-    return {
-        "bar": bar.slug,
-        "tab_id": tab["id"],
-        "receipt_id": (await counter.pay(tab, amount_minor=100))["id"],
-        "report_id": report["id"],
-        "own_url": base_url,
-        "stocktake_id": stocktake["id"],
-        "account_id": colleague.account["id"],
-        "table_id": table["id"],
-        "guest_id": guest.account["id"],
-        "session_id": next(
-            session["id"] for session in sessions["items"] if not session["is_current"]
-        ),
-        "invitation_id": UNKNOWN_ID,
-        "ingredient_id": bar.gin,
-        "product_id": bar.martini,
-        "order_id": placed["id"],
-        "import_id": uploaded["id"],
-        "role": "logo",
-        "alert_id": alerts["items"][0]["id"],
-        "webhook_id": webhook["id"],
-        "subscription_id": UNKNOWN_ID,
-        "notification_id": notifications["items"][0]["id"],
-    }
+        http, bar = Http(client), scene.bar.slug
+        signed_out, overtaken, dismissed, demoted = owners = [
+            await sign_up(http, "customer") for _ in range(4)
+        ]
+        for owner in owners:
+            await hire(scene.merchant, bar, owner, "owner")
+            await owner.get(f"/bars/{bar}/audit")
+        with pytest.MonkeyPatch.context() as patch:
+            then_ms = SystemClock().now_ms() - SESSION_LIFETIME_MS - 1
+            patch.setattr(SystemClock, "now_ms", lambda _: then_ms)
+            expired = await sign_in(http, signed_out.account["email"])
+            await expired.get("/me")
+        blocked = await sit_down(http, bar, await set_up_table(scene.merchant, bar))
+        await blocked.get("/me")
+        elsewhere = await sign_in(http, overtaken.account["email"])
+        passwords = {"current_password": PASSWORD, "new_password": f"{PASSWORD}!"}
+        for who, name, body, ids in (
+            (signed_out, "sign_out", None, {}),
+            (elsewhere, "change_password", passwords, {}),
+            (scene.merchant, "block_guest", None, {"guest_id": blocked.account["id"]}),
+            (scene.merchant, "remove_staff", None, {"account_id": dismissed.account["id"]}),
+            (scene.merchant, "change_staff_role", BARTENDER, {"account_id": demoted.account["id"]}),
+        ):
+            answer = await call(who, OPERATIONS[name], Access(PUBLIC, body), ids | {"bar": bar})
+            assert answer.is_success, answer.text
+        yield Former((signed_out, overtaken, expired, blocked), dismissed, demoted)
 
 
 @pytest.fixture
@@ -157,6 +119,58 @@ def everybody(scene: BarScene, http: Http) -> dict[Who, Http]:
 
 @pytest.mark.parametrize(
     "name",
+    # The events of a bar are open to all, who get what is public of them.
+    sorted({name for name, one in OPERATIONS.items() if one.needs_sign_in} - {"stream_bar_events"}),
+)
+async def test_a_session_that_is_over_opens_no_route_as_a_token_or_as_a_cookie(
+    name: str, former: Former, thing_ids: dict[str, str]
+) -> None:
+    access, ids = MATRIX.get(name, Access(PUBLIC)), thing_ids | {"link_id": UNKNOWN_ID}
+    for over in former.sessions:
+        cookie = {"Cookie": f"bitebyte_session={over.token}"}
+        by_cookie = dataclasses.replace(access, headers=access.headers | cookie)
+        for http, asked in ((over, access), (Http(over.client), by_cookie)):
+            assert (await call(http, OPERATIONS[name], asked, ids)).status_code == 401
+
+
+@pytest.mark.parametrize("name", sorted(MATRIX.keys() & OPERATIONS.keys()))
+async def test_a_session_from_before_keeps_no_right_that_has_ended(
+    name: str, former: Former, thing_ids: dict[str, str]
+) -> None:
+    access = MATRIX[name]
+    for http, now in ((former.dismissed, Who.OTHER_MERCHANT), (former.demoted, Who.BARTENDER)):
+        if now not in access.may:
+            answer = await call(http, OPERATIONS[name], access, thing_ids)
+            assert answer.status_code == access.status_for(now, 0)
+
+
+def _things_named(name: str) -> set[str]:
+    return set(re.findall(r"{(\w+_id)}", f"{OPERATIONS[name].path} {MATRIX[name].body}"))
+
+
+@pytest.mark.parametrize(
+    ("name", "thing"),
+    sorted(
+        (name, thing)
+        for name in MATRIX.keys() & OPERATIONS.keys()
+        if "bar" in OPERATIONS[name].parameters
+        for thing in _things_named(name)
+    ),
+)
+async def test_a_thing_of_another_bar_does_not_exist_below_ones_own_check_23(
+    name: str, thing: str, scene: BarScene, thing_ids: dict[str, str], other_ids: dict[str, str]
+) -> None:
+    told = []
+    for named in (thing_ids[thing], UNKNOWN_ID):
+        ids = other_ids | {thing: named}
+        answer = await call(scene.other_merchant, OPERATIONS[name], MATRIX[name], ids)
+        body = answer.text.replace(named, "").replace(answer.headers["X-Request-Id"], "")
+        told.append((answer.status_code, body))
+    assert told[0] == told[1]
+
+
+@pytest.mark.parametrize(
+    "name",
     # What takes a thing away comes last: the others need it.
     sorted(
         MATRIX.keys() & OPERATIONS.keys(),
@@ -169,11 +183,11 @@ async def test_only_those_who_may_can_call_check_21(
     operation, access = OPERATIONS[name], MATRIX[name]
     assert set(everybody) == set(Who)
     unknown = operation.parameters - thing_ids.keys()
-    assert not unknown, f"let `thing_ids` make something that {unknown} can name"
+    assert not unknown, f"let `make_things` make something that {unknown} can name"
     seen = dict[Who, int]()
     # Those who are refused come first: what the others do must not be the reason.
     for who in sorted(Who, key=lambda who: who in access.may):
-        answer = await _call(everybody[who], operation, access, thing_ids)
+        answer = await call(everybody[who], operation, access, thing_ids)
         seen[who] = answer.status_code
         if answer.status_code == 404:
             assert answer.json()["code"].endswith("_not_found")
@@ -196,32 +210,9 @@ async def test_what_is_hidden_looks_like_what_does_not_exist_checks_22_23(
     # What a picture is for is no secret of the bar.
     nothing = dict.fromkeys(thing_ids, UNKNOWN_ID) | {n: thing_ids[n] for n in ("role", "own_url")}
     answers = [
-        await _call(scene.other_merchant, OPERATIONS[name], MATRIX[name], ids)
+        await call(scene.other_merchant, OPERATIONS[name], MATRIX[name], ids)
         for ids in (thing_ids, nothing)
     ]
     hidden, missing = (answer.json() for answer in answers)
     del hidden["request_id"], missing["request_id"]
     assert hidden == missing
-
-
-async def _call(http: Http, operation: Operation, access: Access, ids: dict[str, str]) -> Any:
-    values = {**ids, "new": str(new_number())}
-    return await http.send(
-        operation.method,
-        _filled(operation.path, values),
-        _filled(access.body, values),
-        headers=_filled(access.headers, values),
-    )
-
-
-def _filled(template: Any, values: dict[str, str]) -> Any:
-    """The template with its placeholders filled in."""
-    if isinstance(template, str):
-        for name, value in values.items():
-            template = template.replace(f"{{{name}}}", value)
-        return template
-    if isinstance(template, dict):
-        return {key: _filled(value, values) for key, value in template.items()}
-    if isinstance(template, list):
-        return [_filled(item, values) for item in template]
-    return template

@@ -1,0 +1,145 @@
+"""The routes as the OpenAPI document has them, and things for their paths to name."""
+
+import re
+from dataclasses import dataclass
+from typing import Any
+
+from access_matrix import Access
+from api_scene import (
+    BarScene,
+    Http,
+    device,
+    hire,
+    new_number,
+    order,
+    set_up_table,
+    sign_in,
+    sign_up,
+    sit_down,
+)
+from tab_counter import Counter
+
+from bitebyte.api.openapi import openapi_document
+
+DOCUMENT = openapi_document()
+UNKNOWN_ID = "01890000-0000-7000-8000-000000000000"
+
+
+@dataclass(frozen=True)
+class Operation:
+    """A route as the document describes it."""
+
+    method: str
+    path: str
+    success: int
+    needs_sign_in: bool
+    described: dict[str, Any]
+
+    @property
+    def parameters(self) -> set[str]:
+        """Names of the path parameters."""
+        return set(re.findall(r"{(\w+)}", self.path))
+
+
+def _operations() -> dict[str, Operation]:
+    return {
+        operation["operationId"]: Operation(
+            method.upper(),
+            path.removeprefix("/api/v1"),
+            next(int(status) for status in operation["responses"] if status.startswith("2")),
+            "security" in operation,
+            operation,
+        )
+        for path, operations in DOCUMENT["paths"].items()
+        for method, operation in operations.items()
+    }
+
+
+OPERATIONS = _operations()
+
+
+async def make_things(scene: BarScene, base_url: str) -> dict[str, str]:
+    """By path parameter: a thing of the scene's bar and of its customer."""
+    bar = scene.bar
+    placed = await order(scene.customer, bar.slug, bar.martini)
+    menu = (await scene.merchant.send("GET", f"/bars/{bar.slug}/menu-export")).json()
+    uploaded = await scene.merchant.post(f"/bars/{bar.slug}/menu-imports", menu)
+    await scene.merchant.send(
+        "PATCH",
+        f"/ingredients/{bar.gin}",
+        {"low_stock_threshold": {"amount": "500", "unit": "l"}},
+    )
+    alerts = await scene.merchant.get(f"/bars/{bar.slug}/alerts")
+    async with device(base_url) as client:
+        colleague = await sign_up(Http(client), "customer")
+        await hire(scene.merchant, bar.slug, colleague)
+        table = await set_up_table(scene.merchant, bar.slug)
+        guest = await sit_down(Http(client), bar.slug, table)
+    rejected = await order(scene.customer, bar.slug, bar.martini)
+    await scene.merchant.post(
+        f"/orders/{rejected['id']}/transitions",
+        {"to": "rejected"},
+        headers={"If-Match": '"1"'},
+        status=200,
+    )
+    webhook = await scene.merchant.post(
+        f"/bars/{bar.slug}/webhooks",
+        {"url": base_url, "events": ["stock.low"]},
+    )
+    notifications = await scene.customer.get("/notifications")
+    await sign_in(scene.customer, scene.customer.account["email"])
+    sessions = await scene.customer.get("/me/sessions")
+    invitation = await scene.merchant.post(f"/bars/{bar.slug}/invitations", {})
+    stocktake = await scene.merchant.post(f"/bars/{bar.slug}/stocktakes")
+    counter = Counter(scene, bar)
+    await counter.do("PUT /tab-settings", {"is_on": True})
+    tab = await counter.drink()
+    report = await counter.do("POST /till/reports", {"number": 1, "counted_minor": 0})
+    return {
+        "bar": bar.slug,
+        "tab_id": tab["id"],
+        "receipt_id": (await counter.pay(tab, amount_minor=100))["id"],
+        "report_id": report["id"],
+        "own_url": base_url,
+        "stocktake_id": stocktake["id"],
+        "account_id": colleague.account["id"],
+        "table_id": table["id"],
+        "guest_id": guest.account["id"],
+        "session_id": next(
+            session["id"] for session in sessions["items"] if not session["is_current"]
+        ),
+        "invitation_id": invitation["id"],
+        "ingredient_id": bar.gin,
+        "product_id": bar.martini,
+        "order_id": placed["id"],
+        "import_id": uploaded["id"],
+        "role": "logo",
+        "alert_id": alerts["items"][0]["id"],
+        "webhook_id": webhook["id"],
+        "subscription_id": UNKNOWN_ID,
+        "notification_id": notifications["items"][0]["id"],
+    }
+
+
+async def call(http: Http, operation: Operation, access: Access, ids: dict[str, str]) -> Any:
+    """The answer to the call that `access` describes, about the things that `ids` names."""
+    values = {**ids, "new": str(new_number())}
+    return await http.send(
+        operation.method,
+        filled(operation.path, values),
+        filled(access.body, values),
+        headers=filled(access.headers, values),
+    )
+
+
+def filled(template: Any, values: dict[str, str]) -> Any:
+    """The template with its placeholders filled in."""
+    if isinstance(template, str):
+        for name, value in values.items():
+            template = template.replace(f"{{{name}}}", value)
+        return template
+    if isinstance(template, dict):
+        return {key: filled(value, values) for key, value in template.items()}
+    if isinstance(template, list):
+        return [filled(item, values) for item in template]
+    return template

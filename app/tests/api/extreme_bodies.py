@@ -1,0 +1,82 @@
+"""Bodies that a route's description allows, with values at the edges of what it allows."""
+
+import random
+from typing import Any, Final
+
+from api_operations import DOCUMENT
+
+TEXTS: Final = (
+    "=1+1",
+    'a;@b,"c"',
+    "<img src=x onerror=alert(1)>",
+    "'); DROP TABLE bars; --",
+    "%s {0} \\u0000",
+    "a\r\nBcc: b",
+    "\u200b",
+    "ß ǆ İ ﷺ",
+    "-",
+)
+FILLERS: Final = "x🍸ﷺ\u0344"
+"""Text is as long as it may be of one of these. The last two grow when they are normalised."""
+
+_AMOUNTS: Final = ("1", "0", "-1", "0.000001", "1000000", "999999999", "9" * 30)
+_BY_NAME: Final = {
+    "amount": _AMOUNTS,
+    "price": _AMOUNTS,
+    "unit": ("ml", "l", "g", "piece", "bottle"),
+    "ingredient": ("Gin", "Tonic", *TEXTS),
+    "from": ("00:00", "23:59"),
+    "until": ("00:00", "23:59"),
+}
+_TIMES: Final = ("0001-01-01T00:00:00+23:59", "1970-01-01T00:00:00Z", "9999-12-31T23:59:59-23:59")
+_DAYS: Final = ("0001-01-01", "1969-12-31", "2026-02-28", "9999-12-31")
+
+
+class Extremes:
+    """Draws values. Where a field names a thing, it is one of `ids`."""
+
+    def __init__(self, chance: random.Random, ids: dict[str, str]) -> None:
+        self._chance = chance
+        self._ids = ids
+
+    def value(self, schema: dict[str, Any], name: str = "") -> Any:
+        pick = self._chance.choice
+        if "$ref" in schema:
+            return self.value(
+                DOCUMENT["components"]["schemas"][schema["$ref"].split("/")[-1]], name
+            )
+        if "anyOf" in schema:
+            return self.value(pick(schema["anyOf"]), name)
+        if "enum" in schema or "const" in schema:
+            return pick(schema.get("enum") or [schema["const"]])
+        match schema.get("type"):
+            case "object":
+                return {
+                    field: self.value(part, field)
+                    for field, part in schema.get("properties", {}).items()
+                    if field in schema.get("required", ()) or self._chance.random() < 0.3
+                }
+            case "array":
+                count = max(schema.get("minItems", 0), pick((0, 1, 1, 2)))
+                return [self.value(schema["items"], name) for _ in range(count)]
+            case "integer":
+                least, most = schema.get("minimum", -(2**64)), schema.get("maximum", 2**64)
+                return int(pick((least, most, min(most, max(least, pick((0, 1, 2, 100)))))))
+            case "boolean":
+                return pick((True, False))
+            case "string":
+                return self._text(schema, name)
+        return None
+
+    def _text(self, schema: dict[str, Any], name: str) -> str:
+        pick = self._chance.choice
+        if schema.get("format") == "uuid":
+            kinds = [kind for kind in self._ids if kind in name]
+            return self._ids[kinds[0] if kinds else "ingredient_id"]
+        if schema.get("format") == "date-time":
+            return pick(_TIMES)
+        if schema.get("format") == "date" or name.endswith("_day"):
+            return pick(_DAYS)
+        longest = pick(FILLERS) * schema.get("maxLength", 300)
+        usual = (*_BY_NAME.get(name, ()), *schema.get("examples", ()))
+        return pick(usual if usual and self._chance.random() < 0.9 else (*TEXTS, longest, longest))

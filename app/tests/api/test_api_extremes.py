@@ -1,0 +1,70 @@
+"""No request that a route's description allows is answered with 500, or ends a member.
+
+Unlike Schemathesis (e2e/long), this names things that exist, so that commands get as far as the
+database, and what they leave is read by every other route.
+"""
+
+import random
+from typing import Any
+
+import pytest
+from access_matrix import MATRIX
+from api_operations import OPERATIONS, filled, make_things
+from api_scene import new_number, stocked
+from extreme_bodies import Extremes
+from parsers import SEEDS
+
+from bitebyte.main import OpenMember
+
+pytestmark = pytest.mark.anyio
+
+LEFT_OUT = {
+    *("add_webhook", "change_webhook", "deliver_test_event", "add_push_subscription"),
+    *("set_payment_provider", "change_password", "delete_account"),
+    *("offer_second_factor", "end_second_factor"),
+}
+"""What makes the node call an address, and what only hashes a wrong password."""
+
+TRIED = sorted(name for name in MATRIX.keys() - LEFT_OUT if OPERATIONS[name].method != "DELETE")
+ROUNDS_A_SEED = 4
+
+
+def _request(name: str, extremes: Extremes, chance: random.Random, ids: dict[str, str]) -> Any:
+    described, usual = OPERATIONS[name].described, filled(MATRIX[name].body, ids)
+    content = described.get("requestBody", {}).get("content", {})
+    body = extremes.value(content.get("application/json", {}).get("schema", {}))
+    if isinstance(body, dict) and isinstance(usual, dict) and chance.random() < 0.5:
+        body |= usual
+    query = {
+        one["name"]: extremes.value(one["schema"], one["name"])
+        for one in described.get("parameters", ())
+        if one["in"] == "query" and (one.get("required") or chance.random() < 0.4)
+    }
+    return body, {key: value for key, value in query.items() if value is not None}
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_values_at_the_edges_are_taken_or_refused(
+    seed: int, base_url: str, member: OpenMember
+) -> None:
+    chance = random.Random(seed)
+    async with stocked(base_url) as scene:
+        ids = await make_things(scene, base_url)
+        extremes, taken = Extremes(chance, ids), 0
+        names = chance.sample(
+            TRIED, counts=[ROUNDS_A_SEED] * len(TRIED), k=ROUNDS_A_SEED * len(TRIED)
+        )
+        for name in names:
+            operation, number = OPERATIONS[name], str(new_number())
+            body, query = _request(name, extremes, chance, ids | {"new": number})
+            headers = {"Idempotency-Key": f"extreme-{number}"}
+            if "If-Match" in MATRIX[name].headers:
+                headers["If-Match"] = "*"
+            answer = await scene.merchant.send(
+                operation.method, filled(operation.path, ids), body, params=query, headers=headers
+            )
+            assert answer.status_code != 500, (answer.text, name, query, body)
+            taken += answer.is_success and body is not None
+        # A busy machine may answer 503 above; a member that has ended stores nothing any more.
+        await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=60)
+    assert taken >= 20, "so few bodies are taken that little is tried"
