@@ -1,0 +1,75 @@
+"""The pages on security name tests that exist, and leave no requirement out."""
+
+import os
+import re
+import subprocess
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[3]
+
+LEVEL_2 = {
+    1: (2, 9, 11, 3, 2),
+    2: (3, 3, 4, 1),
+    3: (0, 2, 4, 6, 5, 0, 2),
+    4: (3, 1, 2, 4),
+    5: (1, 3, 2, 3),
+    6: (3, 12, 4, 4, 5, 3, 0, 4),
+    7: (3, 4, 2, 5, 2, 2),
+    8: (2, 3, 1, 1),
+    9: (3, 4),
+    10: (2, 2, 4, 11, 5, 2, 3),
+    11: (2, 3, 3, 4, 1, 1),
+    12: (3, 2, 4),
+    13: (1, 5, 2, 5),
+    14: (2, 4, 3),
+    15: (3, 3, 7),
+    16: (1, 5, 4, 3, 3),
+    17: (1, 4, 2),
+}
+"""Of ASVS 5.0.0, by chapter: how many requirements of each section are of level 1 or 2. They are
+its first."""
+
+
+def page(name: str) -> str:
+    return (ROOT / "docs" / name).read_text(encoding="utf-8")
+
+
+@pytest.mark.parametrize("name", ["security.md", "asvs.md"])
+def test_every_test_that_a_page_names_exists(name: str) -> None:
+    files = [*ROOT.glob("app/tests/**/test_*.py"), *ROOT.glob("e2e/tests/test_*.py")]
+    defined = {test for file in files for test in re.findall(r"def (\w+)", file.read_text("utf-8"))}
+    named = set(re.findall(r"`(test_\w+)`", page(name)))
+    assert named
+    assert not named - defined
+
+
+def test_every_requirement_of_level_2_stands_once() -> None:
+    cells = " ".join(re.findall(r"^\| (\d[^|]*)", page("asvs.md"), re.MULTILINE))
+    listed = [
+        (int(chapter), int(section), number)
+        for chapter, section, first, last in re.findall(r"(\d+)\.(\d+)\.(\d+)(?:–(\d+))?", cells)
+        for number in range(int(first), int(last or first) + 1)
+    ]
+    assert sorted(listed) == [
+        (chapter, section, number + 1)
+        for chapter, counts in LEVEL_2.items()
+        for section, count in enumerate(counts, 1)
+        for number in range(count)
+    ]
+    assert f"the {len(listed)} requirements" in page("asvs.md")
+
+
+def test_the_command_for_more_seeds_runs_one_of_the_last() -> None:
+    (command,) = re.findall(r"```sh\n(.+)\n```", page("security.md"))
+    ran = subprocess.run(
+        f"{command} -q -p no:cacheprovider -k 99-price",
+        shell=True,
+        cwd=ROOT,
+        env={name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert "2 passed" in ran.stdout, ran.stdout + ran.stderr
