@@ -1,8 +1,6 @@
 """The pages on security name tests that exist, and leave no requirement out."""
 
-import os
 import re
-import subprocess
 from pathlib import Path
 
 import pytest
@@ -59,17 +57,3 @@ def test_every_requirement_of_level_2_stands_once() -> None:
         for number in range(count)
     ]
     assert f"the {len(listed)} requirements" in page("asvs.md")
-
-
-def test_the_command_for_more_seeds_runs_one_of_the_last() -> None:
-    (command,) = re.findall(r"```sh\n(.+)\n```", page("security.md"))
-    ran = subprocess.run(
-        f"{command} -q -p no:cacheprovider -k 99-price",
-        shell=True,
-        cwd=ROOT,
-        env={name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert "2 passed" in ran.stdout, ran.stdout + ran.stderr

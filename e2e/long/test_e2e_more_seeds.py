@@ -1,0 +1,23 @@
+"""The command of docs/security.md for more seeds works as it stands."""
+
+import os
+import re
+import subprocess
+
+from bitebyte_e2e.walkthrough import REPOSITORY
+
+
+def test_the_command_for_more_seeds_runs_one_of_the_last() -> None:
+    (command,) = re.findall(
+        r"```sh\n(.+)\n```", (REPOSITORY / "docs/security.md").read_text("utf-8")
+    )
+    ran = subprocess.run(
+        f"{command} -q -p no:cacheprovider -k 99-price",
+        shell=True,
+        cwd=REPOSITORY,
+        env={name: value for name, value in os.environ.items() if not name.startswith("PYTEST_")},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert "2 passed" in ran.stdout, ran.stdout + ran.stderr
