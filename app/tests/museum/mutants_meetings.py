@@ -1,0 +1,122 @@
+"""Bugs that show only where snapshots, compaction, restarts and changes of membership meet."""
+
+from edits import Edit, mutant
+
+from bitebyte.node.applier import Applier
+from bitebyte.node.log_writer import LogWriter
+from bitebyte.node.loop import NodeLoop
+from bitebyte.raft import candidate, dispatch, replication, snapshots
+from bitebyte.raft.core import Core
+from bitebyte.raft.log import RaftLog
+
+MUTANTS = (
+    mutant(
+        "compaction that ends with a term forgets the term before the log",
+        "paper §7: the last included term",
+        Edit(
+            RaftLog.compact, "_run_first, through_index) - 1", "_run_first, through_index + 1) - 1"
+        ),
+    ),
+    mutant(
+        "entries that were compacted while they were read are sent",
+        "paper §7: the last included term",
+        Edit(replication.handle_fetched, "if answer.low < core.log.first_index:", "if False:"),
+    ),
+    mutant(
+        "an empty append is sent from before the log",
+        "paper §7: the last included term",
+        Edit(replication.send_empty, "if peer.next_index >= core.log.first_index:", "if True:"),
+    ),
+    mutant(
+        "who lacks only the last compacted entry gets no snapshot",
+        "paper §7",
+        Edit(
+            replication.replicate,
+            "next_index < log.first_index:",
+            "next_index < log.first_index - 1:",
+        ),
+    ),
+    mutant(
+        "a change that a snapshot has overwritten still counts as pending",
+        "thesis §4.1, §5.1",
+        Edit(RaftLog.restore, "self.conf_changes.clear()", "pass"),
+    ),
+    mutant(
+        "a write from before a snapshot makes the new log durable",
+        "rule 4 of raft/log.py",
+        Edit(RaftLog.restore, "write[1] = 0", "pass"),
+    ),
+    mutant(
+        "a snapshot is compared with the log by index only",
+        "paper figure 13, rule 6",
+        Edit(
+            snapshots.handle_snapshot,
+            "not log.has(snapshot.index, snapshot.term)",
+            "snapshot.index > log.last_index",
+        ),
+    ),
+    mutant(
+        "a snapshot of what the log holds discards the entries after it",
+        "paper figure 13, rule 6",
+        Edit(snapshots.handle_snapshot, " and not log.has(snapshot.index, snapshot.term)", ""),
+    ),
+    mutant(
+        "a snapshot that waited for the state machine waits for ever",
+        "raft/snapshots.py: an install runs alone",
+        Edit(dispatch._step_local, "resume_waiting(core)", "pass"),
+    ),
+    mutant(
+        "a campaign while a snapshot waits",
+        "raft/snapshots.py: an install runs alone",
+        Edit(Core.may_campaign, "and self.waiting_snapshot is None", ""),
+    ),
+    mutant(
+        "a campaign while a snapshot is installed",
+        "raft/snapshots.py: an install runs alone",
+        Edit(Core.may_campaign, "and not self.log.is_installing", ""),
+    ),
+    mutant(
+        "a snapshot that was sent counts as acknowledged",
+        "paper figure 2: durable before it is answered",
+        Edit(
+            snapshots.handle_status,
+            "peer.become_probe(index + 1)",
+            "peer.match_index = index\n    peer.become_probe(index + 1)",
+        ),
+    ),
+    mutant(
+        "a start overlooks the changes that the log holds",
+        "thesis §4.1",
+        Edit(RaftLog.__init__, "self._note_conf_changes(entries)", "pass"),
+    ),
+    mutant(
+        "a campaign goes on when an answer tells of a committed change",
+        "etcd #7280",
+        Edit(candidate.learn_commit, "core.become_follower(core.term, NONE_ID)", "pass"),
+    ),
+    mutant(
+        "term and vote that come with a snapshot are not saved",
+        "paper figure 2: persistent state",
+        Edit(LogWriter._write_around_snapshots, "if append.hard_state is not None:", "if False:"),
+    ),
+    mutant(
+        "entries that come with a snapshot are not saved",
+        "the contract of raft, duty 6",
+        Edit(LogWriter._write_around_snapshots, "if append.entries:", "if False:"),
+    ),
+    mutant(
+        "a configuration that returns after a snapshot is not saved",
+        "the contract of raft, duty 4",
+        Edit(Applier.restart, "self.conf_state = self._flushed_conf_state =", "self.conf_state ="),
+    ),
+    mutant(
+        "the roster is not read anew after a snapshot",
+        "thesis §5.1: a snapshot holds the configuration",
+        Edit(NodeLoop._on_installed, "self.keeper.reload()", "pass"),
+    ),
+    mutant(
+        "a change that a snapshot may hold is proposed again",
+        "decision 0004",
+        Edit(NodeLoop._on_installed, "self.keeper.changes.lose_sight()", "pass"),
+    ),
+)
