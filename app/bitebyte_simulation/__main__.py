@@ -12,9 +12,11 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from bitebyte_simulation import museum
+from bitebyte_simulation.course import RunOutcome
 from bitebyte_simulation.expansion import RunOptions, expand
-from bitebyte_simulation.plan import Plan
-from bitebyte_simulation.run import RunOutcome, run_job, run_plan
+from bitebyte_simulation.plan import WORLDS, Plan
+from bitebyte_simulation.reach import Reach
+from bitebyte_simulation.run import run_job, run_plan
 from bitebyte_simulation.scenario_file import ScenarioUnreadable, read_scenario, write_scenario
 from bitebyte_simulation.shrink import RUNS_MAX, shrink
 from bitebyte_simulation.trace_text import TraceText
@@ -32,10 +34,26 @@ def _parse(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--seconds", type=float, help="stop after so much time")
     parser.add_argument("--jobs", type=int, default=1, help="processes (1)")
     parser.add_argument("--mode", choices=["safety", "liveness", "both"], default="both")
+    parser.add_argument(
+        "--world",
+        choices=[*WORLDS, "mixed"],
+        default="wide",
+        help="wide: five nodes, a few faults (default). small: fewer nodes, tiny logs, many faults."
+        " core: the same with the Raft core alone. mixed: core and small by turns",
+    )
     parser.add_argument("--tabs", action="store_true", help="clients also pay, split and refund")
     parser.add_argument("--choices", action="store_true", help="with doubles and a happy hour")
     parser.add_argument(
         "--museum", action="store_true", help="plant known bugs one by one and hunt them"
+    )
+    parser.add_argument(
+        "--blind",
+        metavar="ROOM",
+        help="hunt the bugs of mutants_ROOM.py with the plain seeds of --world, from --first on,"
+        f" each for --seconds of processor time ({museum.BLIND_S:g})",
+    )
+    parser.add_argument(
+        "--reach", action="store_true", help="say which lines and pairs of events the seeds reach"
     )
     parser.add_argument("--seed", type=int, help="run this one seed and say how it went")
     parser.add_argument("--replay", type=Path, help="run the scenario in this file")
@@ -59,25 +77,39 @@ def _parse(arguments: list[str]) -> argparse.Namespace:
         default=RUNS_MAX,
         help=f"runs to spend on shrinking a failing seed; 0 leaves it as it is ({RUNS_MAX})",
     )
-    return parser.parse_args(arguments)
+    options = parser.parse_args(arguments)
+    if options.world != "wide" and (options.tabs or options.choices):
+        parser.error("--tabs and --choices are for --world wide")
+    if options.jobs != 1 and (options.reach or options.blind):
+        parser.error("--reach and --blind run in one process: leave --jobs out")
+    return options
 
 
 def main(arguments: list[str]) -> int:
     """Runs what the arguments say; returns the exit code."""
     options = _parse(arguments)
     if options.museum:
-        return museum.show(options.jobs)
+        return museum.show(museum.hunt_all(options.jobs))
+    if options.blind is not None:
+        seconds = options.seconds or museum.BLIND_S
+        hunts = museum.hunt_blindly(options.blind, _run_options(options), options.first, seconds)
+        return museum.show(hunts)
     if options.replay is not None:
         return _run_one(read_scenario(options.replay.read_text()), options)
     if options.seed is not None:
-        return _run_one(
-            expand(
-                options.seed,
-                RunOptions(mode=options.mode, has_tabs=options.tabs, has_choices=options.choices),
-            ),
-            options,
-        )
-    return _search(options)
+        return _run_one(expand(options.seed, _run_options(options)), options)
+    if options.reach:
+        reach = Reach()
+        exit_code = _search(options, map(reach.run, _plans(options)))
+        print("\n".join(reach.report()))
+        return exit_code
+    return _search(options, _outcomes(options))
+
+
+def _run_options(options: argparse.Namespace) -> RunOptions:
+    return RunOptions(
+        mode=options.mode, world=options.world, has_tabs=options.tabs, has_choices=options.choices
+    )
 
 
 def _run_one(plan: Plan, options: argparse.Namespace) -> int:
@@ -109,10 +141,10 @@ def _print_outcome(outcome: RunOutcome) -> None:
         print(f"BROKEN at step {violation.step}: {violation.invariant}: {violation.message}")
 
 
-def _search(options: argparse.Namespace) -> int:
+def _search(options: argparse.Namespace, outcomes: Iterator[RunOutcome]) -> int:
     started_s = told_s = time.monotonic()
     seeds_done = 0
-    for outcome in _outcomes(options):
+    for outcome in outcomes:
         seeds_done += 1
         now_s = time.monotonic()
         if outcome.violation is not None:
@@ -123,7 +155,8 @@ def _search(options: argparse.Namespace) -> int:
             print(_rate(seeds_done, now_s - started_s), flush=True)
         if options.seconds is not None and now_s - started_s > options.seconds:
             break
-    print(_rate(seeds_done, time.monotonic() - started_s) + ", no invariant broken")
+    rate = _rate(seeds_done, time.monotonic() - started_s)
+    print(f"{rate}, no invariant broken; go on with --first {options.first + seeds_done}")
     return 0
 
 
@@ -131,16 +164,21 @@ def _rate(seeds: int, seconds: float) -> str:
     return f"{seeds} seeds, {60 * seeds / max(seconds, 0.001):.0f} a minute"
 
 
+def _plans(options: argparse.Namespace) -> Iterator[Plan]:
+    seeds = range(options.first, options.first + options.seeds)
+    return (expand(seed, _run_options(options)) for seed in seeds)
+
+
 def _outcomes(options: argparse.Namespace) -> Iterator[RunOutcome]:
     seeds = range(options.first, options.first + options.seeds)
-    run_options = RunOptions(mode=options.mode, has_tabs=options.tabs, has_choices=options.choices)
+    run_options = _run_options(options)
     if options.jobs == 1:
         gc.freeze()
-        for seed in seeds:
-            yield run_plan(expand(seed, run_options), validate=options.validate)
+        for plan in _plans(options):
+            yield run_plan(plan, validate=options.validate)
         return
     with multiprocessing.get_context("spawn").Pool(options.jobs) as pool:
-        yield from pool.imap_unordered(
+        yield from pool.imap(
             run_job, ((seed, run_options, options.validate) for seed in seeds), chunksize=4
         )
 
@@ -155,6 +193,7 @@ def _print_failure(outcome: RunOutcome, options: argparse.Namespace) -> None:
     print("\n".join(trace.lines[-LAST_STEPS:]))
     _print_outcome(outcome)
     mode = "" if options.mode == "both" else f" --mode {options.mode}"
+    mode += "" if plan.world == "wide" else f" --world {plan.world}"
     mode += " --tabs" if options.tabs else ""
     mode += " --choices" if options.choices else ""
     mode += " --validate" if options.validate else ""

@@ -8,9 +8,10 @@ import contextlib
 from collections.abc import Generator, Mapping
 from types import ModuleType
 
-from bitebyte.node import applier, apply_queue, barrier, loop
+from bitebyte.node import applier, apply_queue, barrier, loop, snapshots
 from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.seen_keys import SeenKeys
+from bitebyte.raft.log import RaftLog
 
 _BOUNDS: Mapping[str, ModuleType] = {
     "DIRTY_ROWS_MAX": applier,
@@ -23,9 +24,13 @@ _TIMES_MS: Mapping[str, ModuleType] = {
     "COMMIT_NOTICE": loop,
     "APPLY_DELAY": apply_queue,
     "RETRY": barrier,
+    "RETRY_DELAY": snapshots,
 }
 KEPT_ENTRIES = "KEPT_ENTRIES_MAX"
 """Entries that the log keeps for members that lag: NodeOptions.kept_entries_max."""
+
+HOUSEKEEPING_TICKS = "HOUSEKEEPING_TICKS"
+"""Between two looks at whether the log may be compacted: NodeOptions.housekeeping_ticks."""
 
 ROWS_KEPT = "ROWS_KEPT_MAX"
 """Clean rows of each kind that stay in memory."""
@@ -58,6 +63,13 @@ def keep_few_rows(rows: IdentityMap, rows_kept_max: int) -> None:
     """From now on rows leave memory as soon as more than that of a kind are clean."""
     rows._rows_per_kind_max = {}  # pyright: ignore[reportPrivateUsage]
     rows._rows_per_other_kind_max = rows_kept_max  # pyright: ignore[reportPrivateUsage]
+
+
+def forget_compacted_terms(log: RaftLog) -> None:
+    """A log that was compacted still knows by chance where its first term began, which it would not
+    after a start. Without that, whoever asks for a term before the log gets a wrong one."""
+    run_first = log._run_first  # pyright: ignore[reportPrivateUsage]
+    run_first[0] = max(run_first[0], log.first_index - 1)
 
 
 class ExactSeenKeys(SeenKeys):

@@ -2,12 +2,13 @@
 
 They are asked of the core directly, at any member, past the node's administration (`operators`
 goes through it): what is not allowed has to be refused by the core itself. Two bounds keep a run
-meaningful: at most two voters are taken away in all, and ids of removed members never come back.
+meaningful: none of the last three voters is removed, and ids of removed members never come back.
 """
 
 from collections.abc import Callable
 from random import Random
 
+from bitebyte.node.configuration import ids_of
 from bitebyte.raft.confchange import is_joint
 from bitebyte.raft.errors import RaftError
 from bitebyte.raft.rawnode import RawNode
@@ -20,19 +21,27 @@ MEMBERS_MAX = 8
 """Of the whole run, removed ones included."""
 
 
+def is_membership_frozen(world: World) -> bool:
+    """Who has lost entries never votes again. In a small world, nearly any further change could
+    leave a quorum that needs its vote."""
+    return world.plan.world != "wide" and bool(world.invariants.forgetful_ids)
+
+
 def change_membership(world: World, member: Member, random: Random) -> None:
     """Asks this member for a change that makes sense to whoever asks: by its configuration."""
     life = member.life
     if life is None:
         return
     conf_state = life.process.raw.conf_state
-    if not conf_state.voters:
+    if not conf_state.voters or is_membership_frozen(world):
         return
     change = _draw(world, conf_state, random)
+    if change is not None and world.plan.world != "wide":
+        change = _without_empty_voters(world, change)
     if change is not None:
         world.note(f"member {member.id} is asked for {change}")
         world.note_asked(change)
-        _ask(member, lambda raw: raw.propose_conf_change(change))
+        ask(member, lambda raw: raw.propose_conf_change(change))
 
 
 def dismiss(world: World, member: Member) -> None:
@@ -43,7 +52,34 @@ def dismiss(world: World, member: Member) -> None:
     change = ConfChange(changes=(SingleChange(ChangeKind.REMOVE, member.id),))
     world.note(f"member {member.id} is asked to leave")
     world.note_asked(change)
-    _ask(member, lambda raw: raw.propose_conf_change(change))
+    ask(member, lambda raw: raw.propose_conf_change(change))
+
+
+def reseat(world: World, member: Member, random: Random) -> None:
+    """Asks the leader to take this member's vote or to give it one; first to leave a joint
+    configuration. That uses up no id, so it can go on for ever, down to a single voter."""
+    leader = world.leader()
+    if leader is None:
+        return
+    transition = random.choice([Transition.AUTO, *Transition])
+
+    def propose(raw: RawNode) -> None:
+        conf_state = raw.conf_state
+        if is_membership_frozen(world):
+            return
+        if is_joint(conf_state):
+            change = ConfChange()
+        elif member.id in conf_state.voters:
+            change = ConfChange((SingleChange(ChangeKind.ADD_LEARNER, member.id),), transition)
+        elif member.id in conf_state.learners and _knows_itself(member):
+            change = ConfChange((SingleChange(ChangeKind.ADD_VOTER, member.id),), transition)
+        else:
+            return
+        world.note(f"member {leader.id} is asked for {change}")
+        world.note_asked(change)
+        raw.propose_conf_change(change)
+
+    ask(leader, propose)
 
 
 def leave_joint(world: World, member: Member) -> None:
@@ -51,36 +87,37 @@ def leave_joint(world: World, member: Member) -> None:
     life = member.life
     if life is not None and is_joint(life.process.raw.conf_state):
         world.note(f"member {member.id} is asked to leave the joint configuration")
-        _ask(member, lambda raw: raw.propose_conf_change(ConfChange()))
+        ask(member, lambda raw: raw.propose_conf_change(ConfChange()))
 
 
 def transfer(member: Member, transferee: int) -> None:
     """Asks this member to see to it that another one leads."""
-    _ask(member, lambda raw: raw.transfer_leader(transferee))
+    ask(member, lambda raw: raw.transfer_leader(transferee))
 
 
 def forget_leader(member: Member) -> None:
     """Makes this member doubt its leader."""
-    _ask(member, lambda raw: raw.forget_leader())
+    ask(member, lambda raw: raw.forget_leader())
 
 
 def campaign(member: Member) -> None:
     """Makes this member want to lead."""
-    _ask(member, lambda raw: raw.campaign())
+    ask(member, lambda raw: raw.campaign())
 
 
-def _ask(member: Member, work: Callable[[RawNode], None]) -> None:
+def ask(member: Member, work: Callable[[RawNode], object]) -> None:
+    """Calls the core of this member on its own loop, if it runs."""
     life = member.life
-    if life is None or life.node is None:
+    if life is None or life.driver is None:
         return
-    node, raw = life.node, life.process.raw
+    driver, raw = life.driver, life.process.raw
 
     def do() -> None:
         try:
             work(raw)
         except RaftError:
             return  # refused: that is an answer
-        node._loop.schedule_turn()  # pyright: ignore[reportPrivateUsage]
+        driver.schedule_turn()
 
     life.loop.call_soon(do)
 
@@ -118,6 +155,20 @@ def _draw(world: World, conf_state: ConfState, random: Random) -> ConfChange | N
         case _:
             parts.append(SingleChange(ChangeKind.REMOVE, random.choice(voters)))
     return ConfChange(changes=tuple(parts), transition=transition)
+
+
+def _without_empty_voters(world: World, change: ConfChange) -> ConfChange:
+    """A learner in place of a voter that has not caught up, as the core's contract asks: among few
+    members nobody might be electable else."""
+    for part in change.changes:
+        if part.kind == ChangeKind.ADD_VOTER and not _knows_itself(world.members[part.member_id]):
+            learner = SingleChange(ChangeKind.ADD_LEARNER, part.member_id)
+            return ConfChange((learner,), change.transition)
+    return change
+
+
+def _knows_itself(member: Member) -> bool:
+    return member.id in ids_of(member.disk.conf_state)
 
 
 def new_member(world: World) -> int | None:

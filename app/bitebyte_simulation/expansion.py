@@ -13,6 +13,10 @@ from bitebyte_simulation.plan import (
     Operation,
     Plan,
 )
+from bitebyte_simulation.small_plans import small_plan
+
+MIXED_TURN_SEEDS = 6
+"""One run among nodes takes as long as five among cores."""
 
 
 class RunOptions(msgspec.Struct, frozen=True, kw_only=True):
@@ -20,6 +24,8 @@ class RunOptions(msgspec.Struct, frozen=True, kw_only=True):
 
     mode: str = "both"
     """`safety`, `liveness`, or `both`: the seed decides."""
+    world: str = "wide"
+    """One of WORLDS, or `mixed`: `core` and `small` by turns. What follows is for `wide` only."""
     voter_count: int = 5
     has_choices: bool = False
     fault_s: float = 12.0
@@ -30,6 +36,10 @@ class RunOptions(msgspec.Struct, frozen=True, kw_only=True):
 
 def expand(seed: int, options: RunOptions) -> Plan:
     """The plan of that seed: the same for the same options, for ever."""
+    if options.world == "mixed":
+        return small_plan(seed, "core" if (seed + 1) % MIXED_TURN_SEEDS else "small", options.mode)
+    if options.world != "wide":
+        return small_plan(seed, options.world, options.mode)
     random = Random(f"{seed}/plan")
     mode = options.mode
     if mode == "both":

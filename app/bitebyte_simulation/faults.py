@@ -14,8 +14,10 @@ from bitebyte_simulation.churn import (
     change_membership,
     dismiss,
     forget_leader,
+    reseat,
     transfer,
 )
+from bitebyte_simulation.core_driver import CoreDriver
 from bitebyte_simulation.network import Link
 from bitebyte_simulation.operators import administer, verify
 from bitebyte_simulation.plan import LEADER, Fault
@@ -180,6 +182,19 @@ def _swizzle(world: World, members: list[Member], fault: Fault) -> End:
     return end
 
 
+def _clog(world: World, members: list[Member], _fault: Fault) -> End:
+    """What they say and are told is held up, and arrives when the fault ends."""
+    links = _both_ways([(a.id, b.id) for a in members for b in _others(world, members)])
+    for link in links:
+        world.network.clog(link)
+
+    def end() -> None:
+        for link in links:
+            world.network.unclog(link)
+
+    return end
+
+
 def _loss(world: World, _members: list[Member], fault: Fault) -> End:
     """Messages are lost with the chance `amount`, everywhere."""
     world.network.extra_loss += fault.amount
@@ -252,6 +267,12 @@ def _change(world: World, members: list[Member], fault: Fault) -> End:
     return lambda: None
 
 
+def _reseat(world: World, members: list[Member], fault: Fault) -> End:
+    """This member is to become a learner if it votes, and a voter if it learns."""
+    reseat(world, members[0], Random(f"{world.plan.seed}/reseat/{fault.at_s}"))
+    return lambda: None
+
+
 def _administer(world: World, members: list[Member], fault: Fault) -> End:
     """An operator changes the membership at this member."""
     administer(world, members[0], Random(f"{world.plan.seed}/administer/{fault.at_s}"))
@@ -268,6 +289,16 @@ def _dismiss(world: World, members: list[Member], _fault: Fault) -> End:
     """These members are asked to remove themselves."""
     for member in members:
         dismiss(world, member)
+    return lambda: None
+
+
+def _snapshot(world: World, members: list[Member], _fault: Fault) -> End:
+    """These members get a snapshot that nobody has asked for. Only among cores."""
+    leader = world.leader()
+    life = leader.life if leader is not None else None
+    if life is not None and isinstance(life.driver, CoreDriver):
+        for member in members:
+            life.loop.call_soon(life.driver.send_snapshot_unasked, member.id)
     return lambda: None
 
 
@@ -301,14 +332,17 @@ KINDS: Final[Mapping[str, Callable[[World, list[Member], Fault], End]]] = {
     "ring": _ring,
     "bridge": _bridge,
     "swizzle": _swizzle,
+    "clog": _clog,
     "loss": _loss,
     "stall": _stall,
     "write_fails": _write_fails,
     "tail_lost": _tail_lost,
     "change": _change,
+    "reseat": _reseat,
     "administer": _administer,
     "verify": _verify,
     "dismiss": _dismiss,
+    "snapshot": _snapshot,
     "transfer": _transfer,
     "forget": _forget,
     "campaign": _campaign,

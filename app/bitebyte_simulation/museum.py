@@ -7,16 +7,19 @@ only if the same seed is clean without the mutant.
 """
 
 import importlib
+import math
 import multiprocessing
 import sys
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager
+from itertools import count
 from pathlib import Path
 
 import msgspec
 
 import bitebyte
+from bitebyte_simulation.course import RunOutcome
 from bitebyte_simulation.expansion import RunOptions, expand
 from bitebyte_simulation.plan import Plan
 from bitebyte_simulation.run import run_plan
@@ -24,6 +27,9 @@ from bitebyte_simulation.run import run_plan
 FOLDER = Path(bitebyte.__file__).resolve().parents[1] / "tests" / "museum"
 
 SEEDS_MAX = 200
+
+BLIND_S = 60.0
+"""For each mutant: twenty of them take ten minutes on two cores at worst."""
 
 
 def _as_it_is(plan: Plan) -> Plan:
@@ -40,8 +46,11 @@ class Mutant(msgspec.Struct, frozen=True, kw_only=True):
     """Plants the bug in the product while the context is open."""
     focus: Callable[[Plan], Plan] = _as_it_is
     """Turns the plan of a seed towards what the bug needs, for example to more faults of a kind."""
+    world: str = "wide"
+    first_seed: int = 0
+    """One that is known to catch it. When the product changes it may be a later one that does."""
     seeds_max: int = SEEDS_MAX
-    """The budget, from seed 0 on: without a finding in so many seeds the mutant has survived."""
+    """The budget, from `first_seed` on: without a finding in so many the mutant has survived."""
     is_judged: bool = False
     """The executable specification looks too: for what breaks a rule and yet no promise."""
 
@@ -54,19 +63,21 @@ class Exhibit(msgspec.Struct, frozen=True, kw_only=True):
     invariant: str | None
     """What caught it; None if it survived."""
     message: str
+    last_seed: int
     seeds_needed: int
     seconds: float
+    """Of processor time."""
 
 
 class MuseumClosed(Exception):
     """There is no source checkout with mutants around this program."""
 
 
-def load_mutants(folder: Path = FOLDER) -> tuple[Mutant, ...]:
-    """All mutants of `mutants_*.py`, in the order of the files. Raises MuseumClosed without any."""
-    paths = sorted(folder.glob("mutants_*.py"))
+def load_mutants(folder: Path = FOLDER, room: str = "*") -> tuple[Mutant, ...]:
+    """Those of `mutants_<room>.py`, in the order of the files. Raises MuseumClosed without any."""
+    paths = sorted(folder.glob(f"mutants_{room}.py"))
     if not paths:
-        raise MuseumClosed(f"no mutants in {folder}: the museum needs a source checkout")
+        raise MuseumClosed(f"no mutants_{room}.py in {folder}: the museum needs a source checkout")
     if str(folder) not in sys.path:
         sys.path.insert(0, str(folder))
     mutants: list[Mutant] = []
@@ -80,30 +91,42 @@ def hunt(mutant: Mutant) -> Exhibit:
 
     Raises AssertionError if the finding is no proof because the seed is not clean without it.
     """
-    started_s = time.monotonic()
-    for seed in range(mutant.seeds_max):
-        plan = mutant.focus(expand(seed, RunOptions()))
-        with mutant.patch():
-            violation = run_plan(plan, validate=mutant.is_judged).violation
-        if violation is None:
-            continue
-        control = run_plan(plan, validate=mutant.is_judged).violation
-        assert control is None, f"seed {seed} breaks without {mutant.name!r} too: {control}"
-        return Exhibit(
-            mutant=mutant.name,
-            source=mutant.source,
-            invariant=violation.invariant,
-            message=violation.message,
-            seeds_needed=seed + 1,
-            seconds=time.monotonic() - started_s,
-        )
+    seeds = range(mutant.first_seed, mutant.first_seed + mutant.seeds_max)
+    options = RunOptions(world=mutant.world)
+    plans = (mutant.focus(expand(seed, options)) for seed in seeds)
+    return _hunt_in(plans, mutant, validate=mutant.is_judged, seconds=math.inf)
+
+
+def hunt_blindly(room: str, options: RunOptions, first: int, seconds: float) -> Iterator[Exhibit]:
+    """Hunts as one would a bug that nobody knows of: with no focus and no chosen seed."""
+    for mutant in load_mutants(room=room):
+        plans = (expand(seed, options) for seed in count(first))
+        yield _hunt_in(plans, mutant, validate=False, seconds=seconds)
+
+
+def _hunt_in(plans: Iterable[Plan], mutant: Mutant, *, validate: bool, seconds: float) -> Exhibit:
+    started_s = time.process_time()
+    tried: list[int] = []
+    found: RunOutcome | None = None
+    with mutant.patch():
+        for plan in plans:
+            tried.append(plan.seed)
+            outcome = run_plan(plan, validate=validate)
+            found = None if outcome.is_ok else outcome
+            if found or time.process_time() - started_s > seconds:
+                break
+    violation = found.violation if found else None
+    if found:
+        control = run_plan(found.plan, validate=validate).violation
+        assert control is None, f"seed {tried[-1]} breaks without {mutant.name!r} too: {control}"
     return Exhibit(
         mutant=mutant.name,
         source=mutant.source,
-        invariant=None,
-        message="",
-        seeds_needed=mutant.seeds_max,
-        seconds=time.monotonic() - started_s,
+        invariant=violation.invariant if violation else None,
+        message=violation.message if violation else "",
+        last_seed=tried[-1],
+        seeds_needed=len(tried),
+        seconds=time.process_time() - started_s,
     )
 
 
@@ -122,32 +145,34 @@ def _hunt_at(place: int) -> Exhibit:
     return hunt(load_mutants()[place])
 
 
-def show(jobs: int) -> int:
+def show(hunts: Iterable[Exhibit]) -> int:
     """Prints the table as it grows; the exit code is 1 if a mutant survived."""
     exhibits: list[Exhibit] = []
-    for exhibit in hunt_all(jobs):
+    for exhibit in hunts:
         exhibits.append(exhibit)
         print(f"{len(exhibits)}. {exhibit.mutant}: {exhibit.invariant or 'SURVIVED'}", flush=True)
     print()
     print("\n".join(table(exhibits)))
     survivors = sum(exhibit.invariant is None for exhibit in exhibits)
-    print(f"\n{len(exhibits)} mutants, {survivors} survived")
+    seconds = sum(exhibit.seconds for exhibit in exhibits)
+    print(f"\n{len(exhibits)} mutants, {survivors} survived, {seconds:.0f} s of processor time")
     return 1 if survivors else 0
 
 
 def table(exhibits: Sequence[Exhibit]) -> Iterator[str]:
     """Lines for people."""
-    rows = [("mutant", "source", "seeds", "caught by", "seconds")]
+    rows = [("mutant", "source", "seeds", "last", "caught by", "seconds")]
     rows += [
         (
             exhibit.mutant,
             exhibit.source,
             str(exhibit.seeds_needed),
+            str(exhibit.last_seed),
             exhibit.invariant or "SURVIVED",
             f"{exhibit.seconds:.1f}",
         )
         for exhibit in exhibits
     ]
-    widths = [max(len(row[column]) for row in rows) for column in range(5)]
+    widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]))]
     for row in rows:
         yield "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip()

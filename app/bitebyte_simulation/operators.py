@@ -13,7 +13,7 @@ from bitebyte.node.configuration import ids_of, is_voter
 from bitebyte.node.node import Node
 from bitebyte.node.types import NodeError
 from bitebyte.raft.types import ChangeKind, ConfChange, SingleChange
-from bitebyte_simulation.churn import VOTERS_MIN, new_member
+from bitebyte_simulation.churn import VOTERS_MIN, is_membership_frozen, new_member
 from bitebyte_simulation.world import Member, World
 
 TIMEOUT_S = 3.0
@@ -22,7 +22,7 @@ TIMEOUT_S = 3.0
 def administer(world: World, member: Member, random: Random) -> None:
     """Asks this member for a change that makes sense to whoever looks at its status."""
     node = member.node
-    if node is None or not node.conf_state.voters:
+    if node is None or not node.conf_state.voters or is_membership_frozen(world):
         return
     voters, learners = list(node.conf_state.voters), list(node.conf_state.learners)
     kinds = ["add", "add", "replace", "replace"]

@@ -11,12 +11,14 @@ import msgspec
 from bitebyte.domain.apply import apply
 from bitebyte.domain.cluster.membership import Checkpoint, cluster_of
 from bitebyte.domain.codec import EMPTY_STATE_HASH, next_state_hash
+from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel.results import Accepted, Applied, Event, Result
 from bitebyte.domain.memory import MemoryState
 from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.node.configuration import apply_conf_change, ids_of
 from bitebyte.node.envelope import open_envelope
+from bitebyte.raft.confchange import decode_change
 from bitebyte.raft.types import ConfState, Entry, EntryKind
 from bitebyte_simulation.state_digest import digests_of
 from bitebyte_simulation.verdict import Verdict
@@ -53,6 +55,15 @@ class Oracle:
         if command_id in self._written:
             self._report_written(command_id)
 
+    def _note_written(self, command: AnyCommand) -> None:
+        if command.id in self._written:
+            self._verdict.report(
+                "a command has one place in the log", f"{type(command).__name__} {command.id}"
+            )
+        self._written.add(command.id)
+        if command.id in self._not_written:
+            self._report_written(command.id)
+
     def _report_written(self, command_id: str) -> None:
         self._verdict.report(
             "nothing written means nothing written", f"command {command_id} is in the log"
@@ -63,13 +74,7 @@ class Oracle:
         applied = NO_EFFECT
         if entry.data and entry.kind == EntryKind.NORMAL:
             command = open_envelope(entry.data)[1]
-            if command.id in self._written:
-                self._verdict.report(
-                    "a command has one place in the log", f"{type(command).__name__} {command.id}"
-                )
-            self._written.add(command.id)
-            if command.id in self._not_written:
-                self._report_written(command.id)
+            self._note_written(command)
             if command.at_ms < self.log_time_ms:
                 command = msgspec.structs.replace(command, at_ms=self.log_time_ms)
             self.log_time_ms = command.at_ms
@@ -82,6 +87,9 @@ class Oracle:
                 self.digests[entry.index] = {kind: one.hex() for kind, one in digests.items()}
         conf_state = self.conf_states[-1]
         if entry.kind == EntryKind.CONF_CHANGE:
+            change = decode_change(entry.data)
+            if change.context and not change.is_void:  # a void one is proposed again
+                self._note_written(open_envelope(change.context)[1])
             changed = apply_conf_change(self.state, conf_state, entry.data)
             returned = ids_of(changed.conf_state) & {*cluster_of(self.state).retired_ids}
             if returned:

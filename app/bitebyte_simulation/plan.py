@@ -9,6 +9,14 @@ import msgspec
 LEADER = 0
 """As a member of a fault: whoever leads when the fault begins, else member 1."""
 
+HERE = -1
+"""As a member of a fault that waits for an event: the one where that has happened."""
+
+WORLDS = ("wide", "small", "core")
+"""`wide`: five nodes and their bar, with a few faults of any kind. `small`: fewer nodes, next to no
+log, many faults. `core`: the same without nodes and bar, see `core_driver.py`."""
+
+TICK_S = 0.05
 
 TAB_OPERATION_WEIGHTS = {"pay": 8, "split": 1, "merge": 1, "refund": 2, "close": 1}
 """A plan with any of these is of a bar that keeps tabs."""
@@ -56,6 +64,8 @@ class Fault(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     members: tuple[int, ...] = ()
     duration_s: float = 1.0
     amount: float = 0.0
+    after: str = ""
+    """One of `events.EVENTS`: from `at_s` on the fault waits for that to happen anywhere."""
 
 
 class Operation(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -81,6 +91,8 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """`safety`: faults until they all end. `liveness`: at the end of the fault phase they freeze
     so that some quorum is healthy, which then has to make progress."""
     voter_count: int
+    world: str = "wide"
+    """One of WORLDS."""
     raft: dict[str, int] = {}
     """Fields of RaftConfig."""
     bounds: dict[str, int] = {}

@@ -1,66 +1,31 @@
 """One run: a plan in, an outcome out."""
 
 import contextlib
-from collections.abc import Callable, Generator
+from collections.abc import Generator
 from functools import partial
-from random import Random
 from typing import BinaryIO
 
-import msgspec
 import structlog
 
+from bitebyte.domain.cluster.membership import cluster_of
 from bitebyte.domain.invariants import check
 from bitebyte.domain.orders.order import Order
 from bitebyte.node.configuration import is_voter
-from bitebyte.raft.confchange import is_joint
-from bitebyte.raft.quorum import Quorum
-from bitebyte.raft.types import NONE_ID, ConfState
+from bitebyte.raft.types import NONE_ID
 from bitebyte_simulation import validation
 from bitebyte_simulation.buggify import small_bounds
-from bitebyte_simulation.churn import leave_joint, transfer
+from bitebyte_simulation.churn import transfer
+from bitebyte_simulation.core_run import CoreRun
+from bitebyte_simulation.course import Course, RecordFor, RunOutcome
 from bitebyte_simulation.expansion import RunOptions, expand
-from bitebyte_simulation.faults import begin as begin_fault
 from bitebyte_simulation.history import Outcome
 from bitebyte_simulation.loop import Spinning
-from bitebyte_simulation.plan import TAB_OPERATION_WEIGHTS, Fault, Plan
+from bitebyte_simulation.plan import TAB_OPERATION_WEIGHTS, Plan
 from bitebyte_simulation.tab_workload import TabWorkload
 from bitebyte_simulation.trace_text import TraceText
-from bitebyte_simulation.transition_observer import Record
-from bitebyte_simulation.verdict import Verdict, Violation
 from bitebyte_simulation.workload import Workload
-from bitebyte_simulation.world import World
 
 SET_UP_S_MAX = 30.0
-SETTLE_ELECTIONS_MAX = 40
-"""Longest election timeouts after which a healed cluster must be of one mind and take orders."""
-
-POLL_S = 0.05
-TICK_S = 0.05
-
-
-class RunOutcome(msgspec.Struct, frozen=True, kw_only=True):
-    """What became of a run."""
-
-    plan: Plan
-    violation: Violation | None
-    digest: str
-    """Equal for equal runs, to the last step of every process."""
-    step_count: int
-    simulated_s: float
-    elections: int
-    crashes: int
-    administered: int
-    """Wishes of operators that were carried out."""
-    snapshots: int
-    """Installed anywhere."""
-    committed: int
-    answered: int
-    """Operations whose outcome the client learned."""
-
-    @property
-    def is_ok(self) -> bool:
-        """Whether nothing was found."""
-        return self.violation is None
 
 
 def run_seed(seed: int, options: RunOptions | None = None) -> RunOutcome:
@@ -79,10 +44,12 @@ def run_plan(
 ) -> RunOutcome:
     """Runs a plan, as `run_seed`; into `trace` goes every step of it. With `validate` the
     executable specification judges every transition of every member, and they are written to
-    `transitions`, one a line; the run stays the same, but takes longer."""
+    `transitions`, one a line; the run stays the same, but takes longer. Small worlds and
+    faults that wait for an event are always validated."""
+    validate = validate or plan.world != "wide" or any(fault.after for fault in plan.faults)
     record_for = partial(validation.validate, transitions=transitions) if validate else None
     with _silent_logs(), small_bounds(plan.bounds):
-        run = Run(plan, trace, record_for)
+        run = (CoreRun if plan.world == "core" else Run)(plan, trace, record_for)
         try:
             run.run()
         except Spinning as error:
@@ -123,23 +90,17 @@ def _drop(_logger: object, _method: str, _event: object) -> str:
     raise structlog.DropEvent
 
 
-class Run:
-    """A world, its clients, and the course of the plan."""
+class Run(Course):
+    """The course of a plan among nodes, with the clients of a bar."""
 
     def __init__(
-        self,
-        plan: Plan,
-        trace: TraceText | None = None,
-        record_for: Callable[[Verdict, ConfState], Record] | None = None,
+        self, plan: Plan, trace: TraceText | None = None, record_for: RecordFor | None = None
     ) -> None:
-        self.plan = plan
-        self.world = World(plan, trace, record_for=record_for)
+        super().__init__(plan, trace, record_for)
         has_tabs = any(one.kind in TAB_OPERATION_WEIGHTS for one in plan.operations)
         self.workload = (TabWorkload if has_tabs else Workload)(self.world)
-        self._ends: dict[int, Callable[[], None]] = {}
 
     def run(self) -> None:
-        """From the first election to the last check."""
         self._set_up()
         self._fault_phase()
         if self.plan.mode == "liveness":
@@ -148,23 +109,12 @@ class Run:
         self._settle()
         self._check_end()
 
-    def outcome(self) -> RunOutcome:
-        """What is known so far."""
-        world = self.world
+    def _count_answered(self) -> int:
         calls = self.workload.history.calls
-        return RunOutcome(
-            plan=self.plan,
-            violation=world.verdict.violation,
-            digest=f"{world.invariants.digest:016x}",
-            step_count=world.scheduler.step_count,
-            simulated_s=world.scheduler.now_s,
-            elections=world.invariants.elections,
-            crashes=world.crashes,
-            administered=world.administered,
-            snapshots=world.snapshots_installed,
-            committed=len(world.invariants.committed),
-            answered=sum(call.outcome in (Outcome.OK, Outcome.REFUSED) for call in calls),
-        )
+        return sum(call.outcome in (Outcome.OK, Outcome.REFUSED) for call in calls)
+
+    def _begin_operations(self) -> None:
+        self.workload.begin(self.plan.operations)
 
     # Phases ----------------------------------------------------------------------------------
 
@@ -174,51 +124,11 @@ class Run:
             lambda: self.workload.is_set_up, SET_UP_S_MAX, "a new cluster opens its first bar"
         )
 
-    def _fault_phase(self) -> None:
-        world, plan = self.world, self.plan
-        if world.verdict.is_over:
-            return
-        world.network.options = plan.network
-        world.disk_options = plan.disk
-        for number, fault in enumerate(plan.faults):
-            world.loop.call_later(fault.at_s, self._begin_fault, number, fault)
-        self.workload.begin(plan.operations)
-        world.run(world.scheduler.now_s + plan.fault_s)
-
-    def _begin_fault(self, number: int, fault: Fault) -> None:
-        self.world.note(f"fault begins: {fault}")
-        self._ends[number] = begin_fault(self.world, fault)
-        self.world.loop.call_later(fault.duration_s, self._end_fault, number)
-
-    def _end_fault(self, number: int) -> None:
-        end = self._ends.pop(number, None)
-        if end is not None:
-            self.world.note(f"fault {number} ends")
-            end()
-
-    def _end_faults(self) -> None:
-        for number in sorted(self._ends):
-            self._end_fault(number)
-
-    def _heal(self) -> None:
-        if self.world.verdict.is_over:
-            return
-        self.world.loop.call_soon(self._heal_now)
-
-    def _heal_now(self) -> None:
-        self._end_faults()
-        self.world.network.heal()
-        for member in self.world.members.values():
-            self.world.start(member)
-
     def _frozen_phase(self) -> None:
-        """Some quorum is healthy and connected; whatever is wrong with the rest stays wrong."""
         world = self.world
         if world.verdict.is_over:
             return
-        random = world.random("frozen")
-        core, rest = self._draw_core(random)
-        world.loop.call_soon(self._freeze, core, rest)
+        core = self._freeze_around_a_quorum()
         before = len(world.invariants.committed)
         probes = self.workload.probe(core)
         self._wait(
@@ -227,55 +137,6 @@ class Run:
             f"one of {core} takes an order",
         )
         probes.is_over = True
-
-    def _draw_core(self, random: Random) -> tuple[list[int], list[int]]:
-        """A random set of members that is a quorum whatever configuration is in force, and those
-        that need not be well. Who has lost entries has no vote, and who was never told of a
-        configuration has none yet, even where others count it as a voter already."""
-        members = self.world.members
-        voteless = self.world.invariants.forgetful_ids | {
-            member.id for member in members.values() if not member.disk.conf_state.voters
-        }
-        core = sorted(members)
-        rest: list[int] = []
-        quorums = [Quorum(conf_state) for conf_state in self.world.configurations()]
-        for member_id in random.sample(core, len(core)):
-            smaller = [other for other in core if other != member_id]
-            voting = [other for other in smaller if other not in voteless]
-            if all(quorum.is_reached_by(voting) for quorum in quorums):
-                core = smaller
-                rest.append(member_id)
-        return core, sorted(rest)
-
-    def _freeze(self, core: list[int], rest: list[int]) -> None:
-        world = self.world
-        random = world.random("freeze")
-        self._end_faults()
-        world.network.heal()
-        for member_id in core:
-            world.start(world.members[member_id])
-        links = [(a, b) for a in rest for b in (*core, *rest) if a != b]
-        links += [(b, a) for a in rest for b in core]
-        world.network.cut([link for link in links if random.random() < 0.6])
-        for member_id in rest:
-            if random.random() < 0.3:
-                world.crash(world.members[member_id])
-                world.members[member_id].is_held_down = True
-
-        leader = world.leader()
-        if leader is not None and leader.id in core and rest and random.random() < 0.5:
-            transfer(leader, random.choice(rest))  # who may be in no state to take it
-
-        def release() -> None:
-            for member_id in rest:
-                world.members[member_id].is_held_down = False
-
-        self._ends[-1] = release
-
-    @property
-    def _bound_s(self) -> float:
-        election_ticks = self.plan.raft.get("election_ticks", 12)
-        return SETTLE_ELECTIONS_MAX * 2 * election_ticks * TICK_S
 
     def _are_operators_answered(self) -> bool:
         """A request still under way could remove a member in the middle of what follows."""
@@ -301,25 +162,6 @@ class Run:
             "every member takes an order after all faults ended",
         )
         self._wait(self._is_flushed, bound_s, "all members flush the same state")
-
-    def _wait(self, condition: Callable[[], bool], bound_s: float, what: str) -> None:
-        world = self.world
-        deadline_s = world.scheduler.now_s + bound_s
-        while not world.verdict.is_over and not condition():
-            if world.scheduler.now_s >= deadline_s:
-                world.verdict.report("liveness", f"within {bound_s:g} s did not happen: {what}")
-                return
-            world.run(world.scheduler.now_s + POLL_S)
-
-    def _is_not_joint(self) -> bool:
-        """As an operator would, asks for the leaving of a joint configuration that stays."""
-        leader = self.world.leader()
-        if leader is None or leader.life is None:
-            return False
-        if not is_joint(leader.life.process.raw.conf_state):
-            return True
-        leave_joint(self.world, leader)
-        return False
 
     def _are_wishes_fulfilled(self) -> bool:
         """Leaders promote by themselves; not those whose disks have forgotten something."""
@@ -397,6 +239,10 @@ class Run:
                 verdict.report(
                     "rows are those of the log", f"member {member.id} differs in {different[:5]}"
                 )
+        roster = cluster_of(world.oracle.state)
+        for member in world.participants():
+            if member.node is not None and member.node.cluster != roster:
+                verdict.report("the roster is that of the log", f"member {member.id} has another")
         for broken in check(expected.values()):
             verdict.report("the state is sound", broken)
         if isinstance(self.workload, TabWorkload):

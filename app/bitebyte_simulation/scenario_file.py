@@ -5,6 +5,7 @@
     network loss=0.1
     at 0.2 client 0 order target=1 member=2
     at 0.25 fault partition members=leader,3 duration_s=1.2
+    at 0.4 fault crash members=here after=snapshot_arrived
 
 What is left out has its default; `plan.py` tells them, and what each word means. A line that begins
 with # is for people.
@@ -15,10 +16,13 @@ from typing import Any, Final, TypeVar
 
 import msgspec
 
+from bitebyte_simulation.events import EVENTS
 from bitebyte_simulation.faults import KINDS as FAULT_KINDS
 from bitebyte_simulation.plan import (
+    HERE,
     LEADER,
     OPERATION_KINDS,
+    WORLDS,
     DiskOptions,
     Fault,
     NetworkOptions,
@@ -34,7 +38,8 @@ _SECTIONS: Final[Mapping[str, Any]] = {
     "network": NetworkOptions,
     "disk": DiskOptions,
 }
-_LEADER: Final = "leader"
+_WORD_OF: Final = {LEADER: "leader", HERE: "here"}
+_NUMBER_OF: Final = {word: str(number) for number, word in _WORD_OF.items()}
 
 
 class ScenarioUnreadable(ValueError):
@@ -71,7 +76,7 @@ def _fault_line(fault: Fault) -> str:
     fields = _chosen(fault)
     at_s, kind = fields.pop("at_s"), fields.pop("kind")
     if fault.members:
-        fields["members"] = ",".join(_LEADER if i == LEADER else str(i) for i in fault.members)
+        fields["members"] = ",".join(_WORD_OF.get(i, str(i)) for i in fault.members)
     return _line(f"at {at_s} fault {kind}", fields)
 
 
@@ -133,7 +138,11 @@ def _fields(words: Iterable[str], kind: Any) -> dict[str, Any]:
             _require_one_of(name, known)
         fields[name] = value
         if name == "members":
-            fields[name] = [str(LEADER) if i == _LEADER else i for i in value.split(",")]
+            fields[name] = [_NUMBER_OF.get(i, i) for i in value.split(",")]
+        elif name == "after":
+            _require_one_of(value, EVENTS)
+        elif name == "world":
+            _require_one_of(value, WORLDS)
     return fields
 
 

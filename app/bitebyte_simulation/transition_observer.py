@@ -172,7 +172,7 @@ class TracedRawNode(RawNode):
         self._note_role(before, after)
         if after.has_lost_log and not before.has_lost_log:
             self._record(LossNoticed(member=self.id))
-        if after.snapshot is not None and before.snapshot is None:
+        if after.snapshot is not None and after.snapshot is not before.snapshot:
             self._note_restored(after.snapshot)
         led_all_along = before.role is after.role is Role.LEADER and before.term == after.term
         if not led_all_along:

@@ -7,7 +7,7 @@ import asyncio
 import contextlib
 from collections.abc import Callable, Sequence
 from random import Random
-from typing import Any
+from typing import Any, Protocol
 
 import msgspec
 
@@ -29,6 +29,7 @@ from bitebyte.transport import PeerAddress
 from bitebyte.transport.frames import SnapshotBegin, StatusReport
 from bitebyte_simulation.buggify import (
     FILTER_IS_FULL,
+    HOUSEKEEPING_TICKS,
     IS_COMPILED,
     KEPT_ENTRIES,
     ROWS_KEPT,
@@ -60,6 +61,14 @@ ASKED_CHANGE_S_MAX = 10.0
 """A change of the membership that was asked for so long ago is in a log by now, or lost."""
 
 
+class Driver(Protocol):
+    """What runs a core."""
+
+    def schedule_turn(self) -> None:
+        """Somebody has called the core: there may be work."""
+        ...
+
+
 class Life:
     """One process of a member, from start to death."""
 
@@ -68,6 +77,7 @@ class Life:
         self.session = session
         self.process = process
         self.node: Node | None = None
+        self.driver: Driver | None = None
         self.fuse_steps: int | None = None
         """The process dies after so many more callbacks."""
 
@@ -133,6 +143,8 @@ class _MemberWatch:
 class World:
     """One cluster. Nothing happens until `scheduler` runs."""
 
+    oracle_class = Oracle
+
     def __init__(
         self,
         plan: Plan,
@@ -148,11 +160,12 @@ class World:
         self.scheduler.after_step = self._after_step
         self.loop = SimulatedLoop(self.scheduler, "world")
         self.loop.on_unhandled = self._on_unhandled
-        self.disk_options = DiskOptions()
+        self.disk_options = DiskOptions() if plan.world == "wide" else plan.disk
+        """For processes that start from now on."""
         self.members: dict[int, Member] = {}
         voters = tuple(range(1, plan.voter_count + 1))
         self._record = record_for and record_for(self.verdict, ConfState(voters=voters))
-        self.oracle = Oracle(self.verdict, ConfState(voters=voters))
+        self.oracle = self.oracle_class(self.verdict, ConfState(voters=voters))
         self._disks: dict[int, Disk] = {}
         self.invariants = Invariants(self.verdict, self.oracle, self._disks)
         self.network = Network(self.loop, self.random("network"), deliver=self._deliver)
@@ -256,6 +269,7 @@ class World:
                 election_ticks=raw.core.config.election_ticks,
                 heartbeat_ticks=raw.core.config.heartbeat_ticks,
                 kept_entries_max=bounds.get(KEPT_ENTRIES, KEPT_ENTRIES_DEFAULT),
+                housekeeping_ticks=bounds.get(HOUSEKEEPING_TICKS, NodeOptions().housekeeping_ticks),
             ),
             raw=raw,
             stored=disk.load(),
@@ -282,14 +296,15 @@ class World:
             loop.applier.plain_orders = PlainOrders.load(member.id)
             assert loop.applier.plain_orders, "`make setup` builds app/native, with Rust 1.85"
         life.node = life.process.node = node
-        node.failed.add_done_callback(lambda f: self._on_failed(member, life, f.result()))
+        life.driver = loop
+        node.failed.add_done_callback(lambda f: self.on_failed(member, life, f.result()))
         peers = [other for other in self.members if other != member.id]
         node.start(
             SimulatedLinks(
                 self.network,
                 member.id,
                 peers,
-                check=self._check_sent(life),
+                check=self.check_sent(life),
                 open_stream=lambda peer_id, begin: self._open_stream(life, peer_id, begin),
             )
         )
@@ -303,7 +318,9 @@ class World:
     async def _load_seen_keys(self, member: Member) -> ExactSeenKeys:
         return self._seen_keys(member)
 
-    def _check_sent(self, life: Life) -> Callable[[PeerMessage], None]:
+    def check_sent(self, life: Life) -> Callable[[PeerMessage], None]:
+        """What looks at each message that leaves that process."""
+
         def check(message: PeerMessage) -> None:
             self.invariants.check_sent(life.process, message)
             if self._record is not None:
@@ -339,7 +356,7 @@ class World:
             with contextlib.suppress(RuntimeError, asyncio.CancelledError):
                 task.get_coro().close()
 
-    def _on_failed(self, member: Member, life: Life, error: BaseException) -> None:
+    def on_failed(self, member: Member, life: Life, error: BaseException) -> None:
         """The node says that it cannot go on: its process ends."""
         self.note(f"member {member.id} cannot go on: {type(error).__name__}: {error}")
         if not isinstance(error, SimulatedDiskError):

@@ -30,9 +30,10 @@ def test_a_scenario_tells_in_order_of_time_who_does_what_and_what_goes_wrong() -
     assert read_scenario(TEXT) == PLAN
 
 
-def test_every_plan_comes_back_as_it_was() -> None:
-    for seed in range(200):
-        plan = expand(seed, RunOptions())
+@pytest.mark.parametrize(("world", "seed_count"), [("wide", 200), ("mixed", 30)])
+def test_every_plan_comes_back_as_it_was(world: str, seed_count: int) -> None:
+    for seed in range(seed_count):
+        plan = expand(seed, RunOptions(world=world))
         assert read_scenario(write_scenario(plan)) == plan
 
 
@@ -44,6 +45,8 @@ def test_every_plan_comes_back_as_it_was() -> None:
         ("at soon fault crash", "line 7: Expected `float`, got `str` - at `$.at_s`"),
         ("at 0.1 fault crash members=one", "line 7: Expected `int`, got `str`"),
         ("at 0.1 fault crash who=1", "line 7: 'who' is none of at_s, kind, members, "),
+        ("at 0.1 fault crash after=lunch", "line 7: 'lunch' is none of crash, start, "),
+        ("run world=flat", "line 7: 'flat' is none of wide, small, core"),
         ("network loss", "line 7: expected name=value, found 'loss'"),
         ("crash 1", "line 7: expected run, raft, "),
     ],

@@ -1,0 +1,257 @@
+"""A driver without a bar: it keeps the contract of `bitebyte.raft`, and takes every liberty in it.
+
+The product's driver is gentle: it applies within milliseconds, compacts twice a second at most and
+takes one snapshot at a time. The core promises more than that, and the next driver may rely on it.
+This one applies late, compacts at any moment up to any index, and steps whatever snapshot arrives.
+Its state is the applied index and the configuration; the log writer is the product's.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable, Collection, Sequence
+from random import Random
+from typing import Protocol
+
+from bitebyte.domain.codec import EMPTY_STATE_HASH
+from bitebyte.node.configuration import refuse_retired
+from bitebyte.node.log_fetches import LogFetches
+from bitebyte.node.log_writer import LogWriter
+from bitebyte.node.meter import NodeMeter
+from bitebyte.raft.messages import (
+    LocalMessage,
+    MsgProp,
+    MsgSnap,
+    PeerMessage,
+    PeerUnreachable,
+    SnapshotRequest,
+    SnapshotStatus,
+    StorageAppend,
+    StorageApplyResp,
+)
+from bitebyte.raft.rawnode import RawNode
+from bitebyte.raft.ready import Ready
+from bitebyte.raft.types import Entry, EntryKind, HardState, Role, Snapshot
+from bitebyte.repository.types import AppliedEntry, FlushBatch, SnapshotMeta
+from bitebyte_simulation.buggify import forget_compacted_terms
+from bitebyte_simulation.configurations import conf_state_after
+from bitebyte_simulation.disk_session import DiskSession
+from bitebyte_simulation.plan import TICK_S
+
+DELAYS_S_MAX = (0.002, 0.002, 0.03, 0.15, 0.5)
+"""Each process draws how long it may take for each kind of work: from no time to an election."""
+
+
+class Surroundings(Protocol):
+    """The world, as one process sees it."""
+
+    def send(self, messages: Sequence[PeerMessage], /) -> None:
+        """To peers, which they may never reach."""
+        ...
+
+    def hand_over(self, snapshot: MsgSnap, /) -> bool:
+        """Has the receiver step it now. False: it cannot be reached."""
+        ...
+
+    def is_calm(self) -> bool:
+        """Whether the faults are over: from then on nothing takes long."""
+        ...
+
+    def retired_ids(self) -> Collection[int]:
+        """Of members that were removed."""
+        ...
+
+    def fail(self, error: BaseException, /) -> None:
+        """The process cannot go on."""
+        ...
+
+
+class CoreDriver:
+    """Runs one core on the running loop, from now on. Compaction leaves `kept_entries` at least."""
+
+    def __init__(
+        self,
+        raw: RawNode,
+        session: DiskSession,
+        surroundings: Surroundings,
+        *,
+        kept_entries: int,
+        random: Random,
+        meter: NodeMeter,
+    ) -> None:
+        self._loop = asyncio.get_running_loop()
+        self._raw = raw
+        self._session = session
+        self._surroundings = surroundings
+        self._kept_entries = kept_entries
+        self._random = random
+        self._apply_s_max, self._flush_s_max, self._fetch_s_max, self._stream_s_max = (
+            random.choices(DELAYS_S_MAX, k=4)
+        )
+        self._writer = LogWriter(
+            session,
+            on_durable=self._on_durable,
+            on_fatal=surroundings.fail,
+            on_install=self._install,
+            hard_state=session.disk.hard_state,
+            meter=meter,
+        )
+        self._fetches = LogFetches(
+            session, own_id=raw.id, on_read=self._on_fetched, on_fatal=surroundings.fail
+        )
+        self._applied_index = raw.applied_index
+        self._conf_state = raw.conf_state
+        self._unapplied: list[Entry] = []
+        self._state_lock = asyncio.Lock()
+        """A snapshot replaces the state while nothing is flushed or compacted."""
+        self._is_flush_due = self._is_turn_due = False
+        self._tasks: set[asyncio.Task[None]] = set()
+        self._loop.call_later(random.random() * TICK_S, self._tick)
+
+    def step(self, *messages: PeerMessage | LocalMessage) -> None:
+        """These have arrived."""
+        for message in messages:
+            if isinstance(message, MsgProp) and message.kind != EntryKind.NORMAL:
+                self._raw.step(refuse_retired(message, self._surroundings.retired_ids()))
+            else:
+                self._raw.step(message)
+        self.schedule_turn()
+
+    def schedule_turn(self) -> None:
+        """Takes a Ready soon; at times so late that more arrives before."""
+        if not self._is_turn_due:
+            self._is_turn_due = True
+            self._later(self._random.choice((0, 0, TICK_S)), self._turn)
+
+    def send_snapshot_unasked(self, peer_id: int) -> None:
+        """If this member leads. So it looks when a stream that was given up arrives after all."""
+        raw = self._raw
+        if raw.role is Role.LEADER and peer_id != raw.id:
+            self._spawn(self._stream, SnapshotRequest(peer_id=peer_id, index_min=1, term=raw.term))
+
+    def _tick(self) -> None:
+        self._loop.call_later(TICK_S, self._tick)
+        raw = self._raw
+        raw.tick()
+        if raw.has_untold:
+            raw.tell_followers()
+        if raw.core.peers and self._random.random() < 0.05:
+            peer_id = self._random.choice(raw.core.peers).id
+            raw.step(PeerUnreachable(to=raw.id, sender=raw.id, peer_id=peer_id))
+        self._turn()
+
+    def _turn(self) -> None:
+        self._is_turn_due = False
+        while self._raw.has_ready():
+            self._carry_out(self._raw.ready())
+
+    def _carry_out(self, ready: Ready) -> None:
+        self._post(ready.messages)
+        if ready.append is not None:
+            self._writer.submit(ready.append)
+        for fetch in ready.fetches:
+            self._fetches.start(fetch)
+        for request in ready.snapshots:
+            self._later(self._stream_s_max, self._spawn, self._stream, request)
+        if ready.apply is not None:
+            if not self._unapplied:
+                self._later(self._apply_s_max, self._apply)
+            self._unapplied += ready.apply.entries
+
+    def _post(self, messages: Sequence[PeerMessage | LocalMessage]) -> None:
+        own_id = self._raw.id
+        self._surroundings.send(
+            [one for one in messages if one.to != own_id and not isinstance(one, LocalMessage)]
+        )
+        if own := [one for one in messages if one.to == own_id]:
+            self._loop.call_soon(self.step, *own)
+
+    def _on_durable(self, appends: Sequence[StorageAppend]) -> None:
+        self._post([response for append in appends for response in append.responses])
+
+    def _on_fetched(self, answer: LocalMessage) -> None:
+        self._later(self._fetch_s_max, self.step, answer)
+
+    # The state -------------------------------------------------------------------------------
+
+    def _apply(self) -> None:
+        count = self._random.choice((1, len(self._unapplied), len(self._unapplied)))
+        for entry in self._unapplied[:count]:
+            assert entry.index == self._applied_index + 1, "entries are applied in order, once"
+            self._applied_index = entry.index
+            self._conf_state = conf_state_after(self._conf_state, entry)
+        del self._unapplied[:count]
+        if self._unapplied:
+            self._later(self._apply_s_max, self._apply)
+        if not self._is_flush_due:
+            self._is_flush_due = True
+            self._later(self._flush_s_max, self._spawn, self._flush)
+        own_id = self._raw.id
+        self.step(StorageApplyResp(to=own_id, sender=own_id, index=self._applied_index))
+
+    async def _flush(self) -> None:
+        async with self._state_lock:
+            self._is_flush_due = False
+            index = self._applied_index
+            indexes = range(self._session.disk.applied_index + 1, index + 1)
+            applied = tuple(AppliedEntry(one, EMPTY_STATE_HASH, ()) for one in indexes)
+            await self._session.flush(
+                FlushBatch((), applied, index, EMPTY_STATE_HASH, 0, self._conf_state)
+            )
+        self._later(self._flush_s_max, self._spawn, self._compact)
+
+    async def _compact(self) -> None:
+        async with self._state_lock:
+            flushed_index = min(self._session.disk.applied_index, self._raw.applied_index)
+            through = flushed_index - self._kept_entries - self._random.choice((0, 0, 1, 2))
+            if through >= self._raw.first_index:
+                self._raw.compact(through)
+                forget_compacted_terms(self._raw.core.log)
+                self.schedule_turn()
+                await self._session.compact(through)
+
+    # Snapshots -------------------------------------------------------------------------------
+
+    async def _stream(self, request: SnapshotRequest) -> None:
+        meta = (await self._session.open_snapshot()).meta
+        await asyncio.sleep(self._delay_s(self._stream_s_max))
+        own_id, peer_id = self._raw.id, request.peer_id
+        snapshot = Snapshot(meta.index, meta.term, meta.conf_state)
+        has_arrived = meta.index >= request.index_min and self._surroundings.hand_over(
+            MsgSnap(to=peer_id, sender=own_id, term=request.term, snapshot=snapshot)
+        )
+        # The word that it has arrived may be lost on its way back.
+        is_failed = not has_arrived or self._random.random() < 0.1
+        status = SnapshotStatus(
+            to=own_id, sender=own_id, peer_id=peer_id, index=meta.index, is_failed=is_failed
+        )
+        self._later(0.02, self.step, status)
+
+    async def _install(self, snapshot: Snapshot, hard_state: HardState) -> None:
+        assert not self._unapplied, "a snapshot is installed while nothing is applied"
+        meta = SnapshotMeta(snapshot.index, snapshot.term, snapshot.conf_state, EMPTY_STATE_HASH, 0)
+        async with self._state_lock:
+            stage = await self._session.stage(meta)
+            stage.number = 0  # no state has rows here, so the first in the archive stands for all
+            await asyncio.sleep(self._delay_s(self._stream_s_max))
+            await self._session.install(meta, hard_state)
+            self._applied_index, self._conf_state = snapshot.index, snapshot.conf_state
+
+    # Inside ----------------------------------------------------------------------------------
+
+    def _later(self, delay_s_max: float, work: Callable[..., object], *arguments: object) -> None:
+        self._loop.call_later(self._delay_s(delay_s_max), work, *arguments)
+
+    def _delay_s(self, delay_s_max: float) -> float:
+        if self._surroundings.is_calm():
+            delay_s_max = min(delay_s_max, *DELAYS_S_MAX)
+        return self._random.random() ** 2 * delay_s_max
+
+    def _spawn(self, work: Callable[..., Awaitable[None]], *arguments: object) -> None:
+        async def guarded() -> None:
+            try:
+                await work(*arguments)
+            except Exception as error:  # noqa: BLE001  whatever goes wrong ends the member
+                self._surroundings.fail(error)
+
+        task = self._loop.create_task(guarded())
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)

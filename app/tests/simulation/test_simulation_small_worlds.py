@@ -1,0 +1,85 @@
+"""Small worlds: rare events meet there, faults wait for them, and no invariant breaks."""
+
+import os
+import subprocess
+import sys
+
+import pytest
+
+from bitebyte_simulation.expansion import RunOptions, expand
+from bitebyte_simulation.reach import PAIR_TRANSITIONS_MAX, Reach, pairs_in
+from bitebyte_simulation.run import run_plan, run_seed
+from bitebyte_simulation.scenario_file import read_scenario
+from bitebyte_simulation.trace import Committed, Compacted, Stopped
+from bitebyte_simulation.trace_text import TraceText
+
+_PRINT_DIGESTS = """
+from bitebyte_simulation.expansion import RunOptions
+from bitebyte_simulation.run import run_seed
+print([run_seed(seed, RunOptions(world="mixed")).digest for seed in range(6)])
+"""
+
+LAGGING = """
+run seed=1 mode=safety world=core voter_count=3 fault_s=4
+bounds KEPT_ENTRIES_MAX=0
+at 0 fault partition members=3 duration_s=3
+at 2 client 0 order member=1
+"""
+
+
+def test_no_invariant_breaks_among_cores_and_few_nodes() -> None:
+    outcomes = [run_seed(seed, RunOptions(world="mixed")) for seed in range(60)]
+    assert [(one.plan.seed, one.violation) for one in outcomes if not one.is_ok] == []
+    assert {one.plan.world for one in outcomes} == {"core", "small"}
+    assert sum(one.snapshots for one in outcomes) > len(outcomes)
+
+
+def test_the_same_seed_is_the_same_run_whatever_the_hash_seed() -> None:
+    command = [sys.executable, "-c", _PRINT_DIGESTS]
+    other = subprocess.check_output(command, env={**os.environ, "PYTHONHASHSEED": "1"}, text=True)
+    assert other == f"{[run_seed(seed, RunOptions(world='mixed')).digest for seed in range(6)]}\n"
+
+
+def test_a_fault_that_waits_for_an_event_hits_where_and_when_it_happens() -> None:
+    trace = TraceText()
+    scenario = LAGGING + "at 0 fault crash members=here duration_s=0.1 after=snapshot_accepted"
+    assert run_plan(read_scenario(scenario), trace).is_ok
+    arrived = next(line for line in trace.lines if "-> 3: MsgSnap" in line)
+    (died,) = (line for line in trace.lines if line.endswith(" dies"))
+    assert died.endswith("member 3 dies")
+    assert died.split()[0] == arrived.split()[0]  # the clock
+
+
+def test_a_fault_whose_event_never_comes_does_not_begin() -> None:
+    scenario = LAGGING + "at 0 fault crash members=here after=change_appended"
+    assert run_plan(read_scenario(scenario)).crashes == 0
+
+
+@pytest.mark.parametrize(
+    ("between", "member", "pairs"),
+    [
+        (PAIR_TRANSITIONS_MAX - 1, 1, {("compaction", "crash")}),
+        (PAIR_TRANSITIONS_MAX, 1, set()),
+        (0, 2, set()),
+    ],
+)
+def test_events_meet_when_they_are_close_at_one_member(between, member, pairs) -> None:
+    transitions = [
+        *(Committed(member=one, index=1) for one in (1, 2)),
+        Compacted(member=1, through_index=1),
+        *[Committed(member=1, index=2)] * between,
+        Stopped(member=member),
+    ]
+    assert pairs_in(transitions) == pairs
+
+
+def test_lines_are_missed_until_a_run_comes_to_them_and_measuring_changes_no_run() -> None:
+    reach = Reach()
+    (file,) = (file for file in reach.lines if file.endswith("raft/snapshots.py"))
+    reach.run(read_scenario("run seed=1 mode=safety world=core voter_count=3 fault_s=1"))
+    without_snapshot = set(reach.missed[file])
+    reach.run(read_scenario(LAGGING))
+    assert reach.missed[file] < without_snapshot < reach.lines[file]
+    assert reach.pair_runs["snapshot_accepted", "snapshot_installed"] == 1
+    plan = expand(0, RunOptions(world="core"))
+    assert reach.run(plan).digest == run_plan(plan).digest
