@@ -40,6 +40,8 @@ def handle_snapshot(core: Core, message: MsgSnap) -> None:
             return
         log.restore(snapshot)
     log.commit_to(snapshot.index)
+    if message.term != core.term:
+        return  # It waited while the term ended: whoever leads now will ask where the log is.
     core.respond(MsgAppResp(to=message.sender, sender=core.id, term=core.term, index=log.committed))
 
 

@@ -335,6 +335,19 @@ def test_appends_go_on_behind_it() -> None:
     assert [entry.index for entry in member.applied] == [6]
 
 
+def test_one_that_waited_into_the_next_term_is_installed_and_not_acknowledged() -> None:
+    """Its sender does not lead that term, and the acknowledgement would say so."""
+    node = PromptMember(2, terms=(1, 1), hard_state=HardState(term=2, commit=2)).node
+    node.ready()
+    node.step(install(5))
+    node.step(MsgHeartbeat(to=2, sender=3, term=3, commit=0))
+    node.step(StorageApplyResp(to=2, sender=2, index=2))
+    append = node.ready().append
+    assert append is not None
+    assert append.snapshot is not None
+    assert append.responses == (durable(append),)
+
+
 def test_a_second_snapshot_waits_for_the_first() -> None:
     node = PromptMember(2).node
     node.step(install(5))
