@@ -29,7 +29,7 @@ _TIMES_MS: Mapping[str, ModuleType] = {
 KEPT_ENTRIES = "KEPT_ENTRIES_MAX"
 """Entries that the log keeps for members that lag: NodeOptions.kept_entries_max."""
 
-HOUSEKEEPING_TICKS = "HOUSEKEEPING_TICKS"
+UPKEEP_TICKS = "UPKEEP_TICKS"
 """Between two looks at whether the log may be compacted: NodeOptions.housekeeping_ticks."""
 
 ROWS_KEPT = "ROWS_KEPT_MAX"

@@ -8,7 +8,7 @@ one hides what another would show (Groce and others, Swarm Testing, 2012).
 
 from random import Random
 
-from bitebyte_simulation.buggify import HOUSEKEEPING_TICKS, KEPT_ENTRIES
+from bitebyte_simulation.buggify import KEPT_ENTRIES, UPKEEP_TICKS
 from bitebyte_simulation.events import EVENTS
 from bitebyte_simulation.plan import (
     HERE,
@@ -51,7 +51,7 @@ def small_plan(seed: int, world: str, mode: str) -> Plan:
     if has_nodes:
         bounds = {
             KEPT_ENTRIES: random.choice([1, 1, 2]),
-            HOUSEKEEPING_TICKS: random.choice([1, 2]),
+            UPKEEP_TICKS: random.choice([1, 2]),
             "RETRY_DELAY": random.choice([20, 200]),
             "FLUSH_INTERVAL": random.choice([5, 5, 30, 200]),
             "APPLY_DELAY": random.choice([4, 30, 200]),

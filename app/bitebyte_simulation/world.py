@@ -29,10 +29,10 @@ from bitebyte.transport import PeerAddress
 from bitebyte.transport.frames import SnapshotBegin, StatusReport
 from bitebyte_simulation.buggify import (
     FILTER_IS_FULL,
-    HOUSEKEEPING_TICKS,
     IS_COMPILED,
     KEPT_ENTRIES,
     ROWS_KEPT,
+    UPKEEP_TICKS,
     ExactSeenKeys,
     keep_few_rows,
 )
@@ -269,7 +269,7 @@ class World:
                 election_ticks=raw.core.config.election_ticks,
                 heartbeat_ticks=raw.core.config.heartbeat_ticks,
                 kept_entries_max=bounds.get(KEPT_ENTRIES, KEPT_ENTRIES_DEFAULT),
-                housekeeping_ticks=bounds.get(HOUSEKEEPING_TICKS, NodeOptions().housekeeping_ticks),
+                housekeeping_ticks=bounds.get(UPKEEP_TICKS, NodeOptions().housekeeping_ticks),
             ),
             raw=raw,
             stored=disk.load(),
