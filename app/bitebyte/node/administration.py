@@ -103,6 +103,8 @@ class MemberAdministration:
             await self._wish(
                 member_id, wants_vote=False, replaces_id=NONE_ID, deadline_s=deadline_s
             )
+        # Asked again: a promotion may have come into the log before that wish.
+        if not is_voter(self._node.conf_state, member_id):
             return
         await self._check_quorum_without(member_id, deadline_s, is_forced=is_forced)
         await self._move_leadership_from(member_id, deadline_s)

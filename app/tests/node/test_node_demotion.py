@@ -1,0 +1,44 @@
+"""Taking a member's vote while the leader gives it one."""
+
+import asyncio
+
+from bitebyte.domain.cluster.roster import Cluster, ClusterMember
+from bitebyte.domain.kernel.results import Accepted
+from bitebyte.node.administration import MemberAdministration
+from bitebyte.node.own_commands import OwnCommands
+from bitebyte.node.types import Proposed
+from bitebyte.raft.confchange import apply_change
+from bitebyte.raft.types import ConfChange, ConfState
+
+
+class PromotingNode:
+    """A node in whose log the promotion of learner 3 stands right before the next command."""
+
+    leader_id = 1
+    conf_state = ConfState(voters=(1, 2), learners=(3,))
+    cluster = Cluster(members=(ClusterMember(3, "three", "three:7080", wants_vote=True),))
+
+    def healthy_ids(self):
+        return frozenset({1, 2, 3})
+
+    async def read_barrier(self, *, timeout_s):
+        return 1
+
+    async def propose(self, command, *, timeout_s):
+        self.conf_state = ConfState(voters=(1, 2, 3))
+        return Proposed(3, Accepted(None))
+
+    async def change_configuration(self, parts, command, *, timeout_s):
+        self.conf_state = apply_change(self.conf_state, ConfChange(tuple(parts)))
+        return Proposed(4, Accepted(None))
+
+
+def test_a_learner_that_is_promoted_while_it_is_demoted_ends_without_a_vote() -> None:
+    node = PromotingNode()
+    commands = OwnCommands(member_id=1, random_base=0, log_time_ms=lambda: 0)
+
+    async def demote() -> None:
+        await MemberAdministration(node, commands).demote(3, timeout_s=5)
+
+    asyncio.run(demote())
+    assert node.conf_state == ConfState(voters=(1, 2), learners=(3,))
