@@ -326,7 +326,7 @@ class Specification:
             holders.add(member.id)
         is_counted = leads and member.configuration.is_quorum(holders)
         self.require(
-            is_counted or index <= member.told_commit,
+            is_counted or member.was_told_committed(index),
             "a leader commits what a quorum holds, others what they are told (§5.3, §5.4.2)",
             f"{sorted(holders)} hold it in term {member.term}, told {member.told_commit}",
         )

@@ -81,6 +81,10 @@ class SpecifiedMember:
         """Of the entry there; 0 where there is none."""
         return self.log[index - 1].term if 0 < index <= len(self.log) else 0
 
+    def was_told_committed(self, index: int) -> bool:
+        """Also by a snapshot that waited until the log had reached its last entry."""
+        return index <= self.told_commit or (index, self.term_at(index)) in self.snapshots
+
     def has(self, index: int, term: int) -> bool:
         """Whether its log holds that very entry; everything begins with the same nothing."""
         return index == 0 or (index <= len(self.log) and self.term_at(index) == term)
