@@ -80,6 +80,8 @@ class Invariants:
         self._leader_of: dict[int, int] = {}
         self._entry_of: dict[tuple[int, int], tuple[Entry, int]] = {}
         self._vote_of: dict[tuple[int, int], int] = {}
+        self._last_index_of: dict[tuple[int, int], int] = {}
+        """Per member and term of its disk: where the stored log last ended then."""
         self._processes: dict[int, Process] = {}
 
     # Processes -------------------------------------------------------------------------------
@@ -303,9 +305,12 @@ class Invariants:
             if not is_kept and stored.term <= message.term:
                 self.report("votes are durable", f"{_name(process)}: {message}")
         elif isinstance(message, MsgAppResp):
-            if not message.is_rejected and (
-                disk.last_index < message.index or stored.term < message.term
-            ):
+            # One transaction may hold an append and the later term's that replaces it.
+            was_replaced = stored.term > message.term and message.index <= self._last_index_of.get(
+                (process.member_id, message.term), 0
+            )
+            is_held = disk.last_index >= message.index or was_replaced
+            if not message.is_rejected and (not is_held or stored.term < message.term):
                 self.report("acknowledged is durable", f"{_name(process)}: {message}")
         elif isinstance(message, MsgTimeoutNow):
             self._check_heir(process, message)
@@ -335,6 +340,9 @@ class Invariants:
             self._check_hard_state(member_id, disk, hard_state)
         if append.entries:
             self._check_written(member_id, disk, append.entries)
+        term = (hard_state or disk.hard_state).term
+        last_index = append.entries[-1].index if append.entries else disk.last_index
+        self._last_index_of[member_id, term] = last_index
 
     def _check_hard_state(self, member_id: int, disk: Disk, hard_state: HardState) -> None:
         term, vote = hard_state.term, hard_state.vote
