@@ -1,0 +1,54 @@
+"""What docs/raft.md says to type about the simulator's worlds works, on a smaller budget."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from bitebyte_simulation.__main__ import main
+
+PAGE = (Path(__file__).parents[3] / "docs" / "raft.md").read_text("utf-8")
+SECTION = PAGE.split("## The simulator's worlds")[1].split("\n## ")[0]
+
+
+def commands(word: str) -> list[list[str]]:
+    lines = re.findall(r"^    python -m bitebyte_simulation (.*)$", SECTION, re.MULTILINE)
+    found = [line.split() for line in lines if word in line]
+    assert found
+    return found
+
+
+def test_a_blind_hunt_tells_of_each_bug_and_fails_for_those_that_survive(capsys) -> None:
+    (command,) = commands("--blind")
+    assert main([*command, "--seconds", "0.001"]) == 1  # one seed for each
+    last = capsys.readouterr().out.splitlines()[-1]
+    told = re.fullmatch(r"19 mutants, (\d+) survived, \d+ s of processor time", last)
+    assert told
+    assert int(told[1]) < 19
+
+
+@pytest.mark.parametrize("command", commands("--reach"), ids=" ".join)
+def test_reach_tells_of_lines_and_pairs(command: list[str], capsys) -> None:
+    assert main([*command, "--seeds", "1"]) == 0
+    out = capsys.readouterr().out
+    for line in (r"raft: \d+ of \d+ lines", r"node: \d+ of \d+ lines", r"\d+ of 169 pairs met"):
+        assert re.search(f"^{line}", out, re.MULTILINE)
+
+
+def test_the_count_of_passed_runs_goes_on_where_it_stands(capsys) -> None:
+    count = int(
+        re.findall(r"^\*\*([\d,]+)\*\* of the million", SECTION, re.MULTILINE)[0].replace(",", "")
+    )
+    (command,) = commands("--seconds")
+    assert main([*command, "--seeds", "2", "--jobs", "1"]) == 0
+    assert capsys.readouterr().out.endswith(f"go on with --first {count + 2}\n")
+
+
+@pytest.mark.parametrize(
+    ("arguments", "complaint"),
+    [("--world core --tabs", "are for --world wide"), ("--reach --jobs 2", "in one process")],
+)
+def test_options_that_do_not_go_together_are_refused(arguments, complaint, capsys) -> None:
+    with pytest.raises(SystemExit, match="2"):
+        main(arguments.split())
+    assert complaint in capsys.readouterr().err
