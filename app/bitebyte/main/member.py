@@ -115,7 +115,6 @@ async def open_member(
         )
         if tracer is not None:
             node.trace_with(tracer)
-        node.clocks.own_ms = SystemClock().now_ms
         await stack.enter_async_context(witnessing(node, database.held_indexes))
         peer_tls = (certificates or Certificates(config)).peer
         links = _build_links(config, identity, node, metrics.peers, peer_tls)
@@ -342,6 +341,7 @@ async def build_node(
         load_seen_keys=load_seen_keys,
         meter=meter,
     )
+    loop.keeper.clocks.own_ms = SystemClock().now_ms
     loop.applier.plain_orders = PlainOrders.load(identity.member_id)
     return Node(loop)
 
