@@ -4,10 +4,10 @@ import asyncio
 import contextlib
 import socket
 import time
-from collections.abc import Awaitable, Mapping
+from collections.abc import AsyncGenerator, Awaitable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from http.cookiejar import CookieJar, DefaultCookiePolicy
-from typing import Final
+from typing import Any, Final
 
 import httpx
 import msgspec
@@ -40,6 +40,19 @@ class Answer(msgspec.Struct, frozen=True):
     detail: str = ""
     """For people: what went wrong."""
     body: bytes = b""
+
+
+@contextlib.asynccontextmanager
+async def _closing_connection(request: httpx.Request) -> AsyncGenerator[None]:
+    """httpcore leaves a connection open if it is cancelled between making and using it."""
+    async with contextlib.AsyncExitStack() as stack:
+
+        async def note(step: str, info: dict[str, Any]) -> None:
+            if step == "connection.connect_tcp.complete":
+                stack.push_async_callback(info["return_value"].aclose)
+
+        request.extensions["trace"] = note
+        yield
 
 
 class PublicClient:
@@ -125,14 +138,15 @@ class PublicClient:
             headers={**headers, "Host": parsed.netloc.decode("ascii")},
             extensions={"sni_hostname": parsed.raw_host.decode("ascii")},
         )
-        answer = await client.send(request, stream=True)
-        read, chunks = b"", answer.aiter_raw()
-        try:
-            while len(read) < bytes_max and (chunk := await anext(chunks, b"")):
-                read += chunk
-        finally:
-            with contextlib.suppress(httpx.HTTPError):
-                await answer.aclose()
+        async with _closing_connection(request):
+            answer = await client.send(request, stream=True)
+            read, chunks = b"", answer.aiter_raw()
+            try:
+                while len(read) < bytes_max and (chunk := await anext(chunks, b"")):
+                    read += chunk
+            finally:
+                with contextlib.suppress(httpx.HTTPError):
+                    await answer.aclose()
         return answer.status_code, read[:bytes_max]
 
     async def _resolve(self, url: httpx.URL) -> str:
