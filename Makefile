@@ -100,7 +100,7 @@ e2e-monitoring: setup ## Cause every fault, and see what boards and alerts say o
 typed = $(if $(filter command line,$(origin $(1))),$(2) $($(1)))
 
 .PHONY: nemesis
-nemesis: .venv/.installed ## Random faults on real processes, judged (root; SECONDS=300 SEED= ONLY= EPISODES=)
+nemesis: .venv/.native ## Random faults on real processes, judged (root; SECONDS=300 SEED= ONLY= EPISODES=)
 	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_nemesis $(call typed,SECONDS,--seconds) $(call typed,SEED,--seed) \
 		$(call typed,ONLY,--only) $(call typed,WITHOUT,--without) $(call typed,EPISODES,--episodes) \
 		$(call typed,MIXED,--mixed) $(call typed,PLANT,--plant)
