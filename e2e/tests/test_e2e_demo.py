@@ -3,7 +3,9 @@
 import contextlib
 import re
 import shutil
+import signal
 import socket
+import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -13,6 +15,7 @@ import pytest
 
 from bitebyte_e2e.client import Client, Json
 from bitebyte_e2e.demo_process import DemoProcess
+from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.ports import free_port_block
 from bitebyte_e2e.prometheus import Prometheus
 from bitebyte_e2e.reader import of_message, of_page, type_line
@@ -107,6 +110,23 @@ def see_it_monitored(running: DemoProcess) -> None:
         assert prometheus.rule_names() >= {alert.name for alert in ALERTS}
 
 
+def watch_until_a_leader_shows(urls: str, output: Path) -> None:
+    line = of_page(README, ".venv/bin/bitebyte status --watch")
+    environment = child_environment() | {"BITEBYTE_URL": urls}
+    with (
+        output.open("wb") as out,
+        subprocess.Popen(line.split(), cwd=REPOSITORY, env=environment, stdout=out) as watch,
+    ):
+        try:
+            wait_until(
+                lambda: "leads in term" in output.read_text(errors="replace"),
+                what="it names the leader",
+                timeout_s=HEAL_TIMEOUT_S,
+            )
+        finally:
+            watch.send_signal(signal.SIGINT)
+
+
 def type_the_readme(running: DemoProcess) -> None:
     """Its commands for the demo, at the addresses of this one."""
     urls = " ".join(running.urls)
@@ -119,10 +139,7 @@ def type_the_readme(running: DemoProcess) -> None:
     typed = [one.text for one in commands(README) if one.text.startswith((".venv/", "curl "))]
     said = {command: type_line(here(command)) for command in typed}
     assert all(any(word in text for text in said.values()) for word in ("Daiquiri", "equal"))
-    watch = of_page(README, ".venv/bin/bitebyte status --watch")
-    assert "leads in term" in type_line(
-        f"timeout --signal=INT 3 {watch} || true", BITEBYTE_URL=urls
-    )
+    watch_until_a_leader_shows(urls, running.output_path.with_name("watch.out"))
     assert '"openapi"' in type_line(of_page(README, ".venv/bin/bitebyte openapi"))
 
 

@@ -201,13 +201,18 @@ def _ask(url: str, timeout_s: float) -> ClusterReport | str:
 
 def _watch(urls: Sequence[str], *, interval_s: float, timeout_s: float) -> Look | None:
     seen: Look | None = None
+    console = Console(file=sys.stdout)
     try:
-        with Live(console=Console(file=sys.stdout), auto_refresh=False) as live:
+        with Live(console=console, auto_refresh=False) as live:
             while True:
                 began_at = time.monotonic()
                 seen = look(urls, timeout_s=timeout_s)
                 style = "green" if seen.can_serve else "bold red"
-                live.update(Group(render(seen), Text(verdict(seen), style=style)), refresh=True)
+                shown = Group(render(seen), Text(verdict(seen), style=style))
+                if console.is_interactive:
+                    live.update(shown, refresh=True)
+                else:  # a pipe cannot be drawn over, and Live would say nothing until its end
+                    console.print(shown)
                 _sleep_until(began_at + interval_s)
     except KeyboardInterrupt:
         return seen
