@@ -107,6 +107,46 @@ def test_an_old_volume_gets_no_vote_from_a_witness_that_was_killed_meanwhile(
 
 
 @pytest.mark.timeout(400)
+def test_a_member_that_has_lost_an_orders_key_does_not_confirm_it_again(
+    tmp_path: Path, seed: int
+) -> None:
+    """The majority needs it, so it stays."""
+    with running_cluster(tmp_path, seed=seed) as cluster:
+        sound = cluster.nodes[cluster.wait_leader().name]
+        damaged, away = (one for one in cluster.nodes.values() if one is not sound)
+        with Client(sound.spec.url) as guest:
+            bar = open_bar(guest, slug="forgetful")
+            body = {"lines": [{"product_id": bar.products["Negroni"], "quantity": 1}]}
+            order = guest.place_order(bar.id, body, key="once").body
+            cluster.wait_settled()
+            keys = file_of(damaged.spec.data_dir / "postgres", "idempotency_records")
+            damaged.stop()
+            keys.write_bytes(bytes(keys.stat().st_size))
+            away.kill()
+            damaged.start("--join")
+            wait_until(
+                lambda: "node.damaged" in damaged.log_path.read_text(),
+                what="it finds the loss",
+                timeout_s=90,
+            )
+            wait_until(
+                lambda: (one := cluster.leader()) and one.name == sound.spec.name,
+                what="the sound member leads",
+                timeout_s=90,
+            )
+
+            again = httpx.post(
+                f"{damaged.spec.url}/api/v1/bars/{bar.id}/orders",
+                json=body,
+                headers={"Authorization": f"Bearer {guest.token}", "Idempotency-Key": "once"},
+                timeout=60,
+            )
+            assert (again.status_code, again.json().get("code")) == (503, "database_unavailable")
+            assert "lost rows" in httpx.get(f"{damaged.spec.url}/readyz", timeout=60).text
+            assert guest.place_order(bar.id, body, key="once").body["id"] == order["id"]
+
+
+@pytest.mark.timeout(400)
 def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed: int) -> None:
     with contextlib.closing(Cluster(tmp_path, seed=seed)) as cluster, socket_folder() as sockets:
         first = cluster.start_joiner("first")

@@ -51,6 +51,8 @@ def _reasons(node: Node) -> list[str]:
         return ["removed from the cluster"]
     if node.is_leaving:
         return ["stopping"]
+    if node.has_lost_rows:
+        return ["its database has lost rows"]
     if node.no_room is not None and node.keeper.is_full:
         return [node.no_room.value]
     if node.conf_state == ConfState(voters=()):

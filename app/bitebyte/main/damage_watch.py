@@ -31,7 +31,7 @@ async def wait_until_damaged_and_spared(node: Node, dsn: str) -> str:
 
     Until then the member goes on as well as it can: PostgreSQL gives it no page with a wrong
     checksum, one that has lost entries of its log does not vote (`raft/lost_log.py`), and one that
-    has lost rows gives nobody a copy of its state.
+    has lost rows gives nobody a copy of its state, and confirms nothing.
     """
     damage = await _find_damage(node, dsn)
     log.critical("node.damaged", reason=damage, hint="it goes as soon as the bar can spare it")

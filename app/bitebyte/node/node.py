@@ -329,14 +329,21 @@ class Node:
         return frozenset(member.id for member in self.status().members if member.is_healthy)
 
     @property
+    def has_lost_rows(self) -> bool:
+        """Whether rows are known to be gone from this member's database without an error."""
+        return self.traffic.sender.has_lost_rows
+
+    @property
     def is_caught_up(self) -> bool:
-        """Ready to serve: in touch with a leader, and nearly everything committed is applied."""
+        """Ready to serve: in touch with a leader, and nearly everything committed is applied. With
+        lost rows only as leader, which it stays when no member is better off."""
         contact_s_max = 2 * self.options.election_ticks * self.options.tick_s
         lag = self.lag_entries
         return (
             not self._loop.is_stopping
             and not self.is_leaving
             and not self.keeper.is_removed
+            and not (self.has_lost_rows and self._loop.raw.role != Role.LEADER)
             and self.leader_contact_age_s <= contact_s_max
             and self.conf_state != ConfState(voters=())
             and lag is not None

@@ -2,7 +2,8 @@
 
 NodeError
 ├── NoLeader         nothing was written, for certain
-│   └── VolumeFull   because there is no room for it
+│   ├── VolumeFull   because there is no room for it
+│   └── CannotJudge  because this member has lost rows
 ├── OutcomeUnknown   it may or may not happen; safe to repeat with the same idempotency key
 ├── Overloaded       nothing was written; too many commands are waiting
 ├── TooFarBehind     this node did not reach the wanted index in time
@@ -29,6 +30,10 @@ class NoLeader(NodeError):
 
 class VolumeFull(NoLeader):
     """This member has no room, or no majority has; the text says which. Nothing was written."""
+
+
+class CannotJudge(NoLeader):
+    """This member has lost rows, so its answer could be wrong. Nothing was written."""
 
 
 class OutcomeUnknown(NodeError):

@@ -118,6 +118,9 @@ async def test_a_member_that_has_lost_rows_passes_its_state_to_no_member_and_no_
             asyncio.timeout(60),
         ):
             assert "of accounts is gone" in (await until_said("node.damaged"))["reason"]
+            again = await node.http.post("/api/v1/accounts", json=ANN)
+            assert again.json().get("code") == "database_unavailable"
+            await node.until_ready()  # nobody is better off
             said = await new.identity()
             learner = {key: said[key] for key in ("id", "name", "peer_address")}
             await node.answer("POST", "/members", learner | {"wants_vote": False})

@@ -12,6 +12,7 @@ import msgspec
 from bitebyte.api.schemas.faults import field_fault
 from bitebyte.api.schemas.shortages import shortage_answer
 from bitebyte.node.types import (
+    CannotJudge,
     NodeError,
     NodeStopped,
     NoLeader,
@@ -263,6 +264,9 @@ def problem_of_node_error(error: NodeError | Busy, request_id: str) -> Problem:
     if isinstance(error, VolumeFull):
         detail = f"{str(error).capitalize()}. Nothing was written."
         return problem("volume_full", detail, request_id=request_id, headers=retry)
+    if isinstance(error, CannotJudge):
+        detail = "The database of this node is damaged. Nothing was written. Try another node."
+        return problem("database_unavailable", detail, request_id=request_id, headers=retry)
     if isinstance(error, NotYetSupported):
         return problem(
             "not_yet_supported",

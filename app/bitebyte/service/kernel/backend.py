@@ -6,12 +6,13 @@ from typing import Any, Final, TypeVar
 import msgspec
 
 from bitebyte.domain.codec import decode_command, encode_command
+from bitebyte.domain.commands import HANDLINGS
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.node.node import Node
 from bitebyte.node.peer_clocks import AHEAD_MS_MAX
-from bitebyte.node.types import NoLeader
+from bitebyte.node.types import CannotJudge, NoLeader
 from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.clock import Clock
@@ -61,6 +62,9 @@ class Backend(Reader):
         Raises Denied if the domain refused it; NoLeader, Overloaded, NodeStopped, NotYetSupported
         (nothing was written) or OutcomeUnknown.
         """
+        # The lost row may be the key of this very order. An owner can still sign in and export.
+        if self.node.has_lost_rows and HANDLINGS[type(command)].area != "session":
+            raise CannotJudge("this member has lost rows")
         at_ms = command.at_ms or self.now_ms()
         complete = msgspec.structs.replace(
             command,
