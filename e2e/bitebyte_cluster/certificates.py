@@ -2,14 +2,11 @@
 
 import base64
 import json
+from functools import partial
 from pathlib import Path
 
 from bitebyte_cluster.commands import run
-from bitebyte_cluster.network import (
-    API_SERVICE_ADDRESS,
-    CONTROL_PLANE_ADDRESS,
-    address_of,
-)
+from bitebyte_cluster.network import CONTROL_PLANE, Network, in_url
 
 _VALID_DAYS = "30"
 """A test cluster lives for hours."""
@@ -21,28 +18,29 @@ _API_SERVER_NAMES = ",".join(
         "DNS:kubernetes.default.svc",
         "DNS:kubernetes.default.svc.cluster.local",
         "IP:127.0.0.1",
-        f"IP:{CONTROL_PLANE_ADDRESS}",
-        f"IP:{API_SERVICE_ADDRESS}",
     )
 )
 
 
-def issue_all(folder: Path, nodes: list[str]) -> None:
+def issue_all(folder: Path, nodes: list[str], network: Network) -> None:
     """Makes what is missing: the authority, the signing key of service accounts, and for each part
     NAME.key, NAME.crt and NAME.kubeconfig."""
     folder.mkdir(parents=True, exist_ok=True)
     folder.chmod(0o700)
     if not (folder / "sa.pub").exists():
         _make_authority(folder)
-    _issue(folder, "apiserver", "/CN=kube-apiserver", _API_SERVER_NAMES)
-    _issue(folder, "admin", "/O=system:masters/CN=admin")
-    _issue(folder, "controller-manager", "/CN=system:kube-controller-manager")
-    _issue(folder, "scheduler", "/CN=system:kube-scheduler")
-    _issue(folder, "proxy", "/CN=system:kube-proxy")
-    _issue(folder, "nodeagent", "/CN=nodeagent")
+    address = network.address_of(CONTROL_PLANE)
+    issue = partial(_issue, folder, f"https://{in_url(address)}:6443")
+    names = f"{_API_SERVER_NAMES},IP:{address},IP:{network.api_service_address}"
+    issue("apiserver", "/CN=kube-apiserver", names)
+    issue("admin", "/O=system:masters/CN=admin")
+    issue("controller-manager", "/CN=system:kube-controller-manager")
+    issue("scheduler", "/CN=system:kube-scheduler")
+    issue("proxy", "/CN=system:kube-proxy")
+    issue("nodeagent", "/CN=nodeagent")
     for node in nodes:
-        names = f"DNS:{node},IP:{address_of(node)}"
-        _issue(folder, node, f"/O=system:nodes/CN=system:node:{node}", names)
+        names = f"DNS:{node},IP:{network.address_of(node)}"
+        issue(node, f"/O=system:nodes/CN=system:node:{node}", names)
 
 
 def _make_authority(folder: Path) -> None:
@@ -60,7 +58,7 @@ def _make_key(path: Path) -> None:
     run("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", path)
 
 
-def _issue(folder: Path, name: str, subject: str, names: str = "") -> None:
+def _issue(folder: Path, url: str, name: str, subject: str, names: str = "") -> None:
     kubeconfig = folder / f"{name}.kubeconfig"
     if kubeconfig.exists():
         return
@@ -77,15 +75,15 @@ def _issue(folder: Path, name: str, subject: str, names: str = "") -> None:
         *("-CA", folder / "ca.crt", "-CAkey", folder / "ca.key", "-CAcreateserial"),
         *("-extfile", extensions),
     )
-    kubeconfig.write_text(_kubeconfig(folder / "ca.crt", certificate, key))
+    kubeconfig.write_text(_kubeconfig(url, folder / "ca.crt", certificate, key))
 
 
-def _kubeconfig(authority: Path, certificate: Path, key: Path) -> str:
+def _kubeconfig(url: str, authority: Path, certificate: Path, key: Path) -> str:
     def encoded(path: Path) -> str:
         return base64.b64encode(path.read_bytes()).decode()
 
     server = {
-        "server": f"https://{CONTROL_PLANE_ADDRESS}:6443",
+        "server": url,
         "certificate-authority-data": encoded(authority),
     }
     user = {"client-certificate-data": encoded(certificate), "client-key-data": encoded(key)}

@@ -12,13 +12,7 @@ from bitebyte_cluster import certificates, cgroups, debian, images, switch
 from bitebyte_cluster.build import build_all
 from bitebyte_cluster.commands import ClusterError, run, succeeds, wait_for
 from bitebyte_cluster.machines import Machines
-from bitebyte_cluster.network import (
-    CONTROL_PLANE,
-    CONTROL_PLANE_ADDRESS,
-    DNS_ADDRESS,
-    NODES_MAX,
-    node_names,
-)
+from bitebyte_cluster.network import CONTROL_PLANE, NODES_MAX, node_names
 from bitebyte_cluster.paths import PACKAGE, Paths
 from bitebyte_cluster.recipes import CLUSTER_LEVELS, LEVELS
 from bitebyte_cluster.services import BIN, INFRA_IMAGE
@@ -82,7 +76,7 @@ def _prepare_state(paths: Paths, binaries: dict[str, Path], nodes: list[str]) ->
     saved = paths.state / "sysctl.conf"
     if not saved.exists():
         saved.write_text(run("sysctl", "-e", *_HOST_SETTINGS))
-    certificates.issue_all(paths.pki, nodes)
+    certificates.issue_all(paths.pki, nodes, paths.network)
     shutil.copy(paths.pki / "admin.kubeconfig", paths.kubeconfig)
 
 
@@ -108,9 +102,10 @@ def kubectl(paths: Paths) -> tuple[str, ...]:
 
 def _apply_addons(paths: Paths, level: str) -> None:
     names = ["nodeagent", "dns"] + (["traefik"] if level == "ingress" else [])
+    control_plane = paths.network.address_of(CONTROL_PLANE)
     values = {
-        "DNS_ADDRESS": DNS_ADDRESS,
-        "CONTROL_PLANE_ADDRESS": CONTROL_PLANE_ADDRESS,
+        "DNS_ADDRESS": paths.network.dns_address,
+        "CONTROL_PLANE_ADDRESS": control_plane,
         "INFRA_IMAGE": INFRA_IMAGE,
         "BIN": BIN,
     }
@@ -121,7 +116,7 @@ def _apply_addons(paths: Paths, level: str) -> None:
     apply = ("apply", "--server-side", "--force-conflicts", "-f", "-")
     run(*kubectl(paths), *apply, stdin=text)
     if level == "ingress":  # nobody else plays the load balancer here
-        address = {"status": {"loadBalancer": {"ingress": [{"ip": CONTROL_PLANE_ADDRESS}]}}}
+        address = {"status": {"loadBalancer": {"ingress": [{"ip": control_plane}]}}}
         patch = ("patch", "service", "traefik", "--subresource=status", "--type=merge")
         run(*kubectl(paths), "-n", "ingress", *patch, "-p", json.dumps(address))
 

@@ -1,4 +1,4 @@
-"""Process 1 of one machine: `python -m bitebyte_cluster.machine NAME STATE WITH_NODES`.
+"""Process 1 of one machine: `python -m bitebyte_cluster.machine NAME STATE LEVEL FAMILY`.
 
 Started inside new network, pid, mount, uts and cgroup namespaces. It makes the mounts private,
 waits for its network card, and then is an init system: it starts services, starts those again that
@@ -16,14 +16,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from bitebyte_cluster.commands import run, succeeds, wait_for
-from bitebyte_cluster.network import (
-    CONTROL_PLANE,
-    NODES_MAX,
-    SERVICES,
-    address_of,
-    node_names,
-    pods_of,
-)
+from bitebyte_cluster.network import CONTROL_PLANE, NODES_MAX, Network, network_of, node_names
 from bitebyte_cluster.services import (
     BIN,
     CONTAINERD,
@@ -43,19 +36,20 @@ _POLL_S = 0.25
 
 def main() -> None:
     name, state, level_has_nodes = sys.argv[1], Path(sys.argv[2]), sys.argv[3] == "nodes"
+    network = network_of(sys.argv[4])
     host_pid = os.readlink("/proc/self")  # /proc is still the host's
     _make_mounts_private(name, state)
     socket.sethostname(name)
     _write("init.pid", host_pid)
-    _bring_network_up(name)
+    _bring_network_up(name, network)
     supervisor = Supervisor()
     if name == CONTROL_PLANE:
         _write("audit-policy.yaml", audit_policy())
-        supervisor.add(control_plane_services(with_nodes=level_has_nodes))
+        supervisor.add(control_plane_services(network, with_nodes=level_has_nodes))
     else:
-        for path, text in node_files(name).items():
+        for path, text in node_files(name, network).items():
             _write(path, text)
-        services = node_services(name)
+        services = node_services(name, network)
         supervisor.add([service for service in services if service.name == CONTAINERD])
         supervisor.work()
         _import_infra_image()
@@ -102,22 +96,17 @@ def _make_mounts_private(name: str, state: Path) -> None:
     run("mount", "--make-rshared", "/")
 
 
-def _bring_network_up(name: str) -> None:
+def _bring_network_up(name: str, network: Network) -> None:
     wait_for(lambda: succeeds("ip", "link", "show", "eth0"), what="a network card", timeout_s=60)
-    own = address_of(name)
+    run("sysctl", "-qw", *network.sysctls)
     run("ip", "link", "set", "lo", "up")
-    run("ip", "addr", "add", f"{own}/24", "dev", "eth0")
+    run("ip", "addr", "add", *network.card_of(name), "dev", "eth0")
     run("ip", "link", "set", "eth0", "up")
-    run("ip", "route", "add", SERVICES, "dev", "eth0")  # kube-proxy translates it before it leaves
+    # kube-proxy translates it before it leaves.
+    run("ip", "route", "add", network.services, "dev", "eth0")
     for node in node_names(NODES_MAX):
         if node != name:
-            run("ip", "route", "add", pods_of(node), "via", address_of(node))
-    for setting in (
-        "net.ipv4.ip_forward=1",
-        "net.ipv4.conf.all.send_redirects=0",
-        "net.ipv4.conf.eth0.send_redirects=0",
-    ):
-        run("sysctl", "-qw", setting)
+            run("ip", "route", "add", network.pods_of(node), "via", network.address_of(node))
 
 
 def _import_infra_image() -> None:

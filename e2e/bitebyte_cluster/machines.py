@@ -12,7 +12,7 @@ from pathlib import Path
 
 from bitebyte_cluster import cgroups, switch
 from bitebyte_cluster.commands import ClusterError, run, succeeds, wait_for
-from bitebyte_cluster.network import CONTROL_PLANE, NODES_MAX, blocks_of, node_names
+from bitebyte_cluster.network import CONTROL_PLANE, NODES_MAX, node_names
 from bitebyte_cluster.paths import PACKAGE, Paths
 from bitebyte_cluster.processes import kill, live_pid, start_detached
 
@@ -52,7 +52,7 @@ class Machines:
         level = "nodes" if with_nodes else "alone"
         start_detached(
             f"{enter}exec unshare {namespaces} {sys.executable} -m"
-            f" {_mark(name)}{self._paths.state} {level}",
+            f" {_mark(name)}{self._paths.state} {level} {self._paths.network.family}",
             log=folder / "log" / "init.log",
             env=_machine_environment(),
         )
@@ -98,20 +98,24 @@ class Machines:
         """Drops every packet between a machine and these peers (`host`, `cp`, nodes), or all, in
         both directions."""
         drops = [("raw", "PREROUTING", "-i", "eth0"), ("mangle", "POSTROUTING", "-o", "eth0")]
-        blocks = [block for peer in peers for block in self.blocks_of(peer)] or ["0.0.0.0/0"]
-        for block in blocks:
+        blocks = [block for peer in peers for block in self.blocks_of(peer)]
+        for block in blocks or [self._paths.network.everywhere]:
             for (table, chain, direction, card), side in zip(drops, ("-s", "-d"), strict=True):
                 rule = (direction, card, side, block, "-j", "DROP")
-                self.inside(name, "iptables", "-w", "-t", table, "-A", chain, *rule)
+                self.iptables(name, "-t", table, "-A", chain, *rule)
+
+    def iptables(self, name: str, *arguments: str) -> None:
+        """Changes a machine's rules for the cluster's family of addresses."""
+        self.inside(name, self._paths.network.iptables, "-w", *arguments)
 
     def blocks_of(self, peer: str) -> list[str]:
         """Every address that it speaks from."""
-        return blocks_of(peer)
+        return self._paths.network.blocks_of(peer)
 
     def heal(self, name: str) -> None:
         """Takes back every `cut_off`. Nothing else writes to these two chains."""
-        self.inside(name, "iptables", "-w", "-t", "raw", "-F", "PREROUTING")
-        self.inside(name, "iptables", "-w", "-t", "mangle", "-F", "POSTROUTING")
+        self.iptables(name, "-t", "raw", "-F", "PREROUTING")
+        self.iptables(name, "-t", "mangle", "-F", "POSTROUTING")
 
     def stop_service(self, name: str, service: str) -> None:
         """kill -9 of one service, which stays down until `resume_service`."""

@@ -1,8 +1,10 @@
-"""Where the cluster keeps what it builds, and what runs."""
+"""Where the cluster keeps what it builds and what runs, and at which addresses."""
 
 import os
 from dataclasses import dataclass
 from pathlib import Path
+
+from bitebyte_cluster.network import Network, network_of
 
 PACKAGE = Path(__file__).resolve().parent
 
@@ -16,6 +18,7 @@ class Paths:
     """Built binaries and images; may be thrown away at any time, and costs minutes to fill."""
     state: Path
     """Of the running cluster: its machines' disks, keys and logs. `down` removes it."""
+    network: Network
 
     @property
     def store(self) -> Path:
@@ -42,10 +45,11 @@ class Paths:
 
 
 def default_paths() -> Paths:
-    """From $BITEBYTE_CLUSTER_CACHE and $BITEBYTE_CLUSTER_DIR, or the usual places.
+    """From $BITEBYTE_CLUSTER_CACHE, _DIR and _FAMILY, or the usual places.
 
     The machines' disks are in memory, some 6 GB: on one disk, each would wait for the others'.
     """
     cache = os.environ.get("BITEBYTE_CLUSTER_CACHE") or "~/.cache/bitebyte-cluster"
     state = os.environ.get("BITEBYTE_CLUSTER_DIR") or "/dev/shm/bitebyte-cluster"
-    return Paths(Path(cache).expanduser(), Path(state))
+    family = os.environ.get("BITEBYTE_CLUSTER_FAMILY") or "IPv4"
+    return Paths(Path(cache).expanduser(), Path(state), network_of(family))

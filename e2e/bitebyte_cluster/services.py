@@ -4,14 +4,7 @@ a machine's own process (machine.py) writes and starts what is named here."""
 import json
 from dataclasses import dataclass
 
-from bitebyte_cluster.network import (
-    CONTROL_PLANE_ADDRESS,
-    DNS_ADDRESS,
-    PODS,
-    SERVICES,
-    address_of,
-    pods_of,
-)
+from bitebyte_cluster.network import CONTROL_PLANE, Network
 
 BIN = "/run/machine/bin"
 PKI = "/run/machine/pki"
@@ -33,12 +26,12 @@ class Service:
     command: tuple[str, ...]
 
 
-def control_plane_services(*, with_nodes: bool) -> list[Service]:
+def control_plane_services(network: Network, *, with_nodes: bool) -> list[Service]:
     """Of `cp`; without nodes it is an API server with its store."""
-    services = [_etcd(), _api_server()]
+    services = [_etcd(), _api_server(network)]
     if with_nodes:
         # kube-proxy goes by the name of a node: without a Node object it waits half a minute.
-        proxy = _kube_proxy("node1", CONTROL_PLANE_ADDRESS)
+        proxy = _kube_proxy("node1", network, on=CONTROL_PLANE)
         services += [_controller_manager(), _scheduler(), proxy]
     return services
 
@@ -48,15 +41,15 @@ def _etcd() -> Service:
     return Service("etcd", (f"{BIN}/etcd", *data))
 
 
-def _api_server() -> Service:
+def _api_server(network: Network) -> Service:
     return Service(
         KUBE_API_SERVER,
         (
             f"{BIN}/kube-apiserver",
             "--etcd-servers=http://127.0.0.1:2379",
-            f"--advertise-address={CONTROL_PLANE_ADDRESS}",
+            f"--advertise-address={network.address_of(CONTROL_PLANE)}",
             "--secure-port=6443",
-            f"--service-cluster-ip-range={SERVICES}",
+            f"--service-cluster-ip-range={network.services}",
             "--authorization-mode=Node,RBAC",
             "--enable-admission-plugins=NodeRestriction",
             "--allow-privileged",
@@ -122,15 +115,15 @@ def _scheduler() -> Service:
     return Service("kube-scheduler", (f"{BIN}/kube-scheduler", *flags))
 
 
-def _kube_proxy(node: str, bind_address: str) -> Service:
+def _kube_proxy(node: str, network: Network, *, on: str) -> Service:
     return Service(
         "kube-proxy",
         (
             f"{BIN}/kube-proxy",
             f"--kubeconfig={PKI}/proxy.kubeconfig",
             f"--hostname-override={node}",
-            f"--bind-address={bind_address}",
-            f"--cluster-cidr={PODS}",
+            f"--bind-address={network.address_of(on)}",
+            f"--cluster-cidr={network.pods}",
             "--proxy-mode=iptables",
             "--iptables-min-sync-period=200ms",
             "--iptables-localhost-nodeports=false",
@@ -143,7 +136,7 @@ def _kube_proxy(node: str, bind_address: str) -> Service:
     )
 
 
-def node_services(node: str) -> list[Service]:
+def node_services(node: str, network: Network) -> list[Service]:
     """Of a node; containerd first, for the kubelet asks it at once."""
     kubelet = Service(
         "kubelet",
@@ -152,7 +145,7 @@ def node_services(node: str) -> list[Service]:
             f"--config={OWN}/kubelet.json",
             f"--kubeconfig={PKI}/{node}.kubeconfig",
             f"--hostname-override={node}",
-            f"--node-ip={address_of(node)}",
+            f"--node-ip={network.address_of(node)}",
             f"--node-labels=topology.kubernetes.io/zone=zone-{node}",
         ),
     )
@@ -160,17 +153,17 @@ def node_services(node: str) -> list[Service]:
     return [
         Service(CONTAINERD, ("containerd", "-c", f"{OWN}/containerd.toml", "--log-level", "warn")),
         kubelet,
-        _kube_proxy(node, address_of(node)),
-        Service("nodeagent", agent),
+        _kube_proxy(node, network, on=node),
+        Service("nodeagent", (*agent, network.family)),
     ]
 
 
-def node_files(node: str) -> dict[str, str]:
+def node_files(node: str, network: Network) -> dict[str, str]:
     """Settings of a node's services, by path below the machine's own folder."""
     return {
         "containerd.toml": _CONTAINERD_SETTINGS,
-        "cni/10-pods.conflist": json.dumps(_pod_network(node)),
-        "kubelet.json": json.dumps(_kubelet_settings(node)),
+        "cni/10-pods.conflist": json.dumps(_pod_network(node, network)),
+        "kubelet.json": json.dumps(_kubelet_settings(node, network)),
     }
 
 
@@ -187,12 +180,12 @@ _CONTAINERD_SETTINGS = f"""version = 2
 """
 
 
-def _pod_network(node: str) -> dict[str, object]:
+def _pod_network(node: str, network: Network) -> dict[str, object]:
     """A routed link for each pod, so that every packet is forwarded and can be filtered."""
     addresses = {
         "type": "host-local",
-        "ranges": [[{"subnet": pods_of(node)}]],
-        "routes": [{"dst": "0.0.0.0/0"}],
+        "ranges": [[{"subnet": network.pods_of(node)}]],
+        "routes": [{"dst": network.everywhere}],
     }
     return {
         "cniVersion": "0.4.0",
@@ -204,7 +197,7 @@ def _pod_network(node: str) -> dict[str, object]:
     }
 
 
-def _kubelet_settings(node: str) -> dict[str, object]:
+def _kubelet_settings(node: str, network: Network) -> dict[str, object]:
     return {
         "apiVersion": "kubelet.config.k8s.io/v1beta1",
         "kind": "KubeletConfiguration",
@@ -219,7 +212,7 @@ def _kubelet_settings(node: str) -> dict[str, object]:
         "authorization": {"mode": "Webhook"},
         "tlsCertFile": f"{PKI}/{node}.crt",
         "tlsPrivateKeyFile": f"{PKI}/{node}.key",
-        "clusterDNS": [DNS_ADDRESS],
+        "clusterDNS": [network.dns_address],
         "clusterDomain": "cluster.local",
         "resolvConf": "/dev/null",
         "failSwapOn": False,

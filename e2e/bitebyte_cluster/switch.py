@@ -1,20 +1,19 @@
 """The bridge that connects the machines, in a network namespace of its own: the host's firewall
 never sees its traffic. It is held by one sleeping process."""
 
+from ipaddress import ip_network
 from pathlib import Path
 
 from bitebyte_cluster.commands import ClusterError, run, succeeds, wait_for
 from bitebyte_cluster.network import (
-    CONTROL_PLANE_ADDRESS,
-    HOST_ADDRESS,
+    CONTROL_PLANE,
     HOST_LINK,
+    IPV4,
+    IPV6,
     NODES_MAX,
-    PODS,
-    SERVICES,
-    address_of,
+    Network,
     hardware_address_of,
     node_names,
-    pods_of,
 )
 from bitebyte_cluster.paths import Paths
 from bitebyte_cluster.processes import kill, live_pid, start_detached
@@ -25,10 +24,10 @@ _MARK = "sleep 2147480090"
 
 def ensure(paths: Paths) -> None:
     """The bridge, the host's leg in it, and the host's routes to pods and Services."""
-    folder = paths.machine("switch")
+    folder, network = paths.machine("switch"), paths.network
     if live_pid(folder / "init.pid", _MARK) is None:
         remove(paths)  # routes outlive a switch that was killed
-        _refuse_taken_addresses()
+        _refuse_taken_addresses(network)
         folder.mkdir(parents=True, exist_ok=True)
         pid_file = folder / "init.pid"
         start_detached(
@@ -46,20 +45,20 @@ def ensure(paths: Paths) -> None:
             *("peer", "name", "v-host", "netns", namespace),
         )
         inside(paths, "ip", "link", "set", "v-host", "master", "br0", "up")
-        run("ip", "addr", "add", f"{HOST_ADDRESS}/24", "dev", HOST_LINK)
+        run("ip", "addr", "add", *network.card_of("host"), "dev", HOST_LINK)
         run("ip", "link", "set", HOST_LINK, "up")
-        run("ip", "route", "add", SERVICES, "via", CONTROL_PLANE_ADDRESS)
+        run("ip", "route", "add", network.services, "via", network.address_of(CONTROL_PLANE))
         # What no node owns must not leave by the host's default route.
-        run("ip", "route", "replace", "blackhole", PODS)
+        run("ip", "route", "replace", "blackhole", network.pods)
         for node in node_names(NODES_MAX):
-            run("ip", "route", "replace", pods_of(node), "via", address_of(node))
+            run("ip", "route", "replace", network.pods_of(node), "via", network.address_of(node))
 
 
-def _refuse_taken_addresses() -> None:
+def _refuse_taken_addresses(network: Network) -> None:
     """Another network with our addresses would be cut off, or would cut us off."""
-    for block in (f"{HOST_ADDRESS}/24", PODS, SERVICES):
-        address = block.split("/")[0]
-        route = run("ip", "-o", "route", "get", address)
+    for block in (network.machines, network.pods, network.services):
+        asking = ("ip", "-o", "route", "get", str(ip_network(block)[1]))
+        route = run(*asking) if succeeds(*asking) else "unreachable"
         if " via " not in route and "unreachable" not in route:
             raise ClusterError(f"this host already uses addresses of {block}: {route.strip()}")
 
@@ -94,4 +93,5 @@ def remove(paths: Paths) -> None:
     if pid is not None:
         kill(pid)
     succeeds("ip", "link", "del", HOST_LINK)
-    succeeds("ip", "route", "del", "blackhole", PODS)
+    for network in (IPV4, IPV6):
+        succeeds("ip", "route", "del", "blackhole", network.pods)

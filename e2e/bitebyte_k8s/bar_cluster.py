@@ -5,6 +5,7 @@ from typing import Any
 
 import httpx
 
+from bitebyte_cluster.network import in_url
 from bitebyte_e2e.waiting import WaitExpired, wait_until
 from bitebyte_k8s.api import Api, Json, conditions
 
@@ -157,7 +158,7 @@ class BarCluster:
     def pod_urls(self) -> dict[str, str]:
         """Where each pod that has an address answers, without any Service between."""
         return {
-            name: f"http://{pod['status']['podIP']}:{HTTP_PORT}"
+            name: f"http://{in_url(pod['status']['podIP'])}:{HTTP_PORT}"
             for name, pod in sorted(self.pods().items())
             if pod["status"].get("podIP")
         }
@@ -170,7 +171,7 @@ class BarCluster:
         """Of the `leader` or the `read` Service, by its address."""
         service = self.api.get("Service", f"{self.name}-{which}", self.namespace)
         assert service is not None, f"there is no Service {self.name}-{which}"
-        return f"http://{service['spec']['clusterIP']}"
+        return f"http://{in_url(service['spec']['clusterIP'])}"
 
     def view(self, url: str, *, at: int | None = None) -> Json | None:
         """What a node says of the cluster; None where it does not answer."""

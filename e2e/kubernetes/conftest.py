@@ -12,7 +12,7 @@ import pytest
 from bitebyte_cluster import cgroups, images, kind, lifecycle
 from bitebyte_cluster.build import build_all
 from bitebyte_cluster.machines import Machines
-from bitebyte_cluster.network import CONTROL_PLANE_ADDRESS
+from bitebyte_cluster.network import CONTROL_PLANE, in_url
 from bitebyte_cluster.paths import Paths, default_paths
 from bitebyte_cluster.recipes import LEVELS
 from bitebyte_e2e.waiting import wait_until
@@ -161,7 +161,7 @@ def night_owl(owl: BarCluster) -> BarCluster:
 def ingress_address(kubernetes: Kubernetes) -> str:
     """Where the ingress listens, on 80 and 443; requests must be for INGRESS_HOST."""
     assert not isinstance(kubernetes.machines, kind.KindMachines), "by kind there is no ingress"
-    return CONTROL_PLANE_ADDRESS
+    return in_url(kubernetes.paths.network.address_of(CONTROL_PLANE))
 
 
 @pytest.fixture(autouse=True)

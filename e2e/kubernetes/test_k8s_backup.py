@@ -2,7 +2,7 @@
 
 import time
 
-from bitebyte_cluster.network import HOST_ADDRESS
+from bitebyte_cluster.network import IPV4
 from bitebyte_e2e import checks
 from bitebyte_e2e.bar import PASSWORD
 from bitebyte_e2e.client import Client
@@ -19,7 +19,7 @@ from bitebyte_k8s.steps import step
 
 def test_a_lost_bar_comes_back_with_every_order(new_cluster: NewCluster, figures: Figures) -> None:
     lost, found = new_cluster("lost"), new_cluster("found")
-    with small_storage(HOST_ADDRESS) as storage:
+    with small_storage(IPV4.address_of("host")) as storage:
         place = {"store": "s3://bucket/lost", "secretName": "backups", "endpoint": storage.url}
         lost.api.apply(storage.secret("backups", lost.namespace))
         lost.apply(backup=place)

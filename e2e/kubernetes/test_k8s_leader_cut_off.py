@@ -51,20 +51,8 @@ def test_a_leader_without_the_api_server_goes_on(
         began_ns = time.monotonic_ns()
         with step(f"{node}, where {leader} leads, loses the control plane for 10 s"):
             # Only what it sends there is dropped: the way of customers leads through that machine.
-            for port in ("6443",):
-                rule = ("-p", "tcp", "--dport", port, "-j", "DROP")
-                kubernetes.machines.inside(
-                    node,
-                    "iptables",
-                    "-w",
-                    "-t",
-                    "raw",
-                    "-I",
-                    "PREROUTING",
-                    "-s",
-                    "10.91.0.0/16",
-                    *rule,
-                )
+            rule = ("-s", kubernetes.paths.network.pods, "-p", "tcp", "--dport", "6443")
+            kubernetes.machines.iptables(node, "-t", "raw", "-I", "PREROUTING", *rule, "-j", "DROP")
             guests.workload.run_for(10)
         felt = guests.since(began_ns)
         assert night_owl.leader() == leader

@@ -1,5 +1,8 @@
 """Everything runs restricted, and holds no right that it does not need."""
 
+import json
+from ipaddress import ip_network
+
 import pytest
 
 from bitebyte_cluster.commands import ClusterError, run
@@ -73,7 +76,8 @@ def may(kubernetes: Kubernetes, user: str, namespace: str, verb: str, what: str)
 def refusal_of_foreign_address(kubernetes: Kubernetes, user: str, cluster: BarCluster) -> str:
     """A pod's account without a pod tries to lead the Service elsewhere."""
     kubectl = (kubernetes.paths.bin / "kubectl", f"--kubeconfig={kubernetes.paths.kubeconfig}")
-    body = '{"endpoints": [{"addresses": ["10.91.9.9"]}, {"addresses": ["10.91.9.8"]}]}'
+    nobodys = ip_network(kubernetes.paths.network.pods_of("node9"))
+    body = json.dumps({"endpoints": [{"addresses": [str(nobodys[one])]} for one in (8, 9)]})
     patch = ("patch", "endpointslice", f"{cluster.name}-leader", "--type=merge", "-p", body)
     try:
         run(*kubectl, "-n", cluster.namespace, *patch, "--as", user)

@@ -9,9 +9,9 @@ import pytest
 from bitebyte_cluster import build
 from bitebyte_cluster.network import (
     CONTROL_PLANE,
+    IPV4,
+    IPV6,
     NODES_MAX,
-    address_of,
-    blocks_of,
     hardware_address_of,
     node_names,
 )
@@ -21,8 +21,9 @@ from bitebyte_cluster.services import control_plane_services, node_files, node_s
 MACHINES = ["host", CONTROL_PLANE, *node_names(NODES_MAX)]
 
 
-def test_no_two_machines_share_an_address() -> None:
-    blocks = [set(blocks_of(machine)) for machine in MACHINES]
+@pytest.mark.parametrize("network", [IPV4, IPV6], ids=lambda one: one.family)
+def test_no_two_machines_share_an_address(network) -> None:
+    blocks = [set(network.blocks_of(machine)) for machine in MACHINES]
     assert all(not a & b for a, b in combinations(blocks, 2))
     assert len({hardware_address_of(machine) for machine in MACHINES}) == len(MACHINES)
 
@@ -60,14 +61,14 @@ def test_a_changed_source_is_built_again(tmp_path: Path, monkeypatch: pytest.Mon
 
 def test_a_service_finds_the_files_that_it_is_told_of() -> None:
     """Flags of a node's services that name files of its own folder name files that are written."""
-    written = set(node_files("node1"))
-    commands = " ".join(" ".join(service.command) for service in node_services("node1"))
+    written = set(node_files("node1", IPV4))
+    commands = " ".join(" ".join(service.command) for service in node_services("node1", IPV4))
     named = set(re.findall(r"/run/machine/own/([\w./-]+)", commands))
     assert named
     assert named <= written
 
 
 def test_an_api_server_alone_needs_no_nodes() -> None:
-    names = {service.name for service in control_plane_services(with_nodes=False)}
+    names = {service.name for service in control_plane_services(IPV4, with_nodes=False)}
     assert names == {"etcd", "kube-apiserver"}
-    assert address_of("node1") not in repr(control_plane_services(with_nodes=False))
+    assert IPV4.address_of("node1") not in repr(control_plane_services(IPV4, with_nodes=False))

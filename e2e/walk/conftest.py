@@ -13,7 +13,7 @@ import pytest
 from bitebyte_cluster import images, lifecycle
 from bitebyte_cluster.build import build_all
 from bitebyte_cluster.machines import Machines
-from bitebyte_cluster.network import CONTROL_PLANE_ADDRESS
+from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_cluster.paths import Paths, default_paths
 from bitebyte_cluster.recipes import LEVELS
 from bitebyte_e2e.walkthrough import REPOSITORY
@@ -69,4 +69,4 @@ def fresh_cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FreshClu
 @pytest.fixture(scope="session")
 def ingress_address() -> str:
     """Where the cluster's ingress listens."""
-    return CONTROL_PLANE_ADDRESS
+    return default_paths().network.address_of(CONTROL_PLANE)

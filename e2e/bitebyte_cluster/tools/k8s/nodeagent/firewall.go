@@ -21,9 +21,10 @@ const rootChain = "NODE-POLICY"
 // firewall turns the policies into one iptables chain that every forwarded packet passes first, and
 // replaces it as a whole. Pods hang on routed links, so all their traffic is forwarded, except what
 // comes from their own node (the kubelet's probes), which the API wants allowed anyhow. A Service's
-// address has been translated by then. IPv4 only; SCTP is passed through to iptables untested.
+// address has been translated by then. One family; SCTP is passed through to iptables untested.
 type firewall struct {
 	node       string
+	isIPv6     bool
 	pods       corelisters.PodLister
 	namespaces corelisters.NamespaceLister
 	policies   netlisters.NetworkPolicyLister
@@ -31,18 +32,25 @@ type firewall struct {
 	inForce    string // to log changes only
 }
 
-func newFirewall(node string, factory informers.SharedInformerFactory) *firewall {
+func newFirewall(node string, isIPv6 bool, factory informers.SharedInformerFactory) *firewall {
 	pods, namespaces := factory.Core().V1().Pods(), factory.Core().V1().Namespaces()
 	policies := factory.Networking().V1().NetworkPolicies()
 	return &firewall{
-		node: node, pods: pods.Lister(), namespaces: namespaces.Lister(), policies: policies.Lister(),
+		node: node, isIPv6: isIPv6, pods: pods.Lister(), namespaces: namespaces.Lister(), policies: policies.Lister(),
 		changed: signalOn(pods.Informer(), namespaces.Informer(), policies.Informer()),
 	}
 }
 
+func (f *firewall) byFamily(ipv4, ipv6 string) string {
+	if f.isIPv6 {
+		return ipv6
+	}
+	return ipv4
+}
+
 func (f *firewall) reconcile() {
 	wanted := f.render()
-	if err := replaceChain(wanted); err != nil {
+	if err := replaceChain(f.byFamily("iptables", "ip6tables"), wanted); err != nil {
 		log.Print(err)
 		return
 	}
@@ -54,18 +62,18 @@ func (f *firewall) reconcile() {
 
 // replaceChain swaps all rules in one transaction. kube-proxy puts itself first when it starts, and
 // accepts what it has marked; so the jump to us is looked after each time.
-func replaceChain(rules string) error {
-	restore := exec.Command("iptables-restore", "-w", "--noflush")
+func replaceChain(iptables, rules string) error {
+	restore := exec.Command(iptables+"-restore", "-w", "--noflush")
 	restore.Stdin = strings.NewReader(rules)
 	if out, err := restore.CombinedOutput(); err != nil {
 		return fmt.Errorf("iptables-restore: %w: %s", err, out)
 	}
 	jump := []string{"FORWARD", "-j", rootChain}
-	if first, _ := exec.Command("iptables", "-w", "-S", "FORWARD", "1").Output(); strings.TrimSpace(string(first)) == "-A "+strings.Join(jump, " ") {
+	if first, _ := exec.Command(iptables, "-w", "-S", "FORWARD", "1").Output(); strings.TrimSpace(string(first)) == "-A "+strings.Join(jump, " ") {
 		return nil
 	}
-	_ = exec.Command("iptables", append([]string{"-w", "-D"}, jump...)...).Run() // fails when it was nowhere
-	return exec.Command("iptables", "-w", "-I", "FORWARD", "1", "-j", rootChain).Run()
+	_ = exec.Command(iptables, append([]string{"-w", "-D"}, jump...)...).Run() // fails when it was nowhere
+	return exec.Command(iptables, "-w", "-I", "FORWARD", "1", "-j", rootChain).Run()
 }
 
 // render writes the table: from the root chain a jump for each isolated direction of each pod here,
@@ -92,11 +100,11 @@ func (f *firewall) render() string {
 			chain := fmt.Sprintf("%s-%d", rootChain, len(declared))
 			declared = append(declared, ":"+chain+" - [0:0]")
 			own := map[netv1.PolicyType]string{netv1.PolicyTypeIngress: "-d", netv1.PolicyTypeEgress: "-s"}[direction]
-			jumps = append(jumps, fmt.Sprintf(`-A %s %s %s/32 -m comment --comment "%s %s/%s" -j %s`, rootChain, own, pod.Status.PodIP, direction, pod.Namespace, pod.Name, chain))
+			jumps = append(jumps, fmt.Sprintf(`-A %s %s %s -m comment --comment "%s %s/%s" -j %s`, rootChain, own, pod.Status.PodIP, direction, pod.Namespace, pod.Name, chain))
 			for _, match := range matches {
 				chains = append(chains, fmt.Sprintf("-A %s %s -j RETURN", chain, match))
 			}
-			chains = append(chains, "-A "+chain+" -j REJECT --reject-with icmp-admin-prohibited")
+			chains = append(chains, "-A "+chain+" -j REJECT --reject-with "+f.byFamily("icmp-admin-prohibited", "icmp6-adm-prohibited"))
 		}
 	}
 	answers := "-A " + rootChain + " -m conntrack --ctstate ESTABLISHED,RELATED -j RETURN"
@@ -133,7 +141,7 @@ type end struct {
 // ends lists whom the peers of a rule mean; no peers mean everybody.
 func (f *firewall) ends(namespace, side string, peers []netv1.NetworkPolicyPeer, pods []*corev1.Pod) []end {
 	flag := map[string]string{"src": "-s", "dst": "-d"}[side]
-	one := func(pod *corev1.Pod) end { return end{fmt.Sprintf("%s %s/32", flag, pod.Status.PodIP), pod} }
+	one := func(pod *corev1.Pod) end { return end{fmt.Sprintf("%s %s", flag, pod.Status.PodIP), pod} }
 	var out []end
 	if len(peers) == 0 {
 		for _, pod := range pods { // each by itself too: a named port is another number on each
@@ -143,7 +151,7 @@ func (f *firewall) ends(namespace, side string, peers []netv1.NetworkPolicyPeer,
 	}
 	for _, peer := range peers {
 		if peer.IPBlock != nil {
-			if match, ok := blockMatch(flag, side, peer.IPBlock); ok {
+			if match, ok := blockMatch(flag, side, peer.IPBlock, f.isIPv6); ok {
 				out = append(out, end{match, nil})
 			}
 			continue

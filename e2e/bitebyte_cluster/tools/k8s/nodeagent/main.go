@@ -22,8 +22,8 @@ const (
 
 func main() {
 	log.SetFlags(log.Ltime | log.Lmicroseconds)
-	if len(os.Args) != 4 {
-		log.Fatal("usage: nodeagent KUBECONFIG NODE VOLUMES-FOLDER")
+	if len(os.Args) != 5 {
+		log.Fatal("usage: nodeagent KUBECONFIG NODE VOLUMES-FOLDER IPv4|IPv6")
 	}
 	config, err := clientcmd.BuildConfigFromFlags("", os.Args[1])
 	if err != nil {
@@ -31,7 +31,7 @@ func main() {
 	}
 	client := kubernetes.NewForConfigOrDie(config)
 	factory := informers.NewSharedInformerFactory(client, 0)
-	firewall := newFirewall(os.Args[2], factory)
+	firewall := newFirewall(os.Args[2], os.Args[4] == "IPv6", factory)
 	volumes := newVolumes(os.Args[2], os.Args[3], client, factory)
 	factory.Start(nil)
 	factory.WaitForCacheSync(nil)

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/binary"
 	"fmt"
 	"net/netip"
 	"slices"
@@ -13,10 +12,10 @@ import (
 )
 
 // blockMatch matches an address block without its exceptions. A rule takes one address, so that the
-// exceptions are negated ranges. IPv6 blocks are no match.
-func blockMatch(flag, side string, block *netv1.IPBlock) (string, bool) {
+// exceptions are negated ranges. Blocks of the other family are no match.
+func blockMatch(flag, side string, block *netv1.IPBlock, isIPv6 bool) (string, bool) {
 	prefix, err := netip.ParsePrefix(block.CIDR)
-	if err != nil || !prefix.Addr().Is4() {
+	if err != nil || prefix.Addr().Is6() != isIPv6 {
 		return "", false
 	}
 	match := flag + " " + block.CIDR
@@ -28,18 +27,19 @@ func blockMatch(flag, side string, block *netv1.IPBlock) (string, bool) {
 	return match, true
 }
 
-// addressRange is the first and the last address of an IPv4 block.
+// addressRange is the first and the last address of a block.
 func addressRange(block string) (first, last netip.Addr, ok bool) {
 	prefix, err := netip.ParsePrefix(block)
-	if err != nil || !prefix.Addr().Is4() {
+	if err != nil {
 		return first, last, false
 	}
 	first = prefix.Masked().Addr()
-	low := first.As4()
-	var high [4]byte
-	hostBits := uint32(1)<<(32-prefix.Bits()) - 1
-	binary.BigEndian.PutUint32(high[:], binary.BigEndian.Uint32(low[:])|hostBits)
-	return first, netip.AddrFrom4(high), true
+	high := first.AsSlice()
+	for bit := prefix.Bits(); bit < first.BitLen(); bit++ {
+		high[bit/8] |= 0x80 >> (bit % 8)
+	}
+	last, ok = netip.AddrFromSlice(high)
+	return first, last, ok
 }
 
 // portMatch matches a port, a range of ports, or a port that is named by the receiving pod.

@@ -9,7 +9,7 @@ import (
 )
 
 func TestAnExceptionIsANegatedRange(t *testing.T) {
-	match, ok := blockMatch("-s", "src", &netv1.IPBlock{CIDR: "10.0.0.0/8", Except: []string{"10.1.0.0/16", "10.9.9.9/32"}})
+	match, ok := blockMatch("-s", "src", &netv1.IPBlock{CIDR: "10.0.0.0/8", Except: []string{"10.1.0.0/16", "10.9.9.9/32"}}, false)
 	want := "-s 10.0.0.0/8 -m iprange ! --src-range 10.1.0.0-10.1.255.255 -m iprange ! --src-range 10.9.9.9-10.9.9.9"
 	if !ok || match != want {
 		t.Errorf("got %q", match)
