@@ -34,6 +34,15 @@ def test_no_invariant_breaks_among_cores_and_few_nodes() -> None:
     assert sum(one.snapshots for one in outcomes) > len(outcomes)
 
 
+@pytest.mark.parametrize(
+    ("world", "seed"),
+    [("small", 3473), ("core", 3319)],
+    ids=["acknowledged-with-the-write-that-replaces-it", "commit-told-by-a-snapshot-that-waited"],
+)
+def test_rare_behaviour_that_is_correct_is_not_refused(world, seed) -> None:
+    assert run_seed(seed, RunOptions(world=world)).violation is None
+
+
 def test_the_same_seed_is_the_same_run_whatever_the_hash_seed() -> None:
     command = [sys.executable, "-c", _PRINT_DIGESTS]
     other = subprocess.check_output(command, env={**os.environ, "PYTHONHASHSEED": "1"}, text=True)
