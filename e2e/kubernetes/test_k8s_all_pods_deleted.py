@@ -4,6 +4,7 @@ import time
 from pathlib import Path
 
 from bitebyte_cluster.machines import container_pids
+from bitebyte_e2e.waiting import wait_until
 from bitebyte_k8s.bar_cluster import BarCluster
 from bitebyte_k8s.figures import Figures
 from bitebyte_k8s.guests import Guests
@@ -14,11 +15,15 @@ def test_orders_survive_the_deletion_of_every_pod(night_owl: BarCluster, figures
     guests = Guests(night_owl, "all-pods-deleted")
     with guests:
         before = night_owl.uids()
+        old = [night_owl.container_id(pod, "node") for pod in before]
         with step("every pod is deleted without grace"):
             deleted_ns = time.monotonic_ns()
             for pod in before:
                 night_owl.api.delete("Pod", pod, night_owl.namespace, grace_s=0)
-        with step("customers order again"):
+        with step("the old members end, which still serve for a moment, and customers order again"):
+            wait_until(
+                lambda: not any(map(container_pids, old)), what="they are gone", timeout_s=120
+            )
             recovery_s = guests.recovery_s(deleted_ns)
         with step("the cluster is Ready with three new pods"):
             night_owl.wait_ready()
