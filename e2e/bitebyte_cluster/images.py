@@ -22,7 +22,6 @@ what lies below /etc/ssl/certs belongs to the ca-certificates package."""
 _NOT_NEEDED = (
     "var/cache/apt/archives",
     "var/lib/apt/lists",
-    "usr/share/doc",
     "usr/share/man",
     "usr/share/locale",
 )
@@ -76,6 +75,10 @@ def base_image(*, again: bool = False) -> None:
                     shutil.rmtree(entry)
                 else:
                     entry.unlink()
+        # Licences ask that their notices are passed on.
+        run(
+            "find", root / "usr/share/doc", "!", "-xtype", "d", "!", "-name", "copyright", "-delete"
+        )
         authorities = os.environ.get("SSL_CERT_FILE") or "/etc/ssl/certs/ca-certificates.crt"
         settings = ["--cmd", "/bin/bash"]
         if Path(authorities).exists():
