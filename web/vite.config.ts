@@ -25,6 +25,7 @@ export default defineConfig({
   build: {
     target: "es2022",
     manifest: true,
+    license: { fileName: "licenses.txt" }, // The notices of what is bundled, which the minifier drops.
     assetsInlineLimit: 0, // The content policy allows images of our own address only.
     modulePreload: { polyfill: false },
     rolldownOptions: {
