@@ -111,14 +111,31 @@ IMAGE_TAG ?= dev
 # The charts ask for the tag of their version.
 VERSION := $(shell sed -n 's/^version = "\(.*\)"/\1/p' pyproject.toml)
 
-.PHONY: images
-images: .venv/.native web/dist/index.html ## Build the images of app, postgres and operator with buildah (root)
+.PHONY: base-image
+base-image: .venv/.installed
 	@[ "$(BASE_IMAGE)" != localhost/debian:trixie-slim ] || PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster base-image
+
+.PHONY: images
+images: .venv/.native web/dist/index.html base-image ## Build the images of app, postgres and operator with buildah (root)
 	@for target in app postgres operator; do \
 		buildah bud --quiet --isolation chroot --layers --timestamp 0 --build-arg BASE_IMAGE=$(BASE_IMAGE) \
 			--target $$target --tag localhost/bitebyte-$$target:$(IMAGE_TAG) --tag localhost/bitebyte-$$target:$(VERSION) . > /dev/null; \
 	done
 	@buildah images --format '{{.Name}}:{{.Tag}} {{.Size}}' | grep bitebyte- | sort
+
+.PHONY: images-twice
+images-twice: base-image ## Build them twice from nothing, and name the files that differ (root)
+	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_supply images-twice --base-image $(BASE_IMAGE)
+
+.PHONY: sbom
+sbom: .venv/.native ## Write bills of materials into build/sbom (IMAGE_TAG=dev: of the images, too)
+	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_supply sbom $(call typed,IMAGE_TAG,--tag)
+
+.PHONY: audit
+audit: .venv/.native $(BIN)/osv-scanner ## Look for known vulnerabilities (ADVISORIES=folder ECOSYSTEMS= AGE_DAYS=)
+	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_supply audit --scanner $(BIN)/osv-scanner --tag $(IMAGE_TAG) \
+		--advisories "$(or $(ADVISORIES),$(error Say where the OSV database is: make audit ADVISORIES=folder))" \
+		$(call typed,ECOSYSTEMS,--ecosystems) $(call typed,AGE_DAYS,--age-days)
 
 .PHONY: cluster-up
 cluster-up: .venv/.installed ## Start a Kubernetes of three nodes on this machine (root; the first time builds it)
@@ -145,18 +162,26 @@ clean: ## Remove what was installed and built; the demo's data stays
 	@echo "Installing the Python packages (hashes are checked) ..."
 	@test -x $(BIN)/uv || $(BIN)/pip install --quiet --require-hashes --no-deps -r <(awk '/^[^ ]/{keep = /^uv==/} keep' requirements.lock)
 	@$(BIN)/uv pip sync --quiet --require-hashes --python $(BIN)/python requirements.lock
-	@$(BIN)/uv pip install --quiet --no-deps --python $(BIN)/python -e . -e operator
+	@$(BIN)/uv pip install --quiet --no-deps --build-constraints requirements.lock --python $(BIN)/python -e . -e operator
 	@touch $@
 
 # Without it a node is slower, and nothing else: so a machine that cannot build it goes on.
-.venv/.native: .venv/.installed $(wildcard app/native/*.toml app/native/Cargo.lock app/native/src/*.rs)
+# The fixed date keeps the time and a random number out of the wheel's bill of materials.
+.venv/.native: .venv/.installed $(wildcard app/native/*.toml app/native/Cargo.lock app/native/NOTICE app/native/src/*.rs)
 	@rm -rf app/native/dist && $(BIN)/uv pip uninstall --quiet --python $(BIN)/python bitebyte-native
 	@if command -v cargo > /dev/null && echo "Compiling the way of plain orders ..." \
-		&& (cd app/native && PATH="$(CURDIR)/$(BIN):$$PATH" maturin build --quiet --release --out dist); then \
+		&& (cd app/native && PATH="$(CURDIR)/$(BIN):$$PATH" SOURCE_DATE_EPOCH=315532800 maturin build --quiet --release --out dist); then \
 		$(BIN)/uv pip install --quiet --no-deps --python $(BIN)/python app/native/dist/*.whl && touch $@; \
 	else \
 		echo "Going on without compiled code, which needs Rust 1.85 or newer: orders take more CPU." >&2; \
 	fi
+
+$(BIN)/osv-scanner: | .venv/.installed
+	@if command -v osv-scanner > /dev/null; then ln -sf "$$(command -v osv-scanner)" $@; \
+	elif command -v micromamba > /dev/null; then \
+		micromamba create --quiet --yes --prefix "$(CURDIR)/.venv/osv" --channel conda-forge osv-scanner=2.2.2 > /dev/null; \
+		ln -sf ../osv/bin/osv-scanner $@; \
+	else echo "An audit needs osv-scanner 2, or micromamba to install it with." >&2; exit 1; fi
 
 web/node_modules/.installed: web/package-lock.json .venv/.installed
 	@echo "Installing the site's packages ..."

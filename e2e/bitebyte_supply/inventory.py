@@ -1,0 +1,110 @@
+"""What is shipped, read from what is installed: in this environment, or in an image's files."""
+
+import importlib.metadata
+import json
+import tomllib
+from collections.abc import Iterable, Iterator
+from email.parser import HeaderParser
+from importlib.metadata import Distribution
+from pathlib import Path
+
+from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
+
+from bitebyte_supply.licences import find_licence
+from bitebyte_supply.locks import npm_name
+from bitebyte_supply.model import Package, SupplyError
+
+
+def read_parts(repository: Path) -> dict[str, set[Package]]:
+    """Raises SupplyError if something of it is not installed."""
+    return {
+        "app": _with_crates(_needed(_requirements(repository))),
+        "operator": _with_crates(_needed(_requirements(repository / "operator"))),
+        "site": _site(repository),
+        "native": _with_crates(_needed(["bitebyte-native"])),
+    }
+
+
+def read_image(root: Path, repository: Path) -> set[Package]:
+    """Of an image whose files are in `root`. Its site is taken to be that of the repository."""
+    folders = [*root.glob("opt/venv/lib/python*/site-packages"), root / "opt" / "postgres"]
+    installed = importlib.metadata.distributions(path=[str(folder) for folder in folders])
+    has_site = any((folder / "bitebyte" / "site").is_dir() for folder in folders)
+    return {*_debian(root), *_with_crates(installed), *(_site(repository) if has_site else ())}
+
+
+def _requirements(project: Path) -> list[str]:
+    return tomllib.loads((project / "pyproject.toml").read_text())["project"]["dependencies"]
+
+
+def _needed(requirements: list[str]) -> Iterable[Distribution]:
+    """Those, and all that they need on this platform."""
+    found: dict[tuple[str, str], Distribution] = {}
+    pending = [(Requirement(text), "") for text in requirements]
+    while pending:
+        wanted, for_extra = pending.pop()
+        if wanted.marker is not None and not wanted.marker.evaluate({"extra": for_extra}):
+            continue
+        for extra in ("", *wanted.extras):
+            if (key := (canonicalize_name(wanted.name), extra)) not in found:
+                found[key] = _installed(wanted.name)
+                pending += [(Requirement(text), extra) for text in found[key].requires or ()]
+    return found.values()
+
+
+def _installed(name: str) -> Distribution:
+    try:
+        return importlib.metadata.distribution(name)
+    except importlib.metadata.PackageNotFoundError:
+        raise SupplyError(
+            f"{name} is not installed, so what it holds is unknown: run `make setup`, with Rust"
+        ) from None
+
+
+def _with_crates(distributions: Iterable[Distribution]) -> set[Package]:
+    found: set[Package] = set()
+    for one in distributions:
+        metadata = one.metadata
+        name, version = canonicalize_name(metadata["Name"]), metadata["Version"]
+        [stated, *_] = metadata.get_all("License-Expression") or metadata.get_all("License") or [""]
+        licence = find_licence(name, version, stated, metadata.get_all("Classifier") or ())
+        found |= {Package("PyPI", name, version, licence), *_crates(one)}
+    return found
+
+
+def _crates(distribution: Distribution) -> Iterator[Package]:
+    """What is compiled into a wheel, by the bills of materials in it (PEP 770)."""
+    record = distribution.read_text("RECORD") or ""
+    for file in (line.partition(",")[0] for line in record.splitlines()):
+        if ".dist-info/sboms/" not in file or not file.endswith(".json"):
+            continue
+        for one in json.loads(distribution.locate_file(file).read_text()).get("components", ()):
+            if one.get("purl", "").startswith("pkg:cargo/") and one.get("scope") != "excluded":
+                name, version = one["name"], one["version"]
+                stated = " ".join(each.get("expression", "?") for each in one.get("licenses", ()))
+                yield Package("crates.io", name, version, find_licence(name, version, stated))
+
+
+def _site(repository: Path) -> set[Package]:
+    """All that the site depends on at run time, of which the bundler keeps a part."""
+    lock = json.loads((repository / "web" / "package-lock.json").read_text())
+    found: set[Package] = set()
+    for folder, entry in lock["packages"].items():
+        if folder and not entry.get("dev") and not entry.get("devOptional"):
+            name, version = entry.get("name", npm_name(folder)), entry["version"]
+            licence = find_licence(name, version, entry.get("license", ""))
+            found.add(Package("npm", name, version, licence))
+    return found
+
+
+def _debian(root: Path) -> Iterator[Package]:
+    """`status.d` has the packages of which only some files were copied."""
+    release = (root / "etc" / "debian_version").read_text().partition(".")[0].strip()
+    dpkg = root / "var" / "lib" / "dpkg"
+    for file in (dpkg / "status", *dpkg.glob("status.d/*")):
+        for paragraph in file.read_text().strip().split("\n\n"):
+            fields = HeaderParser().parsestr(paragraph)
+            if fields["Status"].endswith(" installed"):
+                name, _, version = fields.get("Source", fields["Package"]).partition(" ")
+                yield Package("Debian", name, version.strip("()") or fields["Version"], "", release)

@@ -1,0 +1,58 @@
+"""Under which licences a package may be shipped with BiteByte, and how its own is found."""
+
+from collections.abc import Iterable
+from typing import Any, Final
+
+from license_expression import AND, OR, Licensing
+from packaging.licenses import InvalidLicenseExpression, canonicalize_license_expression
+
+from bitebyte_supply.model import Package
+
+ALLOWED: Final = frozenset(
+    {
+        *("0BSD", "Apache-2.0", "Apache-2.0 WITH LLVM-exception", "BSD-2-Clause", "BSD-3-Clause"),
+        *("CC0-1.0", "ISC", "MIT", "MIT-0", "MIT-CMU", "PSF-2.0", "Unicode-3.0"),
+        *("Unicode-DFS-2016", "Unlicense", "Zlib"),
+    }
+)
+"""They ask for no more than that their notice is passed on."""
+
+EXCEPTIONS: Final = {
+    ("certifi", "MPL-2.0"): "asks for the source of its own files, and is shipped as that source",
+}
+"""Who may be shipped under another licence, and why."""
+
+READ_BY_HAND: Final = {
+    ("cronsim", "2.9"): "BSD-3-Clause",  # Its classifier does not say which BSD; LICENSE does.
+    ("pyrage", "1.4.0"): "MIT",  # Its metadata is silent; LICENSE is not.
+    ("segno", "1.6.6"): "BSD-3-Clause",  # As cronsim.
+    ("tinystr", "0.7.5"): "Unicode-3.0",  # The bill in pyrage has the text, without a name.
+}
+"""What a person has read in one version whose metadata does not tell."""
+
+CLASSIFIERS: Final = {
+    "License :: OSI Approved :: Apache Software License": "Apache-2.0",
+    "License :: OSI Approved :: ISC License (ISCL)": "ISC",
+    "License :: OSI Approved :: MIT License": "MIT",
+}
+
+
+def find_licence(name: str, version: str, stated: str, classifiers: Iterable[str] = ()) -> str:
+    """An SPDX expression, or nothing. Several classifiers are taken to apply all."""
+    try:
+        return canonicalize_license_expression(stated)
+    except InvalidLicenseExpression:
+        named = [CLASSIFIERS.get(one, "") for one in classifiers if one.startswith("License ::")]
+        by_hand = READ_BY_HAND.get((name, version), "")
+        return " AND ".join(named) if named and all(named) else by_hand
+
+
+def may_ship(package: Package) -> bool:
+    """Never if its licence is unknown."""
+
+    def allows(term: Any) -> bool:
+        if isinstance(term, AND | OR):
+            return (all if isinstance(term, AND) else any)(allows(one) for one in term.args)
+        return str(term) in ALLOWED or (package.name, str(term)) in EXCEPTIONS
+
+    return bool(package.licence) and allows(Licensing().parse(package.licence))

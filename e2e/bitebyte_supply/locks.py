@@ -1,0 +1,63 @@
+"""Every package that a lock file names, of the product and of its tools."""
+
+import json
+import re
+import tomllib
+from collections.abc import Iterator
+from pathlib import Path
+from typing import NamedTuple
+
+from bitebyte_supply.model import Package
+
+
+class Locked(NamedTuple):
+    package: Package
+    is_pinned: bool
+    """To one version, whose content a hash vouches for."""
+
+
+def read_locks(repository: Path) -> dict[str, list[Locked]]:
+    """By the name of the file."""
+    readers = {
+        repository / "requirements.lock": _python,
+        repository / "web" / "package-lock.json": _npm,
+        repository / "app" / "native" / "Cargo.lock": _cargo,
+        **dict.fromkeys(sorted((repository / "e2e").rglob("go.mod")), _go),
+    }
+    return {str(file.relative_to(repository)): list(read(file)) for file, read in readers.items()}
+
+
+def npm_name(folder: str) -> str:
+    return folder.rpartition("node_modules/")[2]
+
+
+def _python(file: Path) -> Iterator[Locked]:
+    for line in file.read_text().replace("\\\n", "").splitlines():
+        if words := line.partition("#")[0].split():
+            name, _, version = words[0].partition("==")
+            has_hash = any(re.fullmatch(r"--hash=sha256:[0-9a-f]{64}", word) for word in words)
+            yield Locked(Package("PyPI", name, version), has_hash and bool(version))
+
+
+def _npm(file: Path) -> Iterator[Locked]:
+    for folder, entry in json.loads(file.read_text())["packages"].items():
+        if folder:  # The entry without one is the site itself.
+            package = Package("npm", entry.get("name", npm_name(folder)), entry.get("version", ""))
+            yield Locked(package, entry.get("integrity", "").startswith("sha512-"))
+
+
+def _cargo(file: Path) -> Iterator[Locked]:
+    own = tomllib.loads(file.with_name("Cargo.toml").read_text())["package"]["name"]
+    for entry in tomllib.loads(file.read_text())["package"]:
+        if entry["name"] != own:
+            yield Locked(Package("crates.io", entry["name"], entry["version"]), "checksum" in entry)
+
+
+def _go(file: Path) -> Iterator[Locked]:
+    text, sums = file.read_text(), file.with_name("go.sum").read_text()
+    hashed = set(re.findall(r"^(\S+ v[^\s/]+) h1:\S{44}$", sums, re.MULTILINE))
+    replaced = dict(re.findall(r"(\S+)(?: v\S+)? => (\S+(?: v\S+)?)", text))
+    for name, version in re.findall(r"^(?:require |\t)(\S+) (v\S+)(?: //.*)?$", text, re.MULTILINE):
+        module = replaced.get(name, f"{name} {version}")
+        name, _, version = module.partition(" ")
+        yield Locked(Package("Go", name, version), module in hashed)
