@@ -22,13 +22,13 @@ EXCEPTIONS: Final = {
 }
 """Who may be shipped under another licence, and why."""
 
-READ_BY_HAND: Final = {
+FROM_LICENCE_FILES: Final = {
     ("cronsim", "2.9"): "BSD-3-Clause",  # Its classifier does not say which BSD; LICENSE does.
     ("pyrage", "1.4.0"): "MIT",  # Its metadata is silent; LICENSE is not.
     ("segno", "1.6.6"): "BSD-3-Clause",  # As cronsim.
     ("tinystr", "0.7.5"): "Unicode-3.0",  # The bill in pyrage has the text, without a name.
 }
-"""What a person has read in one version whose metadata does not tell."""
+"""What the text says, in one version whose metadata does not tell."""
 
 CLASSIFIERS: Final = {
     "License :: OSI Approved :: Apache Software License": "Apache-2.0",
@@ -43,8 +43,8 @@ def find_licence(name: str, version: str, stated: str, classifiers: Iterable[str
         return canonicalize_license_expression(stated)
     except InvalidLicenseExpression:
         named = [CLASSIFIERS.get(one, "") for one in classifiers if one.startswith("License ::")]
-        by_hand = READ_BY_HAND.get((name, version), "")
-        return " AND ".join(named) if named and all(named) else by_hand
+        from_file = FROM_LICENCE_FILES.get((name, version), "")
+        return " AND ".join(named) if named and all(named) else from_file
 
 
 def may_ship(package: Package) -> bool:

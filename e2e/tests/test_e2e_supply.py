@@ -21,7 +21,7 @@ from bitebyte_e2e.reader import of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_supply.images import differing_files
 from bitebyte_supply.inventory import read_image, read_parts
-from bitebyte_supply.licences import EXCEPTIONS, READ_BY_HAND, find_licence, may_ship
+from bitebyte_supply.licences import EXCEPTIONS, FROM_LICENCE_FILES, find_licence, may_ship
 from bitebyte_supply.locks import read_locks
 from bitebyte_supply.model import Package, SupplyError
 from bitebyte_supply.sbom import build_sbom
@@ -106,7 +106,7 @@ def test_everything_that_is_shipped_has_a_licence_that_allows_it(parts):
     assert {"h11", "yarl", "scheduler", "rmp", "rustls"} <= {one.name for one in shipped}
     assert [one for one in sorted(shipped) if not may_ship(one)] == []
     assert set(EXCEPTIONS) <= {(one.name, one.licence) for one in shipped}
-    assert set(READ_BY_HAND) <= {(one.name, one.version) for one in shipped}
+    assert set(FROM_LICENCE_FILES) <= {(one.name, one.version) for one in shipped}
 
 
 @pytest.mark.parametrize(
