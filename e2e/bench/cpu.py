@@ -2,6 +2,7 @@
 
 import contextlib
 from collections import Counter
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
@@ -22,10 +23,19 @@ def used_us(cluster: Cluster, leader: str) -> Counter[str]:
     used = Counter[str]()
     for name, node in cluster.nodes.items():
         used[LEADER if name == leader else FOLLOWERS] += stats[node.pid][1]
-        parents = {node.pid}
-        while parents := {pid for pid, (parent, _) in stats.items() if parent in parents}:
-            used[DATABASES] += sum(stats[pid][1] for pid in parents)
+        used[DATABASES] += sum(stats[pid][1] for pid in _below(node.pid, stats))
     return used
+
+
+def descendants(pid: int) -> list[int]:
+    """The processes below one; of a node, those of its database."""
+    return list(_below(pid, _read_stats()))
+
+
+def _below(ancestor: int, stats: dict[int, tuple[int, int]]) -> Iterator[int]:
+    parents = {ancestor}
+    while parents := {pid for pid, (parent, _) in stats.items() if parent in parents}:
+        yield from parents
 
 
 def _read_stats() -> dict[int, tuple[int, int]]:

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_cluster.commands import ClusterError
+from bitebyte_e2e.options import positive
 from bitebyte_e2e.released_program import REPOSITORY, unpack_release
 from bitebyte_nemesis.equipment import build_bad_hardware, check_machine
 from bitebyte_nemesis.planted import BUGS, plant
@@ -38,17 +39,11 @@ def _kinds(text: str) -> frozenset[str]:
     return kinds
 
 
-def _positive(text: str) -> int:
-    if not text.isdecimal() or int(text) < 1:
-        raise argparse.ArgumentTypeError(f"{text!r} is not a whole number from 1")
-    return int(text)
-
-
 def _options() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bitebyte_nemesis", description=__doc__)
     add = parser.add_argument
-    add("--seconds", type=_positive, help="no episode begins later; 300 without --episodes")
-    add("--episodes", type=_positive, help="so many, of one to three faults each")
+    add("--seconds", type=positive, help="no episode begins later; 300 without --episodes")
+    add("--episodes", type=positive, help="so many, of one to three faults each")
     add("--seed", type=int, default=int.from_bytes(os.urandom(3)), help="of the first round")
     add("--only", type=_kinds, default=frozenset(KINDS), help=f"some of {', '.join(KINDS)}")
     add("--without", type=_kinds, default=frozenset[str](), help="all but these")

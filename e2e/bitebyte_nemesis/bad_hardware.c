@@ -30,6 +30,7 @@ __attribute__((constructor)) static void begin(void) {
     dials = mmap(NULL, sizeof *dials, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
     if (dials == MAP_FAILED) abort();
     close(fd);
+    if (getenv("NEMESIS_SPARES_CHILDREN")) unsetenv("LD_PRELOAD");
 }
 
 /* `sign` 1: from the machine's time to the member's; -1: back. */

@@ -33,6 +33,11 @@ def build_bad_hardware(kinds: Collection[str], folder: Path) -> Path | None:
         return None
     if not shutil.which("cc"):
         raise ClusterError(f"install the package gcc, or leave out: --without {','.join(needing)}")
+    return compile_bad_hardware(folder)
+
+
+def compile_bad_hardware(folder: Path) -> Path:
+    """The same in any case."""
     library, source = folder / "bad_hardware.so", Path(__file__).with_name("bad_hardware.c")
     run("cc", "-shared", "-fPIC", "-O2", "-Wall", "-o", library, source)
     return library

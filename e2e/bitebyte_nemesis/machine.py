@@ -26,6 +26,14 @@ class Dials(ctypes.Structure):
     )
 
 
+def make_dials(file: Path) -> Dials:
+    """At rest, in a new file for $NEMESIS_DIALS."""
+    file.write_bytes(bytes(Dials()))
+    file.chmod(0o666)  # PostgreSQL may run as another account
+    with file.open("r+b") as opened:
+        return Dials.from_buffer(mmap.mmap(opened.fileno(), 0))
+
+
 class Machine:
     """Made for `spec`, in `folder`. Without the library `bad_hardware`, `dials` do nothing."""
 
@@ -36,10 +44,7 @@ class Machine:
         self._namespace = folder / "network"
         self.volume = Volume(folder / "volume")
         dials = folder / "dials"
-        dials.write_bytes(bytes(Dials()))
-        dials.chmod(0o666)  # PostgreSQL may run as another account
-        with dials.open("r+b") as opened:
-            self.dials = Dials.from_buffer(mmap.mmap(opened.fileno(), 0))
+        self.dials = make_dials(dials)
         launcher = ("nsenter", f"--net={self._namespace}")
         if bad_hardware is not None:
             launcher += ("env", f"LD_PRELOAD={bad_hardware}", f"NEMESIS_DIALS={dials}")
