@@ -1,0 +1,1 @@
+"""`make soak`: days of a busy bar on three real nodes, and what grows in them (docs/soak.md)."""

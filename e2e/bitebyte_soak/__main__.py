@@ -1,0 +1,101 @@
+"""A busy bar at a steady load on three real nodes; says what stays flat and what grows.
+
+Exit codes: 0 all is as expected; 1 something grows that should not, an order is missing or the bar
+stopped serving; 2 wrong options, no C compiler for --speed, or interrupted.
+"""
+
+import argparse
+import shutil
+import signal
+import sys
+import tempfile
+import time
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+
+from bitebyte_cluster.commands import ClusterError
+from bitebyte_e2e.options import positive
+from bitebyte_e2e.released_program import REPOSITORY
+from bitebyte_soak.expectations import expected
+from bitebyte_soak.run import Run, soak
+from bitebyte_soak.steady_bar import ORDERS_PER_HOUR
+from bitebyte_soak.verdict import Finding, Grows, Outcome, judge
+
+
+def _line(finding: Finding) -> str:
+    line = (
+        f"{finding.outcome:<10} {finding.name:<36} {finding.first:>13,.0f} {finding.last:>13,.0f}"
+    )
+    if finding.outcome in (Outcome.FLAT, Outcome.NOT_JUDGED):
+        return line
+    per_day = 24 * ORDERS_PER_HOUR * finding.per_order
+    line += f" {finding.per_order:>10,.2f} {per_day:>13,.0f}"
+    return f"{line}  expected: {finding.expectation}" if finding.outcome == Outcome.FAILS else line
+
+
+def _is_still_table(finding: Finding) -> bool:
+    return finding.outcome == Outcome.FLAT and isinstance(finding.expectation, Grows)
+
+
+def _tell(run: Run) -> bool:
+    """Whether it has passed."""
+    findings = judge(run.samples, expected)
+    print(f"{'':<47} {'from':>13} {'to':>13} {'an order':>10} {'a day':>13}")
+    for outcome in reversed(Outcome):
+        for finding in findings:
+            if finding.outcome == outcome and not _is_still_table(finding):
+                print(_line(finding))
+    counts = Counter(finding.outcome for finding in findings)
+    print("series:", ", ".join(f"{counts[outcome]} {outcome.lower()}" for outcome in Outcome))
+    print(f"requests repeated: {run.repeats}; elections: {run.elections}")
+    for promise in run.broken:
+        print(f"BROKEN: {promise}")
+    if not run.broken:
+        print(f"{run.samples[-1].orders:,} orders, each once in every database")
+    return not run.broken and not counts[Outcome.FAILS]
+
+
+def _causes(problem: BaseException) -> Iterator[BaseException]:
+    if isinstance(problem, BaseExceptionGroup):
+        for inner in problem.exceptions:
+            yield from _causes(inner)
+    else:
+        yield problem
+
+
+def _play(folder: Path, results: Path, hours: int, speed: int) -> bool:
+    try:
+        return _tell(soak(folder, results / "samples.jsonl", hours=hours, speed=speed))
+    except* AssertionError as problems:
+        print(f"STUCK: {next(_causes(problems))}")
+    finally:
+        for output in folder.glob("*.out"):
+            shutil.copy(output, results)
+    return False
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="python -m bitebyte_soak", description=__doc__)
+    parser.add_argument("--hours", type=positive, default=24, help="that pass in the bar")
+    parser.add_argument("--speed", type=positive, default=1, help="of its guests and wall clocks")
+    options, began_s = parser.parse_args(), time.monotonic()
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # or the nodes would be left running
+    results = REPOSITORY / "build" / "soak" / f"{options.hours}h-{options.speed}x"
+    shutil.rmtree(results, ignore_errors=True)
+    results.mkdir(parents=True)
+    try:
+        with tempfile.TemporaryDirectory(prefix="bitebyte-soak-") as folder:
+            Path(folder).chmod(0o755)  # PostgreSQL may run as another account
+            has_passed = _play(Path(folder), results, options.hours, options.speed)
+    except (ClusterError, KeyboardInterrupt) as problem:
+        print(f"soak: {str(problem) or 'interrupted'}", file=sys.stderr)
+        return 2
+    print(f"Samples and the nodes' output: {results}")
+    took_s = time.monotonic() - began_s
+    print(f"{'PASSED' if has_passed else 'FAILED'}: {options.hours} h in {took_s:.0f} s")
+    return int(not has_passed)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,99 @@
+"""A phone or a board that asks again where an answer is missing, as the site does."""
+
+import asyncio
+import json
+import time
+import uuid
+from collections.abc import Awaitable, Callable, Collection, Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+import aiohttp
+
+from bitebyte_e2e.client import UnexpectedAnswer
+
+PATIENCE_S: Final = 120.0
+"""For one thing to happen. It is for what hangs: elections of a busy machine take far less."""
+
+_AGAIN_AFTER_S: Final = 0.25
+_ANSWER: Final = aiohttp.ClientTimeout(total=30)
+_UNAVAILABLE: Final = (503, 504)
+
+
+@dataclass
+class Device:
+    """At one node, and never behind what it has seen."""
+
+    http: aiohttp.ClientSession
+    url: str
+    on_repeat: Callable[[], None]
+    token: str | None = None
+    index: int = 0
+
+    async def ask(
+        self,
+        request: str,
+        body: object = None,
+        *,
+        headers: Mapping[str, str] = {},
+        again_at: Collection[int] = (),
+        also_fine: Collection[int] = (),
+    ) -> Any:
+        """The decoded answer to `GET /path` or the like. Raises UnexpectedAnswer for a refusal that
+        is not named, and when patience is over."""
+        method, path = request.split()
+        deadline_s = time.monotonic() + PATIENCE_S
+        while True:
+            try:
+                async with self.http.request(
+                    method,
+                    f"{self.url}/api/v1{path}",
+                    json=body,
+                    headers={**self._headers(), **headers},
+                    timeout=_ANSWER,
+                ) as answer:
+                    content = await answer.read()
+            except (aiohttp.ClientError, TimeoutError) as problem:
+                said, may_repeat = repr(problem), True
+            else:
+                if answer.ok or answer.status in also_fine:
+                    self.index = max(self.index, int(answer.headers.get("BiteByte-Index", 0)))
+                    return json.loads(content)
+                said = f"{answer.status} {content[:500]!r}"
+                may_repeat = answer.status in (*_UNAVAILABLE, *again_at)
+            if not may_repeat or time.monotonic() > deadline_s:
+                raise UnexpectedAnswer(f"{request} at {self.url}: {said}")
+            self.on_repeat()
+            await asyncio.sleep(_AGAIN_AFTER_S)
+
+    async def listen(self, path: str, hear: Callable[[str], Awaitable[None]]) -> None:
+        """Tells the kind of each event from `index` on, until it is cancelled. A stream that breaks
+        is resumed. Raises UnexpectedAnswer if it is refused."""
+        position = str(self.index)
+        while True:
+            headers = self._headers() | {"Last-Event-ID": position}
+            try:
+                async with self.http.get(f"{self.url}/api/v1{path}", headers=headers) as answer:
+                    if not answer.ok and answer.status not in _UNAVAILABLE:
+                        raise UnexpectedAnswer(f"GET {path} at {self.url}: {answer.status}")
+                    async for line in answer.content:
+                        field, _, value = line.decode().strip().partition(": ")
+                        if field == "id":
+                            position = value
+                        elif field == "event":
+                            await hear(value)
+            except aiohttp.ClientError:
+                pass  # resumed like one that has ended
+            self.on_repeat()
+            await asyncio.sleep(_AGAIN_AFTER_S)
+
+    def _headers(self) -> dict[str, str]:
+        headers = {"BiteByte-Min-Index": str(self.index)}
+        return (
+            headers if self.token is None else headers | {"Authorization": f"Bearer {self.token}"}
+        )
+
+
+def new_key() -> dict[str, str]:
+    """The header that makes a request safe to repeat."""
+    return {"Idempotency-Key": str(uuid.uuid4())}

@@ -1,0 +1,136 @@
+"""One look at a cluster: by the kernel's count, in its databases and in its folders.
+
+A series is named `kind:of what`, and its kind ends with its unit.
+"""
+
+import asyncio
+import contextlib
+import re
+import time
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Final
+
+import asyncpg
+import httpx
+from bench import cpu
+
+from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.database import dsn_of
+from bitebyte_e2e.node_process import NodeProcess
+from bitebyte_soak.devices import PATIENCE_S
+from bitebyte_soak.verdict import Sample
+
+_TABLES: Final = """
+SELECT relname, relid::regclass::text, pg_total_relation_size(relid) FROM pg_stat_user_tables
+"""
+_FLUSHED: Final = "SELECT applied_index, log_time_ms FROM applied_state"
+
+
+class Sampler:
+    """Takes samples of a cluster, one after the other. Blocks: for a thread beside the load."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self._cluster = cluster
+        self._orders = 0
+        self._cluster_s = self._cluster_cpu_s()
+        self._load_s = time.process_time()
+
+    def take(self, orders: int, times_ms: Mapping[str, Sequence[float]]) -> Sample:
+        """Now that so many are served; `times_ms` are those since the last, in ascending order.
+        Of databases, which are alike, the largest counts. Raises AssertionError if a node has
+        ended."""
+        values = Counter[str]()
+        for node in self._cluster.nodes.values():
+            assert node.is_running, f"{node.spec.name} ended ({node.exit_code}); {node.log_tail()}"
+        readings = self._costs(orders, times_ms)
+        for node in self._cluster.nodes.values():
+            readings |= _of_processes(node)
+            values |= asyncio.run(_of_database(node))
+        self._orders = orders
+        self._cluster_s, self._load_s = self._cluster_cpu_s(), time.process_time()
+        return Sample(orders, {**values, **readings})
+
+    def _costs(self, orders: int, times_ms: Mapping[str, Sequence[float]]) -> dict[str, float]:
+        """Without those of taking samples, which grow with the tables."""
+        cluster_s = self._cluster_cpu_s() - self._cluster_s
+        costs = {
+            "cpu_ms:an order": 1e3 * cluster_s / max(1, orders - self._orders),
+            # The load always does the same, so this holds however fast the machine is just now.
+            "cpu_percent:of the load's own": 100 * cluster_s / (time.process_time() - self._load_s),
+        }
+        for kind, ascending in times_ms.items():
+            costs[f"latency_p50_ms:{kind}"] = ascending[len(ascending) // 2]
+            costs[f"latency_p99_ms:{kind}"] = ascending[len(ascending) * 99 // 100]
+        return costs
+
+    def _cluster_cpu_s(self) -> float:
+        return cpu.used_us(self._cluster, leader="").total() / 1e6
+
+
+def _of_processes(node: NodeProcess) -> dict[str, float]:
+    name, own, database = node.spec.name, _usage(node.pid), Counter[str]()
+    for pid in cpu.descendants(node.pid):
+        with contextlib.suppress(OSError):  # it has ended meanwhile
+            database += _usage(pid)
+    metrics = httpx.get(node.spec.metrics_url, timeout=PATIENCE_S).text
+    (cached,) = re.findall(
+        r"^bitebyte_raft_rows_in_memory(?:\{.*\})? (\S+)$", metrics, re.MULTILINE
+    )
+    return {
+        f"memory_bytes:{name}": own["Pss_Anon"],
+        f"cached_rows:{name}": float(cached),
+        f"descriptors:{name}": own["descriptors"],
+        f"threads:{name}": own["threads"],
+        f"output_bytes:{name}": node.log_path.stat().st_size,
+        f"database_memory_bytes:{name}": database["Pss_Anon"],
+        f"database_shared_bytes:{name}": database["Pss_Shmem"],
+        f"database_descriptors:{name}": database["descriptors"],
+        f"database_processes:{name}": database["threads"],
+    }
+
+
+def _usage(pid: int) -> Counter[str]:
+    """Memory in bytes, by the names of proc_pid_smaps(5), and what else the process holds."""
+    process = Path(f"/proc/{pid}")
+    found = re.findall(r"^(\w+):\s+(\d+) kB", (process / "smaps_rollup").read_text(), re.MULTILINE)
+    usage = Counter({label: int(kib) * 1024 for label, kib in found})
+    usage["descriptors"] = len(list((process / "fd").iterdir()))
+    usage["threads"] = len(list((process / "task").iterdir()))
+    return usage
+
+
+async def _of_database(node: NodeProcess) -> Counter[str]:
+    """Every table that there is, so also one that nobody has thought of."""
+    found, tables_bytes = Counter[str](), 0
+    connection = await asyncpg.connect(dsn_of(node.spec.data_dir))
+    try:
+        for name, quoted, size_bytes in await connection.fetch(_TABLES):
+            found[f"rows:{name}"] = int(await connection.fetchval(f"SELECT count(*) FROM {quoted}"))
+            found[f"table_bytes:{name}"] = size_bytes
+            tables_bytes += size_bytes
+    finally:
+        await connection.close()
+    wal_bytes = _size_bytes(node.spec.data_dir / "postgres" / "pg_wal")
+    found["folder_bytes:WAL"] = wal_bytes
+    found["folder_bytes:all else"] = _size_bytes(node.spec.data_dir) - wal_bytes - tables_bytes
+    return found
+
+
+def _size_bytes(folder: Path) -> int:
+    total = 0
+    for file in folder.rglob("*"):
+        with contextlib.suppress(FileNotFoundError):  # it was deleted meanwhile
+            total += file.lstat().st_size
+    return total
+
+
+async def flushed(dsn: str) -> tuple[int, float]:
+    """The index that a database reflects, and the time of the log there in seconds."""
+    connection = await asyncpg.connect(dsn)
+    try:
+        ((index, log_time_ms),) = await connection.fetch(_FLUSHED)
+        return index, log_time_ms / 1000
+    finally:
+        await connection.close()
