@@ -105,6 +105,10 @@ nemesis: .venv/.native ## Random faults on real processes, judged (root; SECONDS
 		$(call typed,ONLY,--only) $(call typed,WITHOUT,--without) $(call typed,EPISODES,--episodes) \
 		$(call typed,MIXED,--mixed) $(call typed,PLANT,--plant)
 
+.PHONY: soak
+soak: .venv/.native ## A busy bar at a steady load: what stays flat, what grows (HOURS=24 SPEED=1)
+	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed)
+
 # Which Debian the images stand on. That of a registry: `make images BASE_IMAGE=debian:trixie-slim`.
 BASE_IMAGE ?= localhost/debian:trixie-slim
 IMAGE_TAG ?= dev
