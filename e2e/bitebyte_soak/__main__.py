@@ -38,8 +38,8 @@ def _is_still_table(finding: Finding) -> bool:
     return finding.outcome == Outcome.FLAT and isinstance(finding.expectation, Grows)
 
 
-def _tell(run: Run) -> bool:
-    """Whether it has passed."""
+def _tell(run: Run, hours: int) -> str:
+    """The word for all of it."""
     findings = judge(run.samples, expected)
     print(f"{'':<47} {'from':>13} {'to':>13} {'an order':>10} {'a day':>13}")
     for outcome in reversed(Outcome):
@@ -53,7 +53,9 @@ def _tell(run: Run) -> bool:
         print(f"BROKEN: {promise}")
     if not run.broken:
         print(f"{run.samples[-1].orders:,} orders, each once in every database")
-    return not run.broken and not counts[Outcome.FAILS]
+    if run.broken or counts[Outcome.FAILS]:
+        return "FAILED"
+    return "PASSED" if run.samples[-1].orders == hours * ORDERS_PER_HOUR else "INTERRUPTED"
 
 
 def _causes(problem: BaseException) -> Iterator[BaseException]:
@@ -64,15 +66,15 @@ def _causes(problem: BaseException) -> Iterator[BaseException]:
         yield problem
 
 
-def _play(folder: Path, results: Path, hours: int, speed: int) -> bool:
+def _play(folder: Path, results: Path, hours: int, speed: int) -> str:
     try:
-        return _tell(soak(folder, results / "samples.jsonl", hours=hours, speed=speed))
+        return _tell(soak(folder, results / "samples.jsonl", hours=hours, speed=speed), hours)
     except* AssertionError as problems:
         print(f"STUCK: {next(_causes(problems))}")
     finally:
         for output in folder.glob("*.out"):
             shutil.copy(output, results)
-    return False
+    return "FAILED"
 
 
 def main() -> int:
@@ -87,14 +89,13 @@ def main() -> int:
     try:
         with tempfile.TemporaryDirectory(prefix="bitebyte-soak-") as folder:
             Path(folder).chmod(0o755)  # PostgreSQL may run as another account
-            has_passed = _play(Path(folder), results, options.hours, options.speed)
+            word = _play(Path(folder), results, options.hours, options.speed)
     except (ClusterError, KeyboardInterrupt) as problem:
         print(f"soak: {str(problem) or 'interrupted'}", file=sys.stderr)
         return 2
     print(f"Samples and the nodes' output: {results}")
-    took_s = time.monotonic() - began_s
-    print(f"{'PASSED' if has_passed else 'FAILED'}: {options.hours} h in {took_s:.0f} s")
-    return int(not has_passed)
+    print(f"{word} after {time.monotonic() - began_s:.0f} s")
+    return ("PASSED", "FAILED", "INTERRUPTED").index(word)
 
 
 if __name__ == "__main__":

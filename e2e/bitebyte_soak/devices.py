@@ -49,7 +49,7 @@ class Device:
                     method,
                     f"{self.url}/api/v1{path}",
                     json=body,
-                    headers={**self._headers(), **headers},
+                    headers={"Content-Type": "application/json", **self._headers(), **headers},
                     timeout=_ANSWER,
                 ) as answer:
                     content = await answer.read()

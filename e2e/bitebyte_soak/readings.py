@@ -25,6 +25,7 @@ from bitebyte_soak.verdict import Sample
 _TABLES: Final = """
 SELECT relname, relid::regclass::text, pg_total_relation_size(relid) FROM pg_stat_user_tables
 """
+_ESTABLISHED: Final = "01"
 _FLUSHED: Final = "SELECT applied_index, log_time_ms FROM applied_state"
 
 
@@ -71,6 +72,7 @@ class Sampler:
 
 def _of_processes(node: NodeProcess) -> dict[str, float]:
     name, own, database = node.spec.name, _usage(node.pid), Counter[str]()
+    connections = _connections_to(node.spec.http_port)
     for pid in cpu.descendants(node.pid):
         with contextlib.suppress(OSError):  # it has ended meanwhile
             database += _usage(pid)
@@ -81,7 +83,7 @@ def _of_processes(node: NodeProcess) -> dict[str, float]:
     return {
         f"memory_bytes:{name}": own["Pss_Anon"],
         f"cached_rows:{name}": float(cached),
-        f"descriptors:{name}": own["descriptors"],
+        f"descriptors:{name}": own["descriptors"] - connections,
         f"threads:{name}": own["threads"],
         f"output_bytes:{name}": node.log_path.stat().st_size,
         f"database_memory_bytes:{name}": database["Pss_Anon"],
@@ -89,6 +91,12 @@ def _of_processes(node: NodeProcess) -> dict[str, float]:
         f"database_descriptors:{name}": database["descriptors"],
         f"database_processes:{name}": database["threads"],
     }
+
+
+def _connections_to(port: int) -> int:
+    """Those that the load holds open, which are more the slower the machine is. One that it has
+    closed and the node has not is not among them (proc_net(5))."""
+    return Path("/proc/net/tcp").read_text().count(f":{port:04X} {_ESTABLISHED} ")
 
 
 def _usage(pid: int) -> Counter[str]:

@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import json
+import signal
 import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass
@@ -18,7 +19,7 @@ from bitebyte_e2e.waiting import wait_until
 from bitebyte_soak.devices import PATIENCE_S
 from bitebyte_soak.fast_clock import FastClock
 from bitebyte_soak.readings import Sampler, flushed
-from bitebyte_soak.steady_bar import GUEST_EVERY_S, ORDERS_PER_HOUR, SteadyBar, set_up
+from bitebyte_soak.steady_bar import ORDERS_PER_HOUR, SteadyBar, set_up
 from bitebyte_soak.verdict import Sample
 
 _SAMPLES_MAX: Final = 72
@@ -41,7 +42,8 @@ class Run:
 
 def soak(folder: Path, journal: Path, *, hours: int, speed: int) -> Run:
     """With the nodes in `folder`; each sample is a line of JSON in `journal` at once. Raises
-    AssertionError, also in groups, if the bar stops serving; ClusterError."""
+    AssertionError, also in groups, if the bar stops serving; ClusterError. After SIGINT no more
+    guests come, and the run ends as usual."""
     clock = FastClock(folder) if speed > 1 else None
     cluster = Cluster(folder, seed=1, place=clock.place if clock else lambda spec: spec)
     with contextlib.closing(cluster):
@@ -69,6 +71,7 @@ class _Soak:
             timeout=aiohttp.ClientTimeout(),  # a board listens for a whole shift
         ) as http:
             bar = SteadyBar(self._premises, list(self._cluster.urls.values()), http, speed)
+            asyncio.get_running_loop().add_signal_handler(signal.SIGINT, bar.close)
             await self._sample(bar)
             async with asyncio.TaskGroup() as group:
                 playing = group.create_task(bar.play(self._hours, set_time))
@@ -83,7 +86,7 @@ class _Soak:
         hashes = self._cluster.state_hashes(index)
         if None in hashes.values() or len(set(hashes.values())) > 1:
             broken.append(f"state hashes at {index}: {hashes}")
-        if log_time_s - began_s < self._hours * 3600 - GUEST_EVERY_S - _TIME_BEHIND_S_MAX:
+        if log_time_s - began_s < 3600 * bar.books.orders / ORDERS_PER_HOUR - _TIME_BEHIND_S_MAX:
             broken.append(f"only {log_time_s - began_s:.0f} s have passed by the time of the log")
         return Run(self._samples, broken, bar.repeats, self._term() - term)
 
@@ -91,7 +94,9 @@ class _Soak:
         orders = self._hours * ORDERS_PER_HOUR
         every = max(_SAMPLE_EVERY_ORDERS_MIN, orders // _SAMPLES_MAX)
         for due in range(every, orders, every):
-            while bar.books.orders < due and not playing.done():
+            while bar.books.orders < due:
+                if playing.done():
+                    return
                 await asyncio.sleep(_LOOK_EVERY_S)
             await self._sample(bar)
 

@@ -33,7 +33,8 @@ _TABLES: Final = 40
 _REGULAR_EVERY: Final = 10
 """So many guests for one who signs in to an account."""
 _REGULARS: Final = _TABLES // _REGULAR_EVERY
-_GUESTS_PER_CODE: Final = 40
+_NEW_CODE_EVERY: Final = _TABLES - 1
+"""So many guests for one new code: it is each table's turn before its code is used up."""
 _SHIFT_HOURS: Final = 8
 _REPEATED_EVERY: Final = 20
 """So many orders for one that is sent twice, as if its answer had been lost."""
@@ -82,6 +83,11 @@ class SteadyBar:
         self.books = Books(premises.bar)
         self.repeats = 0
         """Requests and streams that had to be begun again."""
+        self._is_closing = False
+
+    def close(self) -> None:
+        """No more guests come; those who are there have their rounds."""
+        self._is_closing = True
 
     def take_times_ms(self) -> dict[str, list[float]]:
         """How long answers took since the last call, by kind, in ascending order."""
@@ -110,6 +116,8 @@ class SteadyBar:
                 if number % GUESTS_PER_HOUR == GUESTS_PER_HOUR // 2:
                     await self._deliver()
                 present.append(group.create_task(self._visit(number)))
+                if self._is_closing:
+                    break
             await asyncio.wait(present)
             boards[0].cancel()
 
@@ -168,7 +176,7 @@ class SteadyBar:
             return await phone.ask("POST /session", {"email": email, "password": PASSWORD})
         table = (await self._staff.ask(f"GET {_PATH}/tables"))["items"][number % _TABLES]
         path = f"{_PATH}/tables/{table['id']}"
-        if table["guest_count"] >= _GUESTS_PER_CODE:
+        if number % _NEW_CODE_EVERY == 1:
             table = await self._staff.ask(f"POST {path}/code")
         # At speed one node may show the next period's code before another has got there.
         seat = {"code": table["code"], "display_name": f"Guest {number}"}
