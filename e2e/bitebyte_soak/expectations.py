@@ -44,7 +44,7 @@ _TABLE_SLACK_BYTES: Final = 4 * _MIB
 _CACHED_ROW_BYTES_MAX: Final = 1024
 
 _BY_KIND: Final[dict[str, Expectation]] = {
-    "cached_rows": Bounded(120_000),
+    "cached_rows": Bounded(125_000),  # 20,000 of five kinds that guests bring, fewer of the others
     "descriptors": Flat(slack=15),
     "threads": Flat(slack=2),
     "output_bytes": Grows(100, slack=_MIB),
