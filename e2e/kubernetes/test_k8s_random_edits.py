@@ -36,7 +36,7 @@ _CHOICES: dict[str, list[Any]] = {
     "ingress": [None, {"host": "edited.test"}, {"host": "NOT A HOST"}, {}],
     "networkPolicy": [{}, {"httpFrom": {"team": "bar"}}],
     "update": [{"minReadySeconds": 0}, {"minReadySeconds": 3}, {"minReadySeconds": -1}],
-    "storage": [{"size": "1Gi"}, {"size": "512Mi"}, {"size": "2Gi"}],
+    "storage": [{"size": "1Gi"}, {"size": "512Mi"}],  # from a larger size there is no way back
     "priorityClassName": [None, "no-such-class"],
     "deletionPolicy": ["Retain", "Delete", "Perhaps"],
     "progressDeadlineSeconds": [30, 600, 0],

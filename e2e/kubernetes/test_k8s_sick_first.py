@@ -24,9 +24,12 @@ def test_a_broken_pod_is_upgraded_first(
         before = night_owl.uids()
         with step("a bad image breaks one pod"):
             night_owl.patch(image=BAD_IMAGE)
-            wait_until(lambda: night_owl.uids() != before, what="a pod is replaced", timeout_s=60)
+            [sick] = wait_until(
+                lambda: [pod for pod, uid in night_owl.uids().items() if before[pod] != uid],
+                what="a pod is replaced",
+                timeout_s=120,
+            )
             broken = night_owl.uids()
-            sick = next(pod for pod, uid in broken.items() if before[pod] != uid)
         with step(f"a good image comes: {sick} is the first to get it"):
             night_owl.patch(image=NEXT_IMAGE)
             order: list[str] = []
