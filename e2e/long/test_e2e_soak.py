@@ -2,7 +2,6 @@
 
 import re
 import subprocess
-from pathlib import Path
 
 import pytest
 
@@ -16,11 +15,11 @@ MAKE_FAILED = 2
 pytestmark = pytest.mark.timeout(900)
 
 
-def test_an_hour_of_a_busy_bar_grows_only_what_is_expected(tmp_path: Path) -> None:
+def test_an_hour_of_a_busy_bar_grows_only_what_is_expected() -> None:
     done = subprocess.run(
         [*of_page(PAGE, "make soak HOURS=72 SPEED=120").split(), "HOURS=1"],
         cwd=REPOSITORY,
-        env=child_environment() | {"TMPDIR": str(tmp_path)},
+        env=child_environment(),
         check=False,
         capture_output=True,
         text=True,

@@ -122,7 +122,7 @@ def test_a_process_that_was_frozen_wakes_up_without_the_lease() -> None:
         frozen, other = scene.candidate("frozen", clock), scene.candidate("other", other_clock)
         await frozen.acquire()
         waiting = asyncio.create_task(other.acquire())
-        await scene.looks(1)
+        await scene.looks(2)  # the first has been noted, by the clock as it is now
         other_clock.now_s += DURATION_S
         await waiting
         clock.now_s += DURATION_S

@@ -34,6 +34,7 @@ class CountingNode:
     def __init__(self) -> None:
         self.state = MemoryState()
         self.applied_at_ms = 0
+        self.has_lost_rows = False
         self.clocks = PeerClocks(1, float)
         self.clocks.weigh({1}, 0)
 
