@@ -78,7 +78,9 @@ async def test_what_a_client_has_is_not_sent_again(
     path: str, known: str, status: int, http: Http, scene: BarScene
 ) -> None:
     path = path.replace("SLUG", scene.bar.slug)
-    tag = (await http.client.get(path)).headers["etag"].removeprefix("W/")
+    # Or orders of the tests before could reach the menu between the two requests.
+    current = await http.client.get(path, params={"consistency": "linearizable"})
+    tag = current.headers["etag"].removeprefix("W/")
     answer = await http.client.get(path, headers={"If-None-Match": known.replace("TAG", tag)})
     assert answer.status_code == status
 
