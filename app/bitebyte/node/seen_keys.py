@@ -6,43 +6,38 @@ almost always, and "perhaps used" for the rest, which is then looked up. It only
 question; it never decides an outcome, so members need not agree on it.
 """
 
+from array import array
 from typing import Final
 
-FILTER_BITS: Final = 1 << 25
-"""4 MiB. With a million keys, of two days or so, one new key in 5,000 is looked up in vain; with
-ten million, one in four. Nothing else depends on it."""
+FILTER_WORDS: Final = 1 << 19
+"""Of 64 bits: 4 MiB. With a million keys, of two days or so, one new key in 3,000 is looked up in
+vain; with ten million, one in three. Nothing else depends on it."""
 
-_MASK: Final = FILTER_BITS - 1
+_WORD_MASK: Final = FILTER_WORDS - 1
+_PAIRS: Final = tuple(1 << first | 1 << second for first in range(64) for second in range(64))
 
 
 class SeenKeys:
-    """A Bloom filter with four probes. Keys are only added: a restart begins anew with those
-    that the database still keeps."""
+    """A Bloom filter whose six bits of a key lie in one word, since each place in so much memory
+    costs more than all the rest. Keys are only added: a restart begins anew with those that the
+    database still keeps."""
 
     def __init__(self) -> None:
-        self._bits = bytearray(FILTER_BITS // 8)
+        self._words = array("Q", (0,)) * FILTER_WORDS
 
     def add(self, parts: tuple[str, ...]) -> None:
         """From now on `may_hold` says yes to these key parts."""
-        bits = self._bits
-        for position in _positions(parts):
-            bits[position >> 3] |= 1 << (position & 7)
+        word, bits = _place_of(parts)
+        self._words[word] |= bits
 
     def may_hold(self, parts: tuple[str, ...]) -> bool:
         """False: certainly never added."""
-        bits = self._bits
-        a, b, c, d = _positions(parts)
-        # Written out: a generator costs more than all of it, and nearly every call ends at once.
-        return bool(
-            bits[a >> 3] & (1 << (a & 7))
-            and bits[b >> 3] & (1 << (b & 7))
-            and bits[c >> 3] & (1 << (c & 7))
-            and bits[d >> 3] & (1 << (d & 7))
-        )
+        word, bits = _place_of(parts)
+        return self._words[word] & bits == bits
 
 
-def _positions(parts: tuple[str, ...]) -> tuple[int, int, int, int]:
+def _place_of(parts: tuple[str, ...]) -> tuple[int, int]:
     # Salted per process (PYTHONHASHSEED), so nobody outside can choose keys that collide.
-    first = hash(parts)
-    second = hash((first, 1))
-    return first & _MASK, (first >> 32) & _MASK, second & _MASK, (second >> 32) & _MASK
+    mixed = hash(parts)
+    bits = _PAIRS[mixed >> 24 & 4095] | _PAIRS[mixed >> 36 & 4095] | _PAIRS[mixed >> 48 & 4095]
+    return mixed & _WORD_MASK, bits
