@@ -122,9 +122,10 @@ impl<'py> Run<'py> {
     }
 
     fn plain_bar(&self, shelves: &mut Shelves, command: &Command) -> PyResult<Option<Slot>> {
-        let bar = or_leave!(shelves.bars.find::<Bar>(&self.bars, command.bar_id)?);
-        let parts = shelves.bars.parts(self.may_be_used.py(), bar);
-        Ok((self.price_rules.lacks(parts)? && self.tab_settings.lacks(parts)?).then_some(bar))
+        let spoilers = [&self.price_rules, &self.tab_settings];
+        shelves
+            .bars
+            .find::<Bar>(&self.bars, &spoilers, command.bar_id)
     }
 
     fn plain_products(
@@ -135,9 +136,10 @@ impl<'py> Run<'py> {
         let shelf = &mut shelves.products;
         let mut products = Vec::with_capacity(command.lines.len());
         for line in &command.lines {
-            let slot = or_leave!(shelf.find::<Product>(&self.products, line.product_id)?);
-            let parts = shelf.parts(self.may_be_used.py(), slot);
-            if shelf.get(slot).bar_id != command.bar_id || !self.product_choices.lacks(parts)? {
+            let spoilers = [&self.product_choices];
+            let slot =
+                or_leave!(shelf.find::<Product>(&self.products, &spoilers, line.product_id)?);
+            if shelf.get(slot).bar_id != command.bar_id {
                 return Ok(None);
             }
             products.push(shelf.get(slot).clone());
@@ -209,11 +211,11 @@ impl<'py> Run<'py> {
                 [],
             ));
             for (id, quantity_base) in &product.takes {
-                let slot = or_leave!(
-                    shelves
-                        .ingredients
-                        .find::<Ingredient>(&self.ingredients, id)?
-                );
+                let slot = or_leave!(shelves.ingredients.find::<Ingredient>(
+                    &self.ingredients,
+                    &[],
+                    id
+                )?);
                 let ingredient = shelves.ingredients.get(slot);
                 if !ingredient.is_counted {
                     continue;

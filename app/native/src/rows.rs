@@ -70,20 +70,17 @@ impl<'py> Kind<'py> {
             Some(row) => Found::Row(row),
         })
     }
-
-    /// Whether it is known that there is no such row.
-    pub fn lacks(&self, parts: &Bound<'py, PyTuple>) -> PyResult<bool> {
-        Ok(matches!(self.find(parts)?, Found::Absent))
-    }
 }
 
 /// A row, with what orders have made of it since.
 pub struct Known<T> {
-    pub parts: Py<PyTuple>,
+    parts: Py<PyTuple>,
     row: Py<PyAny>,
     /// None: no plain order has to do with such a row.
     plain: Option<T>,
     is_changed: bool,
+    /// The last run in which memory was seen to hold `row`, and no row that spoils it.
+    plain_in_run: u64,
 }
 
 /// Where a description is kept, until the end of the run.
@@ -95,6 +92,7 @@ pub struct Shelf<T> {
     slots: HashMap<String, Slot>,
     known: Vec<Known<T>>,
     changed: Vec<Slot>,
+    run: u64,
 }
 
 /// Shared, so that an order can borrow from it while other rows are looked up.
@@ -107,11 +105,13 @@ impl<T> Shelf<T> {
             slots: HashMap::new(),
             known: Vec::new(),
             changed: Vec::new(),
+            run: 0,
         }
     }
 
     /// Before each run. What one that failed has left is not believed.
     pub fn tidy(&mut self) {
+        self.run += 1;
         if self.known.len() > KNOWN_ROWS_MAX || !self.changed.is_empty() {
             self.slots.clear();
             self.known.clear();
@@ -119,13 +119,22 @@ impl<T> Shelf<T> {
         }
     }
 
-    /// The slot of the row with that id, if it is in memory and plain.
-    pub fn find<'py, D>(&mut self, kind: &Kind<'py>, id: &str) -> PyResult<Option<Slot>>
+    /// The slot of the row with that id, if it is in memory and plain, and the `spoilers` are known
+    /// to have no row with that id. Memory stands still during a run, so it is asked once.
+    pub fn find<'py, D>(
+        &mut self,
+        kind: &Kind<'py>,
+        spoilers: &[&Kind<'py>],
+        id: &str,
+    ) -> PyResult<Option<Slot>>
     where
         D: FromPyObjectOwned<'py> + Into<T>,
     {
         let py = kind.0.py();
         let slot = self.slots.get(id).copied();
+        if slot.is_some_and(|slot| self.known[slot].plain_in_run == self.run) {
+            return Ok(slot);
+        }
         let parts = match slot {
             Some(slot) => self.known[slot].parts.bind(py).clone(),
             None => PyTuple::new(py, [id])?,
@@ -133,6 +142,11 @@ impl<T> Shelf<T> {
         let Found::Row(row) = kind.find(&parts)? else {
             return Ok(None);
         };
+        for spoiler in spoilers {
+            if !matches!(spoiler.find(&parts)?, Found::Absent) {
+                return Ok(None);
+            }
+        }
         let slot = match slot {
             Some(slot) if self.known[slot].row.is(&row) => slot,
             _ => {
@@ -143,11 +157,16 @@ impl<T> Shelf<T> {
                     row: row.unbind(),
                     plain: plain.map(Into::into),
                     is_changed: false,
+                    plain_in_run: 0,
                 };
                 self.keep(id, slot, known)
             }
         };
-        Ok(self.known[slot].plain.is_some().then_some(slot))
+        if self.known[slot].plain.is_none() {
+            return Ok(None);
+        }
+        self.known[slot].plain_in_run = self.run;
+        Ok(Some(slot))
     }
 
     fn keep(&mut self, id: &str, slot: Option<Slot>, known: Known<T>) -> Slot {
@@ -162,10 +181,6 @@ impl<T> Shelf<T> {
         self.slots.insert(id.to_owned(), self.known.len());
         self.known.push(known);
         self.known.len() - 1
-    }
-
-    pub fn parts<'py>(&self, py: Python<'py>, slot: Slot) -> &Bound<'py, PyTuple> {
-        self.known[slot].parts.bind(py)
     }
 
     pub fn get(&self, slot: Slot) -> &T {
