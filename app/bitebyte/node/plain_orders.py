@@ -14,7 +14,7 @@ from bitebyte.repository.packed import CopyRows, PackedEntry
 
 NATIVE_MODULE: Final = "bitebyte_native"
 
-INTERFACE: Final = 1
+INTERFACE: Final = 2
 """Of what passes between this and `app/native`. One that was built for another is not used."""
 
 log = structlog.get_logger()

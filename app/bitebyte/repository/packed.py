@@ -1,9 +1,14 @@
 """Plain orders as bytes, which become objects only for whoever looks at them (decision 0045)."""
 
+from typing import Final
+
 import msgspec
 
-from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row
+from bitebyte.domain.kernel.idempotency import IdempotencyRecord, answer_before_row
 from bitebyte.domain.orders.order import Order
+
+_BEFORE_ORDER: Final = answer_before_row(Order.KIND)
+_order_decoder: Final = msgspec.msgpack.Decoder(Order)
 
 
 class PackedEntry(msgspec.Struct, frozen=True, gc=False):
@@ -25,9 +30,8 @@ class PackedEntry(msgspec.Struct, frozen=True, gc=False):
 
     def order(self) -> Order:
         """As it was placed."""
-        order = kept_row(self.answer, Order)
-        assert order is not None, "a plain order is accepted"
-        return order
+        assert self.answer.startswith(_BEFORE_ORDER), "a plain order is accepted"
+        return _order_decoder.decode(self.answer[len(_BEFORE_ORDER) :])
 
     def record(self) -> IdempotencyRecord:
         """What a repeat is answered by."""
@@ -39,4 +43,3 @@ class CopyRows(msgspec.Struct, frozen=True, gc=False):
 
     orders: bytes
     idempotency_records: bytes
-    applied_entries: bytes

@@ -8,12 +8,12 @@ import msgspec
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.names import NameClaim
+from bitebyte.repository import applied_entries
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import DamagedDatabase
 from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.state_digest import StateDigest
 from bitebyte.repository.stored_configuration import encode_conf_state
-from bitebyte.repository.stored_events import decode_events, encode_events, time_of_events_ms
 from bitebyte.repository.tables import IDEMPOTENCY_RECORDS, ORDERS, TABLES
 from bitebyte.repository.types import AppliedEntry, FlushBatch
 from bitebyte.repository.write_guard import WriteGuard
@@ -29,36 +29,28 @@ idempotency record and one applied entry per log entry), so that pruning catches
 enough for some milliseconds."""
 
 COPY_ENTRIES_MIN: Final = 48
-"""COPY takes half as long for a row, but eight more round trips: fewer packed entries are unpacked
+"""COPY takes half as long for a row, but six more round trips: fewer packed entries are unpacked
 and go with the one statement."""
 
 _COPIED_TABLES: Final = (
     (ORDERS.name, tuple(ORDERS.columns)),
     (IDEMPOTENCY_RECORDS.name, tuple(IDEMPOTENCY_RECORDS.columns)),
-    ("applied_entry", ("index", "state_hash", "events")),
 )
 """In the order of `CopyRows`."""
 _COPY_HEADER: Final = b"PGCOPY\n\xff\r\n\0" + bytes(8)
 _COPY_TRAILER: Final = b"\xff\xff"
 
-_READ_POSITION: Final = """
-SELECT applied_index, (SELECT min(index) FROM applied_entry) FROM applied_state
-"""
-_INSERT_APPLIED_ENTRIES: Final = """
-INSERT INTO applied_entry (index, state_hash, events)
-SELECT json_array_elements_text($1::json)::bigint, unnest($2::bytea[]), unnest($3::bytea[])
-"""
+_READ_POSITION: Final = f"SELECT applied_index, ({applied_entries.OLDEST_INDEX}) FROM applied_state"
 _MOVE_APPLIED_STATE: Final = """
-UPDATE applied_state SET applied_index = $4, state_hash = $5, log_time_ms = $6,
-    conf_state = coalesce($8::json, conf_state)
-WHERE applied_index = $7
+UPDATE applied_state SET applied_index = $6, state_hash = $7, log_time_ms = $8,
+    conf_state = coalesce($10::json, conf_state)
+WHERE applied_index = $9
 """
-_FIRST_ROW_PARAMETER: Final = 9
+_FIRST_ROW_PARAMETER: Final = 11
 
 _FORGET_ADDRESSES: Final = """
 DELETE FROM name_claims WHERE scope = 'email' AND name = ANY (${}::text[])
 """
-_PRUNE_APPLIED_ENTRIES: Final = "DELETE FROM applied_entry WHERE index < $1"
 _IDEMPOTENCY_KEYS: Final = """
 SELECT account_id::text, idempotency_key FROM idempotency_records
 """
@@ -66,13 +58,6 @@ _PRUNE: Final = """
 DELETE FROM {table} WHERE ctid = ANY (ARRAY(
     SELECT ctid FROM {table} WHERE created_at_ms < $1 ORDER BY created_at_ms LIMIT {rows_max}
 ))
-"""
-_HASHES: Final = """
-SELECT index, state_hash FROM applied_entry ORDER BY index DESC LIMIT $1
-"""
-_EVENTS_AFTER: Final = """
-SELECT index, state_hash, events FROM applied_entry
-WHERE index > $1 AND events IS NOT NULL ORDER BY index LIMIT $2
 """
 _ALL_ROWS_PREFETCH: Final = 500
 _KEYS_PAGE_ROWS: Final = 4000
@@ -174,14 +159,13 @@ class StateStore:
         assert batch.applied[-1].index == batch.applied_index, "the index is the last entry's"
         with self.guard.writing():
             if not await self._copy(batch):
-                await self._write(batch, batch.all_rows(), batch.applied)
+                await self._write(batch, batch.all_rows())
             self._applied_index = batch.applied_index
             await self._prune(batch.log_time_ms)
 
     async def _copy(self, batch: FlushBatch) -> bool:
         """Writes a batch with many packed entries; False where nothing was written."""
-        others = [entry for entry in batch.applied if not isinstance(entry, PackedEntry)]
-        if len(batch.applied) - len(others) < COPY_ENTRIES_MIN:
+        if sum(isinstance(entry, PackedEntry) for entry in batch.applied) < COPY_ENTRIES_MIN:
             return False
         tables = zip(*map(msgspec.structs.astuple, batch.copy_rows), strict=True)
         try:
@@ -192,18 +176,13 @@ class StateStore:
                         name, source=source, columns=columns, format="binary"
                     )
                 # Afterwards: an order may have moved on since it was packed.
-                await self._write(batch, batch.rows, others)
+                await self._write(batch, batch.rows)
         except asyncpg.UniqueViolationError:
             return False  # The id of an order came twice. By the rules the later one counts.
         return True
 
-    async def _write(
-        self,
-        batch: FlushBatch,
-        rows: Sequence[Entity],
-        entries: Sequence[AppliedEntry | PackedEntry],
-    ) -> None:
-        """These rows and entries, and where the batch leads to, in one statement."""
+    async def _write(self, batch: FlushBatch, rows: Sequence[Entity]) -> None:
+        """These rows, the batch's entries and where it leads to, in one statement."""
         by_kind: dict[str, list[Entity]] = {}
         for row in rows:
             by_kind.setdefault(row.KIND, []).append(row)
@@ -211,9 +190,7 @@ class StateStore:
         kinds = tuple(kind for kind in TABLES if kind in by_kind)
         status = await self._connection.execute(
             self._flush_statement(kinds, forgets=bool(forgotten)),
-            msgspec.json.encode([entry.index for entry in entries]).decode(),
-            [entry.state_hash for entry in entries],
-            list(map(_stored_events, entries)),
+            *applied_entries.to_columns(batch.applied),
             batch.applied_index,
             batch.state_hash,
             batch.log_time_ms,
@@ -228,18 +205,13 @@ class StateStore:
         """(index, state hash) of the newest `last_n` applied entries that are kept, oldest
         first."""
         with reaching_the_database():
-            rows = await self._readers.fetch(_HASHES, last_n)
-        return tuple((row[0], row[1]) for row in reversed(rows))
+            return await applied_entries.read_hashes(self._readers, last_n)
 
     async def events_after(self, index: int, limit: int) -> tuple[AppliedEntry, ...]:
         """Flushed entries after `index` that have events, oldest first, at most `limit`: fewer
         mean that there are no more."""
         with reaching_the_database():
-            rows = await self._readers.fetch(_EVENTS_AFTER, index, limit)
-        return tuple(
-            AppliedEntry(row[0], row[1], decode_events(row[2]), time_of_events_ms(row[2]))
-            for row in rows
-        )
+            return await applied_entries.read_events(self._readers, index, limit)
 
     async def oldest_event_index(self) -> int:
         """The oldest index whose events are still kept; the one after the newest if none is."""
@@ -279,7 +251,7 @@ class StateStore:
         parts share a snapshot and touch different rows, so their order doesn't matter."""
         statement = self._flush_statements.get((kinds, forgets))
         if statement is None:
-            parts = [f"applied AS ({_INSERT_APPLIED_ENTRIES})"]
+            parts = [f"applied AS ({applied_entries.INSERT})"]
             parameter = _FIRST_ROW_PARAMETER
             for table in (TABLES[kind] for kind in kinds):
                 parts.append(f"{table.name}_rows AS ({table.build_upsert(parameter)})")
@@ -300,7 +272,7 @@ class StateStore:
             self._oldest_kept_index + PRUNE_ROWS_MAX,
         )
         if keep_from > self._oldest_kept_index:
-            await self._connection.execute(_PRUNE_APPLIED_ENTRIES, keep_from)
+            await self._connection.execute(applied_entries.PRUNE, keep_from)
             self._oldest_kept_index = keep_from
         for table in TABLES.values():
             if table.delete_after_ms is not None:
@@ -327,9 +299,3 @@ def _take_forgotten(by_kind: dict[str, list[Entity]]) -> list[str]:
         if kept:
             by_kind[NameClaim.KIND] = kept
     return forgotten
-
-
-def _stored_events(entry: AppliedEntry | PackedEntry) -> bytes | None:
-    if isinstance(entry, PackedEntry):
-        return entry.events
-    return encode_events(entry.events, entry.at_ms)

@@ -23,7 +23,7 @@ use placing::{Run, Shelves};
 use rows::Shelf;
 
 /// `plain_orders.INTERFACE`. Whoever changes what passes between the two raises both.
-const INTERFACE: u32 = 1;
+const INTERFACE: u32 = 2;
 
 /// `EntryKind.NORMAL`.
 const NORMAL: u8 = 0;
@@ -39,7 +39,7 @@ struct Placer {
 }
 
 type Objects<'py> = Vec<Bound<'py, PyAny>>;
-type Outcome<'py> = (Objects<'py>, Objects<'py>, [Bound<'py, PyBytes>; 3]);
+type Outcome<'py> = (Objects<'py>, Objects<'py>, [Bound<'py, PyBytes>; 2]);
 
 #[pymethods]
 impl Placer {
@@ -133,11 +133,7 @@ impl Placer {
         if packed.is_empty() {
             return Ok(None);
         }
-        let tables = [
-            &packer.orders,
-            &packer.idempotency_records,
-            &packer.applied_entries,
-        ];
+        let tables = [&packer.orders, &packer.idempotency_records];
         let copied = tables.map(|rows| PyBytes::new(py, &rows.0));
         Ok(Some((packed, self.changed_rows(py)?, copied)))
     }

@@ -50,7 +50,6 @@ pub struct Packer {
     pub events: Vec<u8>,
     pub orders: copy::Rows,
     pub idempotency_records: copy::Rows,
-    pub applied_entries: copy::Rows,
     hashed: Vec<u8>,
 }
 
@@ -60,7 +59,6 @@ impl Packer {
         self.state_hash = state_hash;
         self.orders.0.clear();
         self.idempotency_records.0.clear();
-        self.applied_entries.0.clear();
     }
 
     pub fn pack(&mut self, placed: &Placed) {
@@ -163,11 +161,6 @@ impl Packer {
             .text(command.request_hash)
             .bytea(&self.answer)
             .bigint(order.placed_at_ms);
-        self.applied_entries
-            .row(3)
-            .bigint(placed.index)
-            .bytea(&self.state_hash)
-            .bytea(&self.events);
     }
 }
 

@@ -8,6 +8,7 @@ import os
 import zipfile
 from collections.abc import Callable
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any, Final
 
 import menu_samples as menus
@@ -44,9 +45,9 @@ from bitebyte.node.envelope import UnknownEntry, is_garbled, open_envelope, open
 from bitebyte.raft import confchange
 from bitebyte.raft.messages import MsgApp, MsgProp
 from bitebyte.raft.types import ConfState, Entry
-from bitebyte.repository import snapshot_format
+from bitebyte.repository import applied_entries, snapshot_format
 from bitebyte.repository.cursors import NameCursor, decode_cursor, encode_cursor
-from bitebyte.repository.errors import InvalidCursor, SnapshotDamaged
+from bitebyte.repository.errors import DamagedDatabase, InvalidCursor, SnapshotDamaged
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.outbound.public_client import AddressForbidden, PublicClient
 from bitebyte.service.tabs.payment_codes import clean_iban
@@ -228,6 +229,11 @@ PARSERS: Final[dict[str, Parser]] = {
         confchange.decode_change,
         (confchange.encode_change(_CHANGE),),
         (confchange.ConfChangeUnreadable,),
+    ),
+    "run_of_entries": Parser(
+        lambda data: applied_entries.kept_in(40, bytes(32), None, data),
+        ((Path(__file__).parents[1] / "repository" / "run-of-40.lz4").read_bytes(),),
+        (DamagedDatabase,),
     ),
     "snapshot_piece": Parser(
         lambda data: snapshot_format.decode_piece(data, 0),

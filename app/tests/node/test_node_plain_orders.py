@@ -43,6 +43,7 @@ from bitebyte.node import plain_orders
 from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.types import NodeStopped
+from bitebyte.repository.applied_entries import kept_in
 from bitebyte.repository.database import Database
 from bitebyte.repository.state_store import COPY_ENTRIES_MIN
 
@@ -264,8 +265,10 @@ async def stored_by(dsn: str, log: Log, *, is_compiled: bool) -> dict[str, objec
         digest = await database.state.begin_digest()
         digests = await digest.digests()
         await digest.close()
-        entries = await connection.fetch("SELECT * FROM applied_entry ORDER BY index")
-        return {**digests, "entries": list(map(tuple, entries))}
+        rows = await connection.fetch(
+            "SELECT index, state_hash, events, run FROM applied_entry ORDER BY index"
+        )
+        return {**digests, "entries": [entry for row in rows for entry in kept_in(*row)]}
     finally:
         await connection.close()
         await database.close()

@@ -25,7 +25,7 @@ from bitebyte.domain.kernel.results import Event
 from bitebyte.domain.menu_files.upload import MenuImport
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import ConfState, Entry
-from bitebyte.repository import state_store
+from bitebyte.repository import applied_entries, state_store
 from bitebyte.repository.database import Database
 from bitebyte.repository.errors import WriteFailed
 from bitebyte.repository.tables import TABLES, check_tables
@@ -246,6 +246,7 @@ async def test_events_come_back_in_order_with_their_index(database: Database) ->
 async def test_old_applied_entries_are_pruned_in_bounded_steps(
     database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(applied_entries, "RUN_ENTRIES_MIN", 1000)  # a row each
     monkeypatch.setattr(state_store, "APPLIED_ENTRIES_KEPT", 100)
     monkeypatch.setattr(state_store, "PRUNE_INTERVAL_ENTRIES", 10)
     monkeypatch.setattr(state_store, "PRUNE_ROWS_MAX", 150)

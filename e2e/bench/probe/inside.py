@@ -91,7 +91,7 @@ def _leave_out_rules(probe: _Probe) -> None:
             )
             for entry in entries
             for sealed in [open_envelope(entry.data) if entry.data else Envelope(1, 0, 0, b"")]
-        ], CopyRows(b"", b"", b"")
+        ], CopyRows(b"", b"")
 
     PlainOrders.place = place_or_repeat
 
@@ -105,7 +105,7 @@ def install() -> None:
         probe.note_applied(applier.applied_index)
 
     async def write_position(store: StateStore, batch: FlushBatch) -> bool:
-        await write(store, batch, (), ())
+        await write(store, msgspec.structs.replace(batch, applied=()), ())
         return True
 
     def write_and_sample(*_: object) -> None:

@@ -22,6 +22,7 @@ from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.webhooks.webhook import WebhookEvent
 from bitebyte.main import OpenMember
 from bitebyte.node import applier
+from bitebyte.repository.applied_entries import kept_in
 from bitebyte.repository.embedded import EmbeddedPostgres
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import SnapshotMeta
@@ -90,7 +91,7 @@ async def stored_kinds(dsn: str) -> Kinds:
     connection = await asyncpg.connect(dsn)
     try:
         commands = await stored_commands(connection)
-        events = await connection.fetch("SELECT events FROM applied_entry WHERE events <> ''")
+        applied = await connection.fetch("SELECT * FROM applied_entry")
         tables = await connection.fetch("SELECT tablename FROM pg_tables")
         there = {name for (name,) in tables}  # others come with the migrations of later programs
         filled = {
@@ -101,10 +102,16 @@ async def stored_kinds(dsn: str) -> Kinds:
         }
     finally:
         await connection.close()
+    events = [
+        entry.events
+        for row in applied  # the tables of release 1 have no runs
+        for entry in kept_in(row["index"], row["state_hash"], row["events"], row.get("run"))
+        if entry.events
+    ]
     return Kinds(
         entities=frozenset(filled),
         commands=frozenset(commands.values()),
-        events=frozenset(one["kind"] for (told,) in events for one in msgspec.json.decode(told)),
+        events=frozenset(one["kind"] for told in events for one in msgspec.json.decode(told)),
     )
 
 
@@ -138,7 +145,7 @@ async def keep_sample(folder: Path) -> None:
             assert not missing, f"the evening lacks {sorted(missing)}"
             with clock_at(end_ms):
                 async with opened(dsn, Path(scratch)) as (member, client):
-                    hashes = await state_hashes(member, dsn)
+                    hashes = await state_hashes(member)
                     snapshot = await _snapshot(member)
                     answers = await look(client)
         finally:

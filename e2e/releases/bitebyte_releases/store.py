@@ -96,15 +96,11 @@ async def restore(server: EmbeddedPostgres, database: str, dump: str) -> str:
     return dsn
 
 
-async def state_hashes(member: OpenMember, dsn: str) -> dict[int, str]:
+async def state_hashes(member: OpenMember) -> dict[int, str]:
     """The state hash after each entry that is applied by now."""
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=CALL_S_MAX)
-    connection = await asyncpg.connect(dsn)
-    try:
-        rows = await connection.fetch("SELECT index, state_hash FROM applied_entry ORDER BY index")
-        return {index: state_hash.hex() for index, state_hash in rows}
-    finally:
-        await connection.close()
+    hashes = await member.database.state.hashes(member.node.applied_index)
+    return {index: state_hash.hex() for index, state_hash in hashes}
 
 
 def _run(program: str, dsn: str, *options: str, dump: str | None = None) -> str:

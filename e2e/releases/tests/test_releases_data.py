@@ -70,7 +70,7 @@ async def test_the_store_opens_whole_and_answers_the_same(
         assert kinds <= found, f"the sample lacks {sorted(kinds - found)}"
     with clock_at(sample.end_ms):
         async with opened(dsn, tmp_path) as (member, client):
-            hashes = await state_hashes(member, dsn)
+            hashes = await state_hashes(member)
             answers = await look(client)
     assert sample.state_hashes.items() <= hashes.items()
     found = {
@@ -100,7 +100,7 @@ async def test_each_command_computes_the_state_that_it_computed(
     await connection.close()
     with clock_at(sample.end_ms):
         async with opened(dsn, tmp_path) as (member, _):
-            hashes = await state_hashes(member, dsn)
+            hashes = await state_hashes(member)
     differing = {index for index, value in sample.state_hashes.items() if hashes[index] != value}
     first = min(differing, default=0)
     assert not first, f"{commands.get(first)}, entry {first}, makes another state than it made"

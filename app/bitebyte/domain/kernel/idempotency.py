@@ -92,8 +92,12 @@ def encode_answer(result: Accepted[Any] | Refused) -> bytes:
     """The stored form of an answer: msgpack, tagged `r`."""
     if isinstance(result, Refused):
         return _encoder.encode(result)
-    name = _NAMES[result.answer.KIND]
-    return _ACCEPTED + _encoder.encode(name) + _encoder.encode(result.answer)
+    return answer_before_row(result.answer.KIND) + _encoder.encode(result.answer)
+
+
+def answer_before_row(kind: str) -> bytes:
+    """All of a stored answer but the row of that kind, with which it ends."""
+    return _ACCEPTED + _encoder.encode(_NAMES[kind])
 
 
 def kept_row(answer: bytes, kind: type[E]) -> E | None:
