@@ -7,6 +7,7 @@ nobody handles keeps the program from starting.
 from collections.abc import Mapping
 from typing import Any, Final
 
+from bitebyte.domain import stored_secrets
 from bitebyte.domain.cluster import membership
 from bitebyte.domain.goods import alerts, ingredients, labelling, movements
 from bitebyte.domain.kernel.command import Command
@@ -53,7 +54,7 @@ _ROOMS: Final = (
     (choosing, pricing),
     (placing, moving, recalling),
     (setting_up, arranging, charging, paying, refunding, links, drawer),
-    (webhooks, push_sender, membership),
+    (webhooks, push_sender, membership, stored_secrets),
 )
 
 HANDLINGS: Final[Mapping[type[AnyCommand], Handling]] = {

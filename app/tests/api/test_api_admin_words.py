@@ -159,6 +159,8 @@ HARMLESS = frozenset(
         "subscription_ids",
         "public_key",
         "secret_key",
+        "row_id",
+        "secret_hash",
     ]
 )
 """Texts in commands that say nothing of a person."""

@@ -48,6 +48,7 @@ from bitebyte.raft.types import ConfState, Entry
 from bitebyte.repository import applied_entries, snapshot_format
 from bitebyte.repository.cursors import NameCursor, decode_cursor, encode_cursor
 from bitebyte.repository.errors import DamagedDatabase, InvalidCursor, SnapshotDamaged
+from bitebyte.service.kernel import sealing_keys
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.outbound.public_client import AddressForbidden, PublicClient
 from bitebyte.service.tabs.payment_codes import clean_iban
@@ -157,6 +158,8 @@ _CHANGE: Final = confchange.ConfChange(
 )
 _TABLE: Final = snapshot_format.TableStart("bars", {"id": "uuid"})
 _SEGMENT: Final = formats.SegmentName(1, 5, 5)
+_KEY: Final = sealing_keys.SealingKey(b"k" * 32)
+_KEYS: Final = sealing_keys.SealingKeys((sealing_keys.SealingKey(b"o" * 32), _KEY), _KEY)
 _BAD_BACKUP: Final = (BackupDamaged, BackupTooNew)
 
 PARSERS: Final[dict[str, Parser]] = {
@@ -244,6 +247,16 @@ PARSERS: Final[dict[str, Parser]] = {
         lambda data: snapshot_format.decode_payload(data, snapshot_format.TableStart),
         (snapshot_format.encode_payload(_TABLE),),
         (SnapshotDamaged,),
+    ),
+    "sealing_keys": Parser(
+        sealing_keys.parse_keys,
+        (sealing_keys.format_keys(_KEYS),),
+        (sealing_keys.BadKeys,),
+        sealing_keys.FILE_BYTES_MAX,
+    ),
+    "sealed_secret": _of_field(
+        lambda text: _KEYS.open(text, "push"),
+        "sealed:5e318f8c:5PDPrQLn4idyNAPRjU5LwLspwhaKiYmAE9pIixi1LQ==",
     ),
     "backup_header": Parser(
         lambda data: formats.decode(data, formats.StoreHeader, "header"),

@@ -160,6 +160,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "node_behind": (503, "Node is behind"),
     "outcome_unknown": (503, "Outcome unknown"),
     "overloaded": (503, "Overloaded"),
+    "sealing_key_missing": (503, "A key is missing"),
     "volume_full": (503, "No room to write"),
     "database_unavailable": (503, "Database not available"),
 }

@@ -1,0 +1,97 @@
+"""The sealing keys of a running member: secrets are sealed before a command is built, and opened
+after a row is read."""
+
+import asyncio
+from pathlib import Path
+from typing import Final
+
+import structlog
+
+from bitebyte.domain.stored_secrets import SEALING_LEVEL
+from bitebyte.node.node import Node
+from bitebyte.node.types import NotYetSupported
+from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.sealing_keys import (
+    FILE_BYTES_MAX,
+    BadKeys,
+    SealingKeys,
+    key_id_of,
+    parse_keys,
+)
+
+TOLD_MAX: Final = 100
+"""Keys whose lack is in the log. More than a bar ever had."""
+
+log = structlog.get_logger()
+
+
+class KeyMissing(Denied):
+    """This member cannot open or seal a secret. Nothing was written."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            "sealing_key_missing",
+            "This node lacks the key to a secret that this needs. Nothing was written. Try another"
+            " node, or tell whoever runs them.",
+        )
+
+
+class Keyring:
+    """The keys of a file as it was last found good. Without a file it seals nothing."""
+
+    def __init__(self, node: Node, file: Path | None = None) -> None:
+        self._node = node
+        self._file = file
+        self.keys = SealingKeys()
+        self._trouble = ""
+        self._told = set[str | None]()
+
+    def seal(self, secret: str, place: str) -> str:
+        """What is to be stored. Raises KeyMissing while the file has never been good, and
+        NotYetSupported while a member would not know what a sealed secret is."""
+        if self._file is not None and not self.keys.opening:
+            raise KeyMissing
+        if self.keys.sealing is None:
+            return secret
+        if self._node.cluster.cluster_version < SEALING_LEVEL:
+            raise NotYetSupported(f"sealing needs level {SEALING_LEVEL}: upgrade all members first")
+        return self.keys.sealing.seal(secret, place)
+
+    def open(self, stored: str, place: str) -> str:
+        """The secret, sealed or not. Raises KeyMissing, and logs that once for each key."""
+        secret = self.keys.open(stored, place)
+        if secret is not None:
+            return secret
+        key_id = key_id_of(stored)
+        if key_id not in self._told and len(self._told) < TOLD_MAX:
+            self._told.add(key_id)
+            is_here = any(key.id == key_id for key in self.keys.opening)
+            reason = (
+                f"a secret ({place.partition(' ')[0]}) was changed in the database: set it anew"
+                if is_here
+                else "give this member the file that has this key, by --sealing-keys-file"
+            )
+            log.error("sealing.not_opened", key_id=key_id, reason=reason)
+        raise KeyMissing
+
+    async def look(self) -> None:
+        """Takes up a file that was replaced. One that is gone or damaged changes nothing."""
+        if self._file is None:
+            return
+        try:
+            keys = parse_keys(await asyncio.to_thread(_read, self._file))
+        except (OSError, BadKeys) as error:
+            if str(error) != self._trouble:
+                log.error("sealing.file_unusable", file=str(self._file), reason=str(error))
+            self._trouble = str(error)
+            return
+        self._trouble = ""
+        if keys != self.keys:
+            self.keys, self._told = keys, set()
+            opening = [key.id for key in keys.opening]
+            log.info("sealing.keys_read", opens=opening, seals=keys.sealing and keys.sealing.id)
+
+
+def _read(file: Path) -> bytes:
+    with file.open("rb") as opened:
+        return opened.read(FILE_BYTES_MAX + 1)
