@@ -19,6 +19,7 @@ from bitebyte.service.kernel.clock import Clock
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.gathered_rows import GatheredRows
 from bitebyte.service.kernel.ids import IdSource
+from bitebyte.service.kernel.keyring import Keyring
 from bitebyte.service.kernel.reading import At, Reader
 
 PROPOSE_TIMEOUT_S: Final = 5.0
@@ -43,13 +44,22 @@ class Done(At[R], frozen=True):
 class Backend(Reader):
     """Rows and lists as this node has them, commands to all nodes, the time, and new ids."""
 
-    def __init__(self, *, node: Node, queries: Queries, clock: Clock, ids: IdSource) -> None:
+    def __init__(
+        self,
+        *,
+        node: Node,
+        queries: Queries,
+        clock: Clock,
+        ids: IdSource,
+        keyring: Keyring | None = None,
+    ) -> None:
         super().__init__(node)
         self.node = node
         self.gathered = GatheredRows(node)
         self.queries = queries
         self.clock = clock
         self.ids = ids
+        self.keyring = keyring or Keyring(node)
 
     def now_ms(self) -> int:
         """Milliseconds since 1970 UTC; may jump. Not far ahead of the other members' clocks."""
