@@ -166,6 +166,12 @@ class NodeConfig(BaseSettings):
 
     So that writes stop in time, if this machine has that volume. Nothing is read there."""
 
+    sealing_keys_file: Path | None = None
+    """File with the keys that seal secrets in the database. Without it they are stored as they are.
+
+    The same for all members, and in no backup. A file that is replaced is taken up without a
+    restart. See [sealing.md](sealing.md)."""
+
     backup_store: str | None = None
     """Where backups lie: a folder, such as that of another disk, or s3://BUCKET/FOLDER.
 

@@ -32,6 +32,7 @@ from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import Clock, SystemClock
 from bitebyte.service.kernel.ids import IdSource, Uuid7Source
+from bitebyte.service.kernel.keyring import Keyring
 from bitebyte.service.kernel.tokens import TokenSource, new_token
 from bitebyte.service.outbound.public_client import PublicClient
 from bitebyte.service.services import Services, build_services
@@ -90,6 +91,7 @@ def create_app(
     tracer: Tracer | None = None,
     metrics: Metrics | None = None,
     webhook_client: PublicClient | None = None,
+    keyring: Keyring | None = None,
 ) -> App:
     """Site, API and health of a running node.
 
@@ -97,8 +99,9 @@ def create_app(
     if `site_dir` is something else.
     """
     metrics = metrics or Metrics()
+    clock, ids = clock or SystemClock(), ids or Uuid7Source()
     services = build_services(
-        Backend(node=node, queries=queries, clock=clock or SystemClock(), ids=ids or Uuid7Source()),
+        Backend(node=node, queries=queries, clock=clock, ids=ids, keyring=keyring),
         new_token=token_source,
         metrics=metrics,
         webhook_client=webhook_client or PublicClient(),

@@ -20,6 +20,7 @@ from bitebyte.cli import (
     node,
     openapi,
     recover,
+    sealing,
     serve,
     service,
     status,
@@ -53,5 +54,6 @@ log.register(app)
 verify.register(app)
 recover.register(app)
 backup.register(app)
+sealing.register(app)
 openapi.register(app)
 version.register(app)

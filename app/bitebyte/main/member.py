@@ -44,10 +44,12 @@ from bitebyte.repository.types import Identity, StoredLog
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
+from bitebyte.service.kernel.keyring import Keyring
 from bitebyte.service.orders.order_expiry import OrderExpiry
 from bitebyte.service.outbound.pace import DispatchPace
 from bitebyte.service.outbound.public_client import PublicClient
 from bitebyte.service.push.push_dispatch import PushDispatch
+from bitebyte.service.resealing import Resealing
 from bitebyte.service.tabs.payment_links import PaymentLinks
 from bitebyte.service.webhooks.webhook_dispatch import WebhookDispatch
 from bitebyte.telemetry.catalogue.peers import PeerMetrics
@@ -127,9 +129,7 @@ async def open_member(
         clients = [PublicClient(allows_loopback=config.webhooks_to_loopback) for _ in range(4)]
         for client in clients:
             stack.push_async_callback(client.close)
-        backend = Backend(
-            node=node, queries=database.queries, clock=SystemClock(), ids=Uuid7Source()
-        )
+        backend = await _open_backend(stack, config, node, database, webhook_pace)
         _start_leader_work(
             stack,
             OrderExpiry(backend).run,
@@ -149,8 +149,28 @@ async def open_member(
             tracer=tracer,
             metrics=metrics,
             webhook_client=clients[2],
+            keyring=backend.keyring,
         )
         yield OpenMember(node, database, app, links)
+
+
+async def _open_backend(
+    stack: contextlib.AsyncExitStack,
+    config: NodeConfig,
+    node: Node,
+    database: Database,
+    pace: DispatchPace | None,
+) -> Backend:
+    """With the keys of the configuration's file, which is followed until the stack is left."""
+    keyring = Keyring(node, config.sealing_keys_file)
+    await keyring.look()
+    backend = Backend(
+        node=node, queries=database.queries, clock=SystemClock(), ids=Uuid7Source(), keyring=keyring
+    )
+    if config.sealing_keys_file is not None:
+        resealing = Resealing(backend, pace)
+        _start_leader_work(stack, resealing.follow_file, resealing.run)
+    return backend
 
 
 async def _load_log(database: Database) -> StoredLog:

@@ -14,6 +14,7 @@ import asyncpg
 from bitebyte.domain.audit_event import AuditEvent
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ledger import Alert, AlertState, StockMovement
+from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.ids import is_id
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.choices import BarChoices
@@ -42,6 +43,7 @@ from bitebyte.repository.tables import (
     RECIPE_REVISIONS,
     STOCK_MOVEMENTS,
     STOCKTAKES,
+    TABLES,
     WEBHOOKS,
     Table,
 )
@@ -382,6 +384,16 @@ class Queries:
         """At all bars that the account owns."""
         with reaching_the_database():
             return await self._pool.fetchval(_WEBHOOK_COUNT, owner_id)
+
+    async def rows_of_kind(self, kind: str, after: str | None, limit: int) -> tuple[Entity, ...]:
+        """By their key, which has one part; those behind `after`, or the first ones."""
+        table = TABLES[kind]
+        key = f'{table.name}."{table.key[0]}"'
+        where, values = ("true", ()) if after is None else (f"{key} > $2", (after,))
+        query = (
+            f"SELECT {table.select_list} FROM {table.name} WHERE {where} ORDER BY {key} LIMIT $1"
+        )
+        return await self._all(table, query, (), limit, *values)
 
     async def member_role(self, bar_id: str, account_id: str) -> str | None:
         """What the account is at the bar; None: a stranger."""

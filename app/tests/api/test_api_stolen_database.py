@@ -1,19 +1,44 @@
 """What the files of a member's database give away, its log included: docs/security.md says both."""
 
 import time
+from collections.abc import AsyncIterator
 from pathlib import Path
 
 import asyncpg
 import pyotp
 import pytest
-from api_member import DATABASE
+from api_member import DATABASE, only_member
 from api_scene import PASSWORD, BarScene, Http, open_bar, set_up_table, sign_up, sit_down
 from tab_counter import Counter
 
+from bitebyte.domain.people.tables import FloorPlan
+from bitebyte.domain.stored_secrets import PUSH_PLACE, table_place
 from bitebyte.main import OpenMember
 from bitebyte.repository.embedded import EmbeddedPostgres
+from bitebyte.service.kernel.sealing_keys import SealingKey, SealingKeys, format_keys
 
 pytestmark = pytest.mark.anyio
+
+KEY = SealingKey(bytes(range(100, 132)))
+KEYS = SealingKeys((KEY,), KEY)
+
+
+@pytest.fixture(scope="module", params=[False, True], ids=["without keys", "sealed"])
+def is_sealed(request: pytest.FixtureRequest) -> bool:
+    return request.param
+
+
+@pytest.fixture(scope="module")
+async def member(
+    anyio_backend: object,
+    postgres_server: EmbeddedPostgres,
+    tmp_path_factory: pytest.TempPathFactory,
+    is_sealed: bool,
+) -> AsyncIterator[OpenMember]:
+    file = tmp_path_factory.mktemp("member") / "sealing-keys"
+    file.write_bytes(format_keys(KEYS))
+    async with only_member(postgres_server, file.parent, file if is_sealed else None) as opened:
+        yield opened
 
 
 async def files_of(server: EmbeddedPostgres) -> bytes:
@@ -41,6 +66,7 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
     member: OpenMember,
     postgres_server: EmbeddedPostgres,
     base_url: str,
+    is_sealed: bool,
 ) -> None:
     owner = await sign_up(http, "merchant")
     at = Counter(scene, await open_bar(owner))
@@ -56,6 +82,7 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
     await owner.get("/push-key")
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=10)
     (sender,) = [row async for row in member.database.state.all_rows() if row.KIND == "push_sender"]
+    (plan,) = (await member.node.rows((FloorPlan.at(at.bar.id),))).values()
     secrets = {
         "password": PASSWORD,
         "session": owner.token,
@@ -65,15 +92,21 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
         "recovery code as it is compared": activated["recovery_codes"][0].replace("-", ""),
         "secret of one-time codes": offer["secret"],
         "code of a table": table["code"],
+        "what it is made from": KEYS.open(plan.tables[0].code_key, table_place(table["id"])),
         "key of the payment provider": provider["secret"],
         "secret of a webhook": webhook["secret"],
-        "key for push services": sender.secret_key,
+        "key for push services": KEYS.open(sender.secret_key, PUSH_PLACE),
+        "sealing key": KEY.material.hex(),
     }
     files = await files_of(postgres_server)
-    assert [name for name, secret in secrets.items() if secret.encode() in files] == [
+    needed = [
         "secret of one-time codes",
         "code of a table",
+        "what it is made from",
         "key of the payment provider",
         "secret of a webhook",
         "key for push services",
     ]
+    found = [name for name, secret in secrets.items() if secret.encode() in files]
+    assert found == ([] if is_sealed else needed)
+    assert (f"sealed:{KEY.id}:".encode() in files) == is_sealed

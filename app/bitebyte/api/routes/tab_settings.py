@@ -228,8 +228,10 @@ async def set_payment_provider(
     asking: AtBar, body: PaymentProviderRequest, services: WithServices
 ) -> At[TabSettingsAnswer]:
     """By an owner. The provider is not asked before the first link."""
-    command = SetPaymentProvider(provider=body.provider, url=body.api_url, secret=body.secret)
-    return (await services.tabs.book(asking, command)).to(lambda seen: _answer(seen.it))
+    done = await services.tabs.set_provider(
+        asking, provider=body.provider, url=body.api_url, secret=body.secret
+    )
+    return done.to(lambda seen: _answer(seen.it))
 
 
 @router.on("DELETE /bars/{bar}/payment-provider", "Take no payment links", "The settings", 401, 403)

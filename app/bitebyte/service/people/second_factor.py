@@ -15,13 +15,17 @@ from bitebyte.domain.people.second_factor import (
     OfferSecondFactor,
     SecondFactor,
 )
+from bitebyte.domain.stored_secrets import second_factor_place
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.keyring import Keyring
 from bitebyte.service.kernel.reading import At, ReadIntent
 
 STEP_MS: Final = 30_000
 STEPS_ASIDE: Final = 1
 """A clock may be half a minute off, and a person slow (RFC 6238 §5.2)."""
+
+CODE_LENGTH: Final = 6
 
 RECOVERY_CODES: Final = 10
 RECOVERY_BYTES: Final = 10
@@ -42,13 +46,16 @@ class Offer(msgspec.Struct, frozen=True):
     uri: str
 
 
-def prove(factor: SecondFactor | None, code: str, at_ms: int) -> Proof:
+def prove(factor: SecondFactor | None, code: str, at_ms: int, keyring: Keyring) -> Proof:
     """What `code`, as it was typed, proves to `factor`. A wrong one proves something that the state
-    machine refuses."""
+    machine refuses. Raises KeyMissing, but not for a recovery code."""
     typed = "".join(code.split()).replace("-", "").upper()
     if factor is None or not factor.secret or not typed:
         return Proof()
-    step = _step_of(factor.secret, typed, at_ms)
+    step = 0
+    if len(typed) == CODE_LENGTH:
+        secret = keyring.open(factor.secret, second_factor_place(factor.account_id))
+        step = _step_of(secret, typed, at_ms)
     return Proof(step) if step else Proof(recovery_hash=_recovery_hash(typed))
 
 
@@ -70,7 +77,8 @@ class SecondFactors:
         from pyotp.totp import TOTP
 
         secret = random_base32()
-        command = OfferSecondFactor(actor_id=account.id, secret=secret)
+        stored = self._backend.keyring.seal(secret, second_factor_place(account.id))
+        command = OfferSecondFactor(actor_id=account.id, secret=stored)
         offered = await self._backend.propose(None, command)
         uri = TOTP(secret).provisioning_uri(name=account.email, issuer_name="BiteByte")
         return At(Offer(secret, uri), offered.index)
@@ -79,7 +87,7 @@ class SecondFactors:
         """Recovery codes, which exist nowhere else; from now on signing in takes a code. Raises
         Denied `validation_failed` or `second_factor_active`."""
         factor = await self._backend.row(SecondFactor, (account_id,), ReadIntent())
-        proof = prove(factor, code, self._backend.now_ms())
+        proof = prove(factor, code, self._backend.now_ms(), self._backend.keyring)
         if factor is None or not proof.step:
             raise Denied(
                 "validation_failed",

@@ -347,7 +347,7 @@ class Sessions:
     ) -> At[SignedIn]:
         now_ms = self._backend.now_ms()
         factor = await self._backend.row(SecondFactor, (account.id,), ReadIntent())
-        proof = prove(factor, code, now_ms)
+        proof = prove(factor, code, now_ms, self._backend.keyring)
         token = self._new_token()
         opened = await self._backend.propose(
             None,

@@ -19,10 +19,13 @@ from bitebyte.domain.people.tables import (
     code_at,
     code_expires_at_ms,
     find_table,
+    is_code,
 )
+from bitebyte.domain.stored_secrets import table_place
 from bitebyte.repository.types import Page
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.keyring import KeyMissing
 from bitebyte.service.kernel.reading import At, ReadIntent
 from bitebyte.service.kernel.tokens import TokenSource, token_hash
 from bitebyte.service.people.bars import Bars
@@ -58,7 +61,8 @@ class Tables:
     _new_token: TokenSource
 
     async def floor(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[Floor]:
-        """All tables, for the staff. Raises Denied `bar_not_found`."""
+        """All tables, for the staff. One whose secret this member cannot open has an empty code, so
+        that it can be given another. Raises Denied `bar_not_found`."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         plan = await self._backend.row(FloorPlan, (bar.value.id,), intent)
         return At(self._shown(plan or FloorPlan(bar.value.id)), bar.index)
@@ -66,10 +70,13 @@ class Tables:
     async def table(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, table_id: str
     ) -> At[ShownTable]:
-        """One table, for the staff. Raises Denied `bar_not_found` or `table_not_found`."""
+        """One table, for the staff. Raises Denied `bar_not_found` or `table_not_found`, or
+        KeyMissing."""
         floor = await self.floor(caller, bar_ref, intent)
         for shown in floor.value.tables:
             if shown.table.id == table_id:
+                if not shown.code:
+                    raise KeyMissing
                 return At(shown, floor.index)
         raise Denied("table_not_found", "This table does not exist.")
 
@@ -79,7 +86,9 @@ class Tables:
         """Raises Denied `bar_not_found`, `owner_required`, `name_taken` or
         `table_limit_reached`."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
-        command = CreateTable(bar_id=bar.value.id, name=name, code_key=_new_code_key())
+        table_id = self._backend.ids.new_id(self._backend.now_ms())
+        code_key = self._new_code_key(table_id)
+        command = CreateTable(id=table_id, bar_id=bar.value.id, name=name, code_key=code_key)
         changed = await self._backend.propose(caller, command)
         return At(self._shown_table(changed.value.tables[-1]), changed.index)
 
@@ -96,7 +105,8 @@ class Tables:
         """Ends the table's codes and shows the new one. Raises Denied `bar_not_found` or
         `table_not_found`."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
-        command = RotateTableCode(bar_id=bar.value.id, table_id=table_id, code_key=_new_code_key())
+        code_key = self._new_code_key(table_id)
+        command = RotateTableCode(bar_id=bar.value.id, table_id=table_id, code_key=code_key)
         changed = await self._backend.propose(caller, command)
         table = find_table(changed.value, table_id)
         assert table is not None, "the table that was just changed"
@@ -132,8 +142,9 @@ class Tables:
 
     async def block(self, caller: Caller, guest_id: str) -> At[Guest]:
         """The guest, signed out on every node. Raises Denied `guest_not_found`."""
-        command = BlockGuest(guest_id=guest_id, code_key=_new_code_key())
-        return await self._backend.propose(caller, command)
+        guest = await self._backend.row(Guest, (guest_id,), ReadIntent())
+        code_key = self._new_code_key("" if guest is None else guest.table_id)
+        return await self._backend.propose(caller, BlockGuest(guest_id=guest_id, code_key=code_key))
 
     async def seat(
         self,
@@ -156,18 +167,39 @@ class Tables:
             at_ms=now_ms,
             bar_id=bar.value.id,
             table_id=table_id,
-            code=code,
+            code="",
             display_name=display_name,
             token_hash=token_hash(token),
             expires_at_ms=now_ms + SESSION_LIFETIME_MS,
         )
         async with self._throttle.guarding_table(table_id, code, address):
-            seated = await self._backend.propose(None, command)
+            seated = await self._seat(command, code)
         account = await self._backend.row(Account, (seated.value.id,), intent)
         assert account is not None, "SeatGuest makes an account"
         session = Session(command.token_hash, account.id, now_ms, command.expires_at_ms)
         log.info("guest.seated", account_id=account.id, address=address, table_id=table_id)
         return At(SignedIn(token=token, session=session, account=account), seated.index)
+
+    async def _seat(self, command: SeatGuest, code: str) -> At[Guest]:
+        """After a refusal this member knows what the state machine knew: the secret may have been
+        changed, or only resealed."""
+        proven = await self._proven(command, code)
+        try:
+            return await self._backend.propose(None, proven)
+        except Denied:
+            again = await self._proven(command, code)
+            if again == proven:
+                raise
+        return await self._backend.propose(None, again)
+
+    async def _proven(self, command: SeatGuest, code: str) -> SeatGuest:
+        """If `code` is right: with the code that the state machine makes of the secret as it is
+        stored. What was typed is never passed on, since a sealed secret gives that code away."""
+        plan = await self._backend.row(FloorPlan, (command.bar_id,), ReadIntent())
+        table = find_table(plan or FloorPlan(command.bar_id), command.table_id)
+        if table is None or not is_code(self._opened(table), code, command.at_ms):
+            return command
+        return msgspec.structs.replace(command, code=code_at(table, command.at_ms))
 
     def _shown(self, plan: FloorPlan) -> Floor:
         return Floor(
@@ -178,8 +210,15 @@ class Tables:
 
     def _shown_table(self, table: ServiceTable) -> ShownTable:
         now_ms = self._backend.now_ms()
-        return ShownTable(table, code_at(table, now_ms), code_expires_at_ms(now_ms))
+        try:
+            code = code_at(self._opened(table), now_ms)
+        except KeyMissing:
+            code = ""
+        return ShownTable(table, code, code_expires_at_ms(now_ms))
 
+    def _opened(self, table: ServiceTable) -> ServiceTable:
+        code_key = self._backend.keyring.open(table.code_key, table_place(table.id))
+        return msgspec.structs.replace(table, code_key=code_key)
 
-def _new_code_key() -> str:
-    return secrets.token_hex(16)
+    def _new_code_key(self, table_id: str) -> str:
+        return self._backend.keyring.seal(secrets.token_hex(16), table_place(table_id))

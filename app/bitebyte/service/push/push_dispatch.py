@@ -23,6 +23,7 @@ from bitebyte.domain.people.push_subscriptions import (
     RemovePushSubscriptions,
 )
 from bitebyte.domain.people.sessions import Session
+from bitebyte.domain.stored_secrets import PUSH_PLACE
 from bitebyte.domain.webhooks.push_sender import (
     PUSH_SENDER_KEY,
     PushSender,
@@ -32,6 +33,7 @@ from bitebyte.domain.webhooks.push_sender import (
 from bitebyte.node.types import EventsExpired, NodeError, PositionedEvents
 from bitebyte.repository.errors import RepositoryError
 from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.keyring import KeyMissing
 from bitebyte.service.kernel.leading import look_while_leading, start_task
 from bitebyte.service.outbound.pace import DispatchPace
 from bitebyte.service.outbound.public_client import Answer, PublicClient
@@ -228,12 +230,14 @@ class PushDispatch:
         """What the push service says; None if the browser is not to be told any more."""
         try:
             browser = await self._live_browser(news)
-        except (NodeError, RepositoryError) as error:
+            sender = (await self._backend.rows((PUSH_SENDER_KEY,)))[PUSH_SENDER_KEY]
+            assert isinstance(sender, PushSender), "there are news only once there is a key"
+            secret_key = self._backend.keyring.open(sender.secret_key, PUSH_PLACE)
+        except (NodeError, RepositoryError, KeyMissing) as error:
             return Answer("unreachable", 0, 0, str(error))
         if browser is None:
             return None
-        now_ms, sender = self._backend.now_ms(), self._begun_from
-        assert sender is not None, "whoever rests has cancelled this"
+        now_ms = self._backend.now_ms()
         left_s = self._pace.give_up_after_s - (now_ms - news.at_ms) / 1000
         headers = {
             "User-Agent": "BiteByte",
@@ -246,7 +250,7 @@ class PushDispatch:
                 browser.endpoint_url,
                 browser.site_url,
                 sender.public_key,
-                sender.secret_key,
+                secret_key,
                 now_s=now_ms // 1000,
             ),
         }

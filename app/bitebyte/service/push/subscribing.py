@@ -9,6 +9,7 @@ from bitebyte.domain.people.push_subscriptions import (
     PushSubscription,
     RemovePushSubscriptions,
 )
+from bitebyte.domain.stored_secrets import PUSH_PLACE
 from bitebyte.domain.webhooks.push_sender import PUSH_SENDER_KEY, MakePushSender, PushSender
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -35,7 +36,8 @@ class PushSubscribing:
         if isinstance(sender, PushSender):
             return At(sender.public_key, index)
         public_key, secret_key = make_key_pair()
-        making = MakePushSender(public_key=public_key, secret_key=secret_key, after_index=index)
+        stored = self._backend.keyring.seal(secret_key, PUSH_PLACE)
+        making = MakePushSender(public_key=public_key, secret_key=stored, after_index=index)
         made = await self._backend.propose(None, making)
         return At(made.value.public_key, made.index)
 

@@ -8,6 +8,7 @@ from typing import Final
 import structlog
 
 from bitebyte.domain.people.bar import Bar
+from bitebyte.domain.stored_secrets import provider_place
 from bitebyte.domain.tabs.books import Refusal
 from bitebyte.domain.tabs.links import (
     PENDING,
@@ -20,6 +21,7 @@ from bitebyte.domain.tabs.requests import TillKey
 from bitebyte.domain.tabs.settings import TabSettings
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.keyring import KeyMissing
 from bitebyte.service.kernel.leading import look_while_leading
 from bitebyte.service.kernel.reading import At, ReadIntent
 from bitebyte.service.outbound.calls_out import CallsOut
@@ -112,6 +114,8 @@ class PaymentLinks:
         bar = (await self._bars.find(link.bar_id, ReadIntent())).value
         try:
             await self._ask(bar, link)
+        except KeyMissing:
+            return  # it may be paid: it is asked about when the key is back
         except ProviderError as error:
             if self._backend.now_ms() - link.created_at_ms > ASKED_FOR_MS:
                 log.warning("payment_link.given_up", link_id=link.id, reason=str(error))
@@ -130,6 +134,6 @@ class PaymentLinks:
         settings = await self._tabs.row_or(TabSettings(bar.id))
         if settings.provider not in PROVIDERS:
             raise ProviderError("This bar has no payment provider.")
-        return PROVIDERS[settings.provider](
-            self._client, settings.provider_url, settings.provider_secret
-        )
+        url = settings.provider_url
+        secret = self._backend.keyring.open(settings.provider_secret, provider_place(bar.id, url))
+        return PROVIDERS[settings.provider](self._client, url, secret)

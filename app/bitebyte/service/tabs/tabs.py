@@ -12,7 +12,9 @@ from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.people.accounts import Account
 from bitebyte.domain.people.bar import Bar
 from bitebyte.domain.people.membership import BarMember
+from bitebyte.domain.stored_secrets import provider_place
 from bitebyte.domain.tabs.requests import TillRequest
+from bitebyte.domain.tabs.setting_up import SetPaymentProvider
 from bitebyte.domain.tabs.settings import TabSettings
 from bitebyte.domain.tabs.tab import Tab, TabHolder
 from bitebyte.domain.tabs.till import Receipt, Till, TillReport
@@ -61,6 +63,16 @@ class Tabs:
         done = await self.propose(asking.caller, bar, command, key)
         seen = await self._seen(asking, bar, done.value, [done.value])
         return done.to(lambda _: seen)
+
+    async def set_provider(
+        self, asking: Asking, *, provider: str, url: str, secret: str
+    ) -> At[Seen[TabSettings]]:
+        """Where payment links are made from now on."""
+        place = provider_place((await self._as_staff(asking)).id, url)
+        stored = self._backend.keyring.seal(secret, place)
+        return await self.book(
+            asking, SetPaymentProvider(provider=provider, url=url, secret=stored)
+        )
 
     async def propose(
         self, by: Caller | None, bar: Bar, command: Command[E], key: str = "", **found_out: str

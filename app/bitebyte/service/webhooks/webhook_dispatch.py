@@ -13,11 +13,13 @@ from typing import Final
 import msgspec
 import structlog
 
+from bitebyte.domain.stored_secrets import webhook_place
 from bitebyte.domain.webhooks.webhook import WebhookDelivery
 from bitebyte.domain.webhooks.webhooks import RecordDeliveries
 from bitebyte.node.types import EventsExpired
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import time_text
+from bitebyte.service.kernel.keyring import KeyMissing
 from bitebyte.service.kernel.leading import look_while_leading, start_task
 from bitebyte.service.kernel.reading import CATCH_UP_TIMEOUT_S
 from bitebyte.service.outbound.pace import DispatchPace
@@ -182,14 +184,12 @@ class WebhookDispatch:
     async def _deliver(self, queue: WebhookQueue, waiting: Waiting) -> None:
         """Until it is accepted, or the webhook given up."""
         pace, wait_s, attempts = self._pace, self._pace.retry_s_min, 0
-        body = body_of(waiting)
+        body, secret = body_of(waiting), await self._secret(queue)
         while True:
             attempts += 1
             async with self._slots:
                 now_ms = self._backend.now_ms()
-                headers = signed_headers(
-                    queue.webhook.secret, waiting.event_id, body, at_s=now_ms // 1000
-                )
+                headers = signed_headers(secret, waiting.event_id, body, at_s=now_ms // 1000)
                 answer = await self._client.post(queue.webhook.url, body, headers)
             self._metrics.attempts.at(answer.outcome).inc()
             queue.note(_note(waiting, answer, now_ms, attempts))
@@ -208,6 +208,15 @@ class WebhookDispatch:
                 return
             await asyncio.sleep(wait_s * random.uniform(0.5, 1.0))
             wait_s = min(2 * wait_s, pace.retry_s_max)
+
+    async def _secret(self, queue: WebhookQueue) -> str:
+        """Waits for its key: that this member lacks it is no failure of the receiver's."""
+        place = webhook_place(queue.bar_id, queue.webhook.url)
+        while True:
+            try:
+                return self._backend.keyring.open(queue.webhook.secret, place)
+            except KeyMissing:
+                await asyncio.sleep(self._pace.look_every_s)
 
     # What is remembered of it -------------------------------------------------------------
 

@@ -5,6 +5,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.results import FieldError
+from bitebyte.domain.stored_secrets import webhook_place
 from bitebyte.domain.webhooks.webhook import Webhook, Webhooks
 from bitebyte.domain.webhooks.webhooks import AddWebhook, ChangeWebhook, RemoveWebhook
 from bitebyte.service.kernel.backend import Backend
@@ -45,9 +46,11 @@ class WebhookEndpoints:
     ) -> At[tuple[Webhook, ...]]:
         """All of them, oldest first."""
         bar = await self._bars.find_as_owner(caller, bar_ref, intent)
-        row = (await self._backend.rows((Webhooks(bar.value.id).key,))).values()
-        webhooks = next((one.webhooks for one in row if isinstance(one, Webhooks)), ())
-        return At(webhooks, bar.index)
+        return At(await self._all(bar.value.id), bar.index)
+
+    async def _all(self, bar_id: str) -> tuple[Webhook, ...]:
+        row = (await self._backend.rows((Webhooks(bar_id).key,))).values()
+        return next((one.webhooks for one in row if isinstance(one, Webhooks)), ())
 
     async def add(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, *, url: str, events: tuple[str, ...]
@@ -70,15 +73,16 @@ class WebhookEndpoints:
                 f"Nothing can be sent there: the address {error}.",
                 errors=(FieldError("/url", str(error)),),
             ) from None
+        secret = make_secret(self._new_token())
         command = AddWebhook(
             bar_id=bar.value.id,
             url=url,
             events=events,
-            secret=make_secret(self._new_token()),
+            secret=self._backend.keyring.seal(secret, webhook_place(bar.value.id, url)),
             after_index=bar.index,
         )
         added = await self._backend.propose(caller, command)
-        return At(added.value.webhooks[-1], added.index)
+        return At(msgspec.structs.replace(added.value.webhooks[-1], secret=secret), added.index)
 
     async def change(
         self,
@@ -112,19 +116,23 @@ class WebhookEndpoints:
     ) -> At[Answer]:
         """What the receiver answers to an event that says that it is a test. Sent once, by this
         node. Raises Denied `webhook_not_found`, or Busy."""
-        found = await self.of_bar(caller, bar_ref, intent)
-        webhook = next((one for one in found.value if one.id == webhook_id), None)
+        bar = await self._bars.find_as_owner(caller, bar_ref, intent)
+        webhooks = await self._all(bar.value.id)
+        webhook = next((one for one in webhooks if one.id == webhook_id), None)
         if webhook is None:
             raise Denied("webhook_not_found", "This webhook does not exist.")
+        secret = self._backend.keyring.open(
+            webhook.secret, webhook_place(bar.value.id, webhook.url)
+        )
         now_ms = self._backend.now_ms()
         event_id = f"test_{self._backend.ids.new_id(now_ms)}"
         body = msgspec.json.encode(
             {"id": event_id, "type": "test", "timestamp": time_text(now_ms), "data": {}}
         )
         with self._calls_out.of(caller):
-            headers = signed_headers(webhook.secret, event_id, body, at_s=now_ms // 1000)
+            headers = signed_headers(secret, event_id, body, at_s=now_ms // 1000)
             answer = await self._client.post(webhook.url, body, headers)
-        return At(answer, found.index)
+        return At(answer, bar.index)
 
 
 def _find(row: Webhooks, webhook_id: str) -> Webhook:

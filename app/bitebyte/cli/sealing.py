@@ -1,0 +1,65 @@
+"""`bitebyte sealing`: makes and changes the file of keys that seal secrets."""
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Annotated
+
+import typer
+
+from bitebyte.cli.errors import fail
+from bitebyte.home.durable import replace_durably
+from bitebyte.service.kernel.sealing_keys import (
+    BadKeys,
+    SealingKey,
+    SealingKeys,
+    format_keys,
+    parse_keys,
+)
+
+File = Annotated[Path, typer.Argument(help="What members get as --sealing-keys-file.")]
+
+
+def register(app: typer.Typer) -> None:
+    """Adds the commands to the program."""
+    group = typer.Typer(
+        help="Keys that seal the secrets in the database.",
+        no_args_is_help=True,
+        rich_markup_mode="markdown",
+    )
+    group.command("add-key")(add_key)
+    group.command("use-key")(use_key)
+    app.add_typer(group, name="sealing")
+
+
+def add_key(file: File) -> None:
+    """Add a key that opens, and seals nothing yet. A file that is not there is made.
+
+    Exit codes: 0 done, 1 the file is damaged or cannot be written.
+    """
+    key = SealingKey()
+    _change(file, lambda keys: SealingKeys((*keys.opening, key), keys.sealing))
+    typer.echo(f"Key {key.id} is added. Give the file to every member, then go on with use-key.")
+
+
+def use_key(file: File) -> None:
+    """Let the key that was added last seal. Every member must have it by now.
+
+    Exit codes: 0 done, 1 the file is not there, is damaged or cannot be written.
+    """
+
+    def use_last(keys: SealingKeys) -> SealingKeys:
+        if not keys.opening:
+            fail(f"{file} is not there: add-key makes it")
+        return SealingKeys(keys.opening, keys.opening[-1])
+
+    key = _change(file, use_last).opening[-1]
+    typer.echo(f"Key {key.id} seals. Give the file to every member, and keep a copy elsewhere.")
+
+
+def _change(file: Path, change: Callable[[SealingKeys], SealingKeys]) -> SealingKeys:
+    try:
+        keys = change(parse_keys(file.read_bytes()) if file.exists() else SealingKeys())
+        replace_durably(file, format_keys(keys), mode=0o600)
+    except (OSError, BadKeys) as error:
+        fail(f"{file} was not changed: {error}")
+    return keys

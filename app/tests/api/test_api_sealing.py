@@ -1,0 +1,226 @@
+"""Sealed secrets do what they did, under one key after the other, and nothing without theirs."""
+
+import time
+from collections.abc import AsyncIterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pyotp
+import pytest
+from api_member import only_member
+from api_scene import PASSWORD, BarScene, Http, order, set_up_table, sign_up, sit_down
+from member_waiting import until
+from msgspec.structs import replace
+from push_browser import Browser
+from stripe_double import SECRET, stripe_double
+from structlog.testing import capture_logs
+from tab_counter import Counter, open_counter
+from webhook_receiver import Receiver, receiving
+
+from bitebyte.domain.people.guests import SeatGuest
+from bitebyte.domain.people.tables import FloorPlan, code_at
+from bitebyte.domain.stored_secrets import SEALING_LEVEL
+from bitebyte.main import OpenMember
+from bitebyte.repository.embedded import EmbeddedPostgres
+from bitebyte.service import resealing
+from bitebyte.service.kernel.sealing_keys import SealingKey, SealingKeys, format_keys
+
+pytestmark = pytest.mark.anyio
+
+OLD, NEW, OTHER = (SealingKey(letter * 32) for letter in (b"a", b"b", b"c"))
+MISSING = (503, "sealing_key_missing")
+
+
+@pytest.fixture(scope="module")
+def file(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    file = tmp_path_factory.mktemp("keys") / "sealing-keys"
+    file.write_bytes(format_keys(SealingKeys((OLD,))))
+    return file
+
+
+@pytest.fixture(scope="module")
+async def member(
+    anyio_backend: object, postgres_server: EmbeddedPostgres, file: Path
+) -> AsyncIterator[OpenMember]:
+    async with only_member(postgres_server, file.parent, file) as opened:
+        yield opened
+
+
+def put(file: Path, content: bytes) -> None:
+    file.with_suffix(".new").write_bytes(content)
+    file.with_suffix(".new").replace(file)
+
+
+async def give(file: Path, *opening: SealingKey, sealing: SealingKey | None = None) -> Any:
+    """Other keys than it has. Returns what was logged until they were in use."""
+    event = "sealing.done" if sealing else "sealing.keys_read"
+    with capture_logs() as lines:
+        put(file, format_keys(SealingKeys(opening, sealing)))
+        await until(lambda: any(line["event"] == event for line in lines), event)
+    return lines
+
+
+def refusal(answer: httpx.Response) -> tuple[int, str]:
+    return answer.status_code, answer.json().get("code")
+
+
+@dataclass
+class Five:
+    """A bar that uses all five kinds of secrets."""
+
+    at: Counter
+    http: Http
+    person: Http
+    codes: pyotp.TOTP
+    recovery_code: str
+    table: Any
+    webhook: Any
+    receiver: Receiver
+    push_service: Receiver
+
+    async def sign_in(self, code: str) -> httpx.Response:
+        body = {"email": self.person.account["email"], "password": PASSWORD}
+        return await self.http.send("POST", "/session", body | ({"code": code} if code else {}))
+
+    async def sit_down(self, code: str) -> httpx.Response:
+        body = {"code": code, "display_name": "Ada"}
+        return await self.at.send(f"POST /tables/{self.table['id']}/guests", body, by=self.http)
+
+    async def order_and_pay(self) -> httpx.Response:
+        """An order that is accepted, of which webhook and browser are to be told; and its link."""
+        placed = await order(self.person, self.at.bar.slug, self.at.bar.martini)
+        await self.at.scene.merchant.post(
+            f"/orders/{placed['id']}/transitions",
+            {"to": "accepted"},
+            headers={"If-Match": '"1"'},
+            status=200,
+        )
+        (tab,) = (await self.at.do("GET /my-tabs", by=self.person))["items"]
+        return await self.at.send(f"POST /tabs/{tab['id']}/payment-links", {"amount_minor": 900})
+
+    async def all_work(self) -> None:
+        assert (await self.sign_in(self.codes.at(int(time.time()) + 30))).status_code == 201
+        assert (await self.sit_down(self.table["code"])).status_code == 201
+        assert (await self.order_and_pay()).status_code == 201
+        await self.receiver.until_count(1)
+        assert self.receiver.is_signed(0, self.webhook["secret"])
+        await self.push_service.until_count(1)
+
+
+@pytest.fixture
+async def five(
+    request: pytest.FixtureRequest, scene: BarScene, http: Http, file: Path
+) -> AsyncIterator[Five]:
+    """Made while the key of the parameter seals."""
+    await give(file, OLD, NEW, SealingKey(), sealing=request.param)
+    at, person = await open_counter(scene), await sign_up(http, "customer")
+    offer = await person.post("/me/second-factor", {"current_password": PASSWORD})
+    codes = pyotp.TOTP(offer["secret"])
+    active = await person.post("/me/second-factor/activation", {"code": codes.now()}, status=200)
+    table = await set_up_table(scene.merchant, at.bar.slug)
+    async with receiving() as receiver, receiving() as push_service, stripe_double() as stripe:
+        provider = {"provider": "stripe", "api_url": stripe.url, "secret": SECRET}
+        await at.do("PUT /payment-provider", provider)
+        webhook = await at.do("POST /webhooks", {"url": receiver.url, "events": ["order.placed"]})
+        await person.get("/push-key")
+        await person.post("/me/push-subscriptions", Browser(push_service).subscription)
+        recovery_code = active["recovery_codes"][0]
+        yield Five(at, http, person, codes, recovery_code, table, webhook, receiver, push_service)
+
+
+@pytest.mark.parametrize("five", [None], indirect=True, ids=["unsealed"])
+async def test_what_was_there_is_sealed_and_resealed_so_that_the_newest_key_is_enough(
+    five: Five, file: Path, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(resealing, "ROWS_AT_ONCE_MAX", 1)
+    await give(file, OLD, NEW, sealing=OLD)
+    await give(file, OLD, NEW, sealing=NEW)
+    (done,) = [x for x in await give(file, NEW, sealing=NEW) if x["event"] == "sealing.done"]
+    assert (done["resealed"], done["not_opened"]) == (0, 0)
+    own = {five.at.bar.id, five.person.account["id"], "push"}
+    rows = [row async for row in member.database.state.all_rows() if row.key.parts[0] in own]
+    sealed = {row.KIND for row in rows if f"sealed:{NEW.id}:" in repr(row)}
+    assert sealed == {"second_factor", "tab_settings", "webhooks", "floor_plan", "push_sender"}
+    await five.all_work()
+
+
+@pytest.mark.parametrize("five", [OLD], indirect=True, ids=["sealed"])
+async def test_without_the_key_orders_go_on_and_what_needs_it_waits_or_is_refused(
+    five: Five, file: Path
+) -> None:
+    await give(file, OLD, NEW, sealing=OLD)
+    at, before = five.at, await give(file, OTHER)
+    with capture_logs() as lines:
+        assert refusal(await five.order_and_pay()) == MISSING
+        assert refusal(await five.sign_in(five.codes.now())) == MISSING
+        assert refusal(await five.sign_in("")) == (401, "second_factor_required")
+        assert (await five.sign_in(five.recovery_code)).status_code == 201
+        assert refusal(await five.sit_down(five.table["code"])) == MISSING
+        assert refusal(await at.send(f"GET /tables/{five.table['id']}/qr")) == MISSING
+        assert [table["code"] for table in (await at.do("GET /tables"))["items"]] == [""]
+        assert refusal(await at.send(f"POST /webhooks/{five.webhook['id']}/test")) == MISSING
+    errors = [(x["event"], x.get("key_id")) for x in before + lines if x["log_level"] == "error"]
+    assert errors == [("sealing.not_opened", OLD.id)]
+    assert five.receiver.received == five.push_service.received == []
+    await give(file, OLD, NEW)
+    await five.receiver.until_count(1)
+    await five.push_service.until_count(1)
+    await five.all_work()
+
+
+async def test_the_code_that_a_sealed_secret_gives_away_seats_nobody(
+    scene: BarScene, http: Http, member: OpenMember, file: Path
+) -> None:
+    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    at = await open_counter(scene)
+    table = await set_up_table(scene.merchant, at.bar.slug)
+    guest = await sit_down(http, at.bar.slug, table)
+    await scene.merchant.post(f"/guests/{guest.account['id']}/block", status=200)
+    (plan,) = (await member.node.rows((FloorPlan.at(at.bar.id),))).values()
+    assert plan.tables[0].code_key.startswith("sealed:")
+    for code in (code_at(plan.tables[0], int(time.time() * 1000)), table["code"]):
+        body = {"code": code, "display_name": "Eve"}
+        target = f"POST /tables/{table['id']}/guests"
+        assert await at.refused(target, body, by=http) == "table_code_invalid"
+    await sit_down(http, at.bar.slug, (await at.do("GET /tables"))["items"][0])
+
+
+async def test_a_guest_sits_down_while_the_table_is_resealed(
+    scene: BarScene, http: Http, member: OpenMember, file: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await give(file, OLD, NEW, SealingKey(), sealing=OLD)
+    table = await set_up_table(scene.merchant, scene.bar.slug)
+    propose = type(member.node).propose
+
+    async def overtaken(node: Any, command: Any, **options: Any) -> Any:
+        if isinstance(command, SeatGuest):
+            monkeypatch.undo()
+            await give(file, OLD, NEW, sealing=NEW)
+        return await propose(node, command, **options)
+
+    monkeypatch.setattr(type(member.node), "propose", overtaken)
+    await sit_down(http, scene.bar.slug, table)
+
+
+async def test_a_file_that_breaks_is_told_and_the_keys_stay(
+    scene: BarScene, http: Http, file: Path
+) -> None:
+    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    table = await set_up_table(scene.merchant, scene.bar.slug)
+    with capture_logs() as lines:
+        put(file, format_keys(SealingKeys((OLD, NEW))).replace(b"6262\n", b"6263\n"))
+        await until(lambda: any("line 2 is damaged" in x.get("reason", "") for x in lines), "told")
+    assert "6262" not in str(lines)
+    await sit_down(http, scene.bar.slug, table)
+
+
+async def test_nothing_is_sealed_while_a_member_would_take_it_for_the_secret(
+    scene: BarScene, member: OpenMember, file: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    older = replace(member.node.cluster, cluster_version=SEALING_LEVEL - 1)
+    monkeypatch.setattr(type(member.node), "cluster", older)
+    answer = await Counter(scene, scene.bar).send("POST /tables", {"name": "Window"})
+    assert refusal(answer) == (503, "not_yet_supported")
