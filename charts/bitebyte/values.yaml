@@ -51,6 +51,7 @@ gateway:
   sectionName: ""
   backend: Leader
 trustedProxies: 1
+sealingSecretName: ""
 networkPolicy:
   httpFrom: {}
 

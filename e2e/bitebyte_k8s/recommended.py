@@ -69,6 +69,12 @@ NEEDS_STORAGE: Final = (
 """Typed by no test: the clusters of the tests have no storage that speaks S3. `app/tests` types the
 command itself."""
 
+GIVE_SEALING_KEYS: Final = (
+    "kubectl --namespace bar create secret generic night-owl-sealing --from-file=sealing-keys"
+    " --dry-run=client -o yaml | kubectl apply --server-side -f -"
+)
+"""Typed by `e2e/kubernetes/test_k8s_sealing.py`."""
+
 KEPT_VOLUMES: Final = "kubectl get persistentvolumes --selector bitebyte.io/kept-for=night-owl"
 """Typed by `e2e/apiserver/test_apiserver_repairs.py`."""
 

@@ -30,7 +30,7 @@ def test_the_default_is_three_members_called_like_the_release(helm: Helm) -> Non
 
 def test_what_is_empty_is_left_to_the_definition(helm: Helm) -> None:
     left_out = {"ingress", "networkPolicy", "nodeSelector", "tolerations", "priorityClassName"}
-    left_out |= {"topologySpreadConstraints", "imagePullSecrets"}
+    left_out |= {"topologySpreadConstraints", "imagePullSecrets", "sealingSecretName"}
     assert not left_out & set(bar(helm)["spec"])
     assert set(bar(helm)["spec"]["storage"]) == {"size"}
 
@@ -87,6 +87,7 @@ def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None
         },
         "networkPolicy": {"httpFrom": {"team": "web"}},
         "trustedProxies": 0,
+        "sealingSecretName": "keys",
         "openShift": True,
         "paused": True,
         "deletionPolicy": "Delete",

@@ -24,6 +24,19 @@ def test_members_are_told_how_many_proxies_to_trust() -> None:
     assert options(objects_of(SPEC | {"trustedProxies": 0}))["BITEBYTE_HTTP_PROXIES"] == "0"
 
 
+def test_members_find_the_owners_sealing_keys_and_start_without_them() -> None:
+    objects = objects_of(SPEC | {"sealingSecretName": "keys"})
+    pod = objects["StatefulSet bar"]["spec"]["template"]["spec"]
+    (volume,) = (one for one in pod["volumes"] if one.get("secret", {}).get("secretName") == "keys")
+    (mount,) = (
+        one for one in pod["containers"][0]["volumeMounts"] if one["name"] == volume["name"]
+    )
+    assert options(objects)["BITEBYTE_SEALING_KEYS_FILE"] == f"{mount['mountPath']}/sealing-keys"
+    assert volume["secret"]["optional"]
+    assert "subPath" not in mount, "such a file is never renewed"
+    assert "keys" not in [one["metadata"]["name"] for one in objects.values()]
+
+
 def test_on_openshift_no_id_is_named_and_dns_is_reached() -> None:
     objects = objects_of(SPEC | {"openShift": True})
     assert not [key for key in ("runAsUser", "runAsGroup", "fsGroup") if values(objects, key)]

@@ -542,6 +542,14 @@ spec:
                     ingress or a gateway, one more for each proxy before it, 0 where guests connect to
                     the members themselves. Too few make all guests one address; too many let each
                     choose their own.
+                sealingSecretName:
+                  type: string
+                  minLength: 1
+                  maxLength: 253
+                  description: >-
+                    Secret whose key `sealing-keys` seals the secrets in the database (docs/sealing.md).
+                    It is yours: the operator neither makes nor deletes it, and a restored bar needs it.
+                    Left out: they are stored as they are, and what was sealed before cannot be opened.
                 openShift:
                   type: boolean
                   default: false

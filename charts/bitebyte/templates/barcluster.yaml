@@ -60,6 +60,9 @@ spec:
   {{- if and (hasKey .Values "trustedProxies") (ne (int .Values.trustedProxies) 1) }}
   trustedProxies: {{ .Values.trustedProxies }}
   {{- end }}
+  {{- with .Values.sealingSecretName }}
+  sealingSecretName: {{ . | quote }}
+  {{- end }}
   {{- if .Values.openShift }}
   openShift: true
   {{- end }}

@@ -36,6 +36,9 @@ BACKUP_DIR: Final = "/etc/bitebyte/backup"
 RESTORE_DIR: Final = "/etc/bitebyte/restore"
 BACKUP_PASSWORD: Final = "password"
 """Key of the owner's Secret, and name of the file."""
+SEALING_DIR: Final = "/etc/bitebyte/sealing"
+SEALING_KEYS: Final = "sealing-keys"
+"""The same."""
 READ_BY_GROUP: Final = 0o440
 
 NODE_RESOURCES: Final[Manifest] = {
@@ -80,6 +83,8 @@ def build_pod_spec(
         _add_backup(pod, spec.backup)
     if spec.bootstrap.recovery is not None:
         _add_restore(pod, spec.bootstrap.recovery)
+    if spec.sealing_secret_name is not None:
+        _add_sealing(pod, spec.sealing_secret_name)
     if spec.open_shift:
         _leave_ids_open(pod)
     if spec.image_pull_secrets:
@@ -247,6 +252,18 @@ def _add_restore(pod: Manifest, recovery: RecoverySpec) -> None:
     # Optional: members must still start when the Secret was cleared away.
     secret = {"secretName": recovery.secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
     pod["volumes"].append({"name": "restore", "secret": secret})
+
+
+def _add_sealing(pod: Manifest, secret_name: str) -> None:
+    """As a whole folder, in which the kubelet renews the file: new keys restart nobody."""
+    node = pod["containers"][0]
+    node["env"].append(
+        {"name": "BITEBYTE_SEALING_KEYS_FILE", "value": f"{SEALING_DIR}/{SEALING_KEYS}"}
+    )
+    node["volumeMounts"].append({"name": "sealing", "mountPath": SEALING_DIR, "readOnly": True})
+    # Optional: a missing key costs what is sealed with it, and must not keep a member from orders.
+    secret = {"secretName": secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
+    pod["volumes"].append({"name": "sealing", "secret": secret})
 
 
 def _leave_ids_open(pod: Manifest) -> None:
