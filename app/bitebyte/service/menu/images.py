@@ -11,14 +11,15 @@ from bitebyte.domain.menu.looks import SetBarPicture
 from bitebyte.domain.menu.product_image import ProductImage
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import Busy, Denied
+from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import At, ReadIntent
+from bitebyte.service.kernel.turns import Turns
 from bitebyte.service.menu.pictures import Picture, PictureRefused, make_picture
 from bitebyte.service.menu.products import Products, SoldProduct
 from bitebyte.service.people.bars import Bars
 
-QUEUE_MAX: Final = 4
-"""Files that wait to be drawn, 10 MiB each. One thread draws them."""
+WAITING_EACH_MAX: Final = 4
+"""Files of one account that wait to be drawn, 10 MiB each. One thread draws them."""
 
 SizeName = Literal["small", "medium", "large"]
 
@@ -31,7 +32,7 @@ class Images:
         self._bars = bars
         self._products = products
         self._pool = ThreadPoolExecutor(1, thread_name_prefix="picture")
-        self._waiting = 0
+        self._turns = Turns(WAITING_EACH_MAX)
 
     async def put(
         self, caller: Caller, product_id: str, intent: ReadIntent, content: bytes | None
@@ -43,7 +44,7 @@ class Images:
         """
         # Before the work: strangers get no picture drawn.
         await self._products.one_to_edit(caller, product_id, intent)
-        picture = None if content is None else await self._draw(content)
+        picture = None if content is None else await self._draw(caller, content)
         done = await self._backend.propose(
             caller,
             SetProductImage(
@@ -71,7 +72,7 @@ class Images:
         Raises Denied `bar_not_found` and whatever else `put` does, or NotYetSupported.
         """
         bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
-        picture = None if content is None else await self._draw(content)
+        picture = None if content is None else await self._draw(caller, content)
         return await self._backend.propose(
             caller,
             SetBarPicture(
@@ -104,19 +105,15 @@ class Images:
         index = await self._backend.settle(intent)
         return At({"small": image.small, "medium": image.medium, "large": image.large}[size], index)
 
-    async def _draw(self, content: bytes) -> Picture:
-        if self._waiting >= QUEUE_MAX:
-            raise Busy("Too many pictures are being read. Try again in a few seconds.")
-        self._waiting += 1
+    async def _draw(self, caller: Caller, content: bytes) -> Picture:
         try:
-            return await asyncio.get_running_loop().run_in_executor(
-                self._pool, make_picture, content
-            )
+            async with self._turns.of(caller):
+                return await asyncio.get_running_loop().run_in_executor(
+                    self._pool, make_picture, content
+                )
         except PictureRefused as refused:
             raise Denied(
                 "validation_failed",
                 f"The picture cannot be used: it {refused}.",
                 errors=(FieldError("", str(refused)),),
             ) from None
-        finally:
-            self._waiting -= 1

@@ -40,14 +40,15 @@ from bitebyte.domain.people.bar import Bar
 from bitebyte.service.goods.kept_ingredients import measures_by_name, with_details
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import Busy, Denied
+from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import At, ReadIntent
+from bitebyte.service.kernel.turns import Turns
 from bitebyte.service.menu_files.workbooks import WorkbookRefused, plain_cells, write_workbook
 from bitebyte.service.people.bars import Bars
 
-QUEUE_MAX: Final = 8
-"""Files that wait to be read, 2 MiB each. One thread reads them, so that a large file takes no
-more than every other turn from the event loop."""
+WAITING_EACH_MAX: Final = 8
+"""Files of one account that wait to be read, 2 MiB each. One thread reads them, so that a large
+file takes no more than every other turn from the event loop."""
 
 IMPORT_BYTES_MAX: Final = 6 * MIB
 """Of what a file says, as an entry of the log: archives and workbooks unpack to many times their
@@ -103,7 +104,7 @@ class MenuImports:
         self._backend = backend
         self._bars = bars
         self._pool = ThreadPoolExecutor(1, thread_name_prefix="menu-file")
-        self._waiting = 0
+        self._turns = Turns(WAITING_EACH_MAX)
 
     async def upload(
         self,
@@ -124,12 +125,6 @@ class MenuImports:
         menu at all, or Busy.
         """
         bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
-        menu_format = choose_format(content)
-        if menu_format is TABLE:
-            try:
-                content = await self._in_pool(lambda: plain_cells(content))
-            except WorkbookRefused as refused:
-                raise _unusable(str(refused)) from None
         await self._backend.settle_flushed(intent)
         # In this order: ingredients are never removed, so those of every recipe are there.
         products = await self._backend.queries.products(bar.id, statuses=tuple(ProductStatus))
@@ -145,14 +140,10 @@ class MenuImports:
             encoding,
             usual_code_page(bar.currency, bar.timezone),
         )
-        parsed = await self._in_pool(
-            lambda: menu_format.parse(content, currency=bar.currency, options=options)
-        )
-        refuse_unusable(parsed)
-        command = await self._in_pool(lambda: _fitting(_creating(bar.id, parsed)))
+        parsed, command = await self._in_pool(caller, lambda: _read(content, bar, options))
         created = await self._backend.propose(caller, command)
         outcome = msgspec.structs.replace(
-            await self._outcome(created.value, bar),
+            await self._outcome(caller, created.value, bar),
             lines=parsed.lines,
             unsized=parsed.unsized,
             left_out=parsed.left_out,
@@ -171,7 +162,7 @@ class MenuImports:
         if menu_import is None or not is_kept(menu_import, bar.id, self._backend.now_ms()):
             raise Denied("import_not_found", "This import does not exist.")
         index = await self._backend.settle_flushed(intent)
-        return At(await self._outcome(menu_import, bar), index)
+        return At(await self._outcome(caller, menu_import, bar), index)
 
     async def commit(
         self, caller: Caller, bar_ref: str, import_id: str, intent: ReadIntent
@@ -207,13 +198,13 @@ class MenuImports:
             "json": lambda: to_json(bar, products, ingredients, details, choices).encode(),
             "xlsx": lambda: write_workbook("Menu", to_rows(bar, products, ingredients, choices)),
         }
-        return At(Exported(bar, await self._in_pool(write[file_format])), index)
+        return At(Exported(bar, await self._in_pool(caller, write[file_format])), index)
 
     async def _details(self, ingredients: tuple[Ingredient, ...]) -> list[IngredientDetails]:
         kept = await with_details(self._backend, ingredients)
         return [one.details for one in kept if one.details is not None]
 
-    async def _outcome(self, menu_import: MenuImport, bar: Bar) -> ImportOutcome:
+    async def _outcome(self, caller: Caller, menu_import: MenuImport, bar: Bar) -> ImportOutcome:
         key = ImportChoices.at(menu_import.id)
         row = (await self._backend.rows((key,))).get(key)
         uploaded = row if isinstance(row, ImportChoices) else None
@@ -230,16 +221,24 @@ class MenuImports:
                 menu_import, summarise(menu_import, preview), preview, lines_of(menu_import)
             )
 
-        return await self._in_pool(explain)
+        return await self._in_pool(caller, explain)
 
-    async def _in_pool(self, work: Callable[[], T]) -> T:
-        if self._waiting >= QUEUE_MAX:
-            raise Busy("Too many menu files are being read. Try again in a few seconds.")
-        self._waiting += 1
-        try:
+    async def _in_pool(self, caller: Caller, work: Callable[[], T]) -> T:
+        async with self._turns.of(caller):
             return await asyncio.get_running_loop().run_in_executor(self._pool, work)
-        finally:
-            self._waiting -= 1
+
+
+def _read(content: bytes, bar: Bar, options: ReadOptions) -> tuple[ParsedMenu, CreateMenuImport]:
+    """In one turn, so that no workbook waits unpacked. Raises Denied `validation_failed`."""
+    menu_format = choose_format(content)
+    if menu_format is TABLE:
+        try:
+            content = plain_cells(content)
+        except WorkbookRefused as refused:
+            raise _unusable(str(refused)) from None
+    parsed = menu_format.parse(content, currency=bar.currency, options=options)
+    refuse_unusable(parsed)
+    return parsed, _fitting(_creating(bar.id, parsed))
 
 
 def lines_of(menu_import: MenuImport) -> tuple[LineReading, ...]:

@@ -5,7 +5,6 @@ and a few that wait. Money and quantities are integers throughout, and every dri
 millilitre is in exactly one column, so that the columns of a report add up.
 """
 
-import asyncio
 import datetime
 from collections.abc import Awaitable, Callable, Iterable
 from typing import Final, TypeVar
@@ -28,15 +27,16 @@ from bitebyte.repository.reports import (
 )
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import Busy, Denied
+from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import At, ReadIntent
+from bitebyte.service.kernel.turns import Turns
 from bitebyte.service.people.bars import Bars
 from bitebyte.service.people.business_days import business_day, day_begins_at_ms, hours_between
 
 PERIOD_DAYS_MAX: Final = 366
 PERIOD_DAYS_DEFAULT: Final = 7
-WAITING_MAX: Final = 4
-"""Reports that wait for another one. Each may take seconds, and nobody waits for a minute."""
+WAITING_EACH_MAX: Final = 4
+"""Reports that one account may ask for at once. Each may take seconds."""
 
 T = TypeVar("T")
 
@@ -199,8 +199,7 @@ class Reports:
     def __init__(self, backend: Backend, bars: Bars) -> None:
         self._backend = backend
         self._bars = bars
-        self._turn = asyncio.Semaphore(1)
-        self._waiting = 0
+        self._turns = Turns(WAITING_EACH_MAX)
 
     async def sales(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
@@ -309,22 +308,14 @@ class Reports:
             today = business_day(self._backend.now_ms(), bar.timezone, days)
             period = Period(today - datetime.timedelta(days=PERIOD_DAYS_DEFAULT - 1), today)
         span = _span(period, bar.timezone, days)
-        index, rows = await self._in_turn(lambda: query(bar, span))
-        return bar, period, index, rows
-
-    async def _in_turn(self, report: Callable[[], Awaitable[T]]) -> T:
-        if self._waiting >= WAITING_MAX:
-            raise Busy("Too many reports are being made. Try again in a few seconds.")
-        self._waiting += 1
         try:
-            async with self._turn:
-                return await report()
+            async with self._turns.of(caller):
+                index, rows = await query(bar, span)
         except ReportTooLarge:
             raise Denied(
                 "report_too_large", "That is too much to sum up at once. Ask for fewer days."
             ) from None
-        finally:
-            self._waiting -= 1
+        return bar, period, index, rows
 
 
 def _span(period: Period, timezone: str, days: BusinessDays) -> DaySpan:

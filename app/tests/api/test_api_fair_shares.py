@@ -1,0 +1,73 @@
+"""One owner who brings more files or asks for more reports than there is room for keeps nobody
+else from theirs."""
+
+import asyncio
+import threading
+from collections.abc import Awaitable, Callable
+from typing import Any
+from unittest.mock import patch
+
+import httpx
+import pytest
+from api_scene import Bar, BarScene, Http
+from member_waiting import DEADLINE_S, until
+from test_api_images import picture
+
+from bitebyte.main import OpenMember
+from bitebyte.service.kernel.turns import Turns
+from bitebyte.service.menu import images
+from bitebyte.service.menu_files import menu_imports
+
+pytestmark = pytest.mark.anyio
+
+MENU = b"section,product,price,ingredient,amount,unit\nSours,Gimlet,9,Gin,6,cl\n"
+
+
+def menu_file(owner: Http, bar: Bar) -> Awaitable[httpx.Response]:
+    return owner.send("POST", f"/bars/{bar.slug}/menu-imports", content=MENU)
+
+
+def logo(owner: Http, bar: Bar) -> Awaitable[httpx.Response]:
+    path, headers = f"/bars/{bar.slug}/pictures/logo", {"Content-Type": "image/png"}
+    return owner.send("PUT", path, content=picture("red"), headers=headers)
+
+
+def report(owner: Http, bar: Bar) -> Awaitable[httpx.Response]:
+    return owner.send("GET", f"/bars/{bar.slug}/reports/sales")
+
+
+@pytest.fixture
+def go_on(member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> threading.Event:
+    """Until it is set, a file and a report take as long as the largest."""
+    event, reports = threading.Event(), type(member.database.queries.reports)
+    sales = reports.sales
+
+    def slow(work: Callable[[bytes], Any]) -> Callable[[bytes], Any]:
+        return lambda content: event.wait(DEADLINE_S) and work(content)
+
+    async def slow_sales(*arguments: Any) -> Any:
+        await until(event.is_set, "the report may go on")
+        return await sales(*arguments)
+
+    monkeypatch.setattr(menu_imports, "plain_cells", slow(menu_imports.plain_cells))
+    monkeypatch.setattr(images, "make_picture", slow(images.make_picture))
+    monkeypatch.setattr(reports, "sales", slow_sales)
+    return event
+
+
+@pytest.mark.parametrize(("ask", "places"), [(menu_file, 8), (logo, 4), (report, 4)])
+async def test_an_owner_beyond_their_share_is_refused_at_once_and_another_one_is_served(
+    ask: Any, places: int, scene: BarScene, go_on: threading.Event
+) -> None:
+    own = [asyncio.create_task(ask(scene.merchant, scene.bar)) for _ in range(places + 1)]
+    try:
+        refused = await next(asyncio.as_completed(own, timeout=DEADLINE_S))
+        with patch.object(Turns, "of", autospec=True, side_effect=Turns.of) as asked:
+            other = asyncio.create_task(ask(scene.other_merchant, scene.other_bar))
+            await until(lambda: asked.called, "the other owner asks for a place")
+    finally:
+        go_on.set()
+    assert (refused.status_code, refused.json()["code"]) == (503, "overloaded")
+    assert refused.headers["Retry-After"] == "1"
+    assert (await other).is_success
+    assert sum(answer.is_success for answer in await asyncio.gather(*own)) == places

@@ -1,0 +1,46 @@
+"""Those who wait for the one reader are served in turn, account by account."""
+
+import asyncio
+
+import pytest
+
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.errors import Busy
+from bitebyte.service.kernel.turns import Turns
+
+pytestmark = pytest.mark.anyio
+
+
+async def work(turns: Turns, account: str, done: list[str]) -> None:
+    try:
+        async with turns.of(Caller(account, "", 0)):
+            await asyncio.sleep(0)
+            done.append(account)
+    except Busy:
+        done.append(account.upper())
+
+
+@pytest.mark.parametrize(
+    ("come", "leave"),
+    [("aaabbc", "abcaba"), ("aaaab", "Aabaa"), ("aaabbbcccddde", "Eabcdabcdabcd")],
+    ids=["in turn", "a quarter of the places each", "all places taken"],
+)
+async def test_accounts_take_turns_and_who_finds_no_place_is_refused_at_once(
+    come: str, leave: str
+) -> None:
+    turns = Turns(3)
+    for _ in range(2):
+        done = list[str]()
+        await asyncio.gather(*(work(turns, account, done) for account in come))
+        assert "".join(done) == leave
+
+
+async def test_who_gives_up_waiting_or_working_leaves_the_place_and_the_turn() -> None:
+    turns, done = Turns(1), list[str]()
+    given_up = [asyncio.create_task(work(turns, account, done)) for account in "ab"]
+    await asyncio.sleep(0)
+    for task in given_up:
+        task.cancel()
+    await asyncio.wait(given_up)
+    await asyncio.gather(*(work(turns, account, done) for account in "ab"))
+    assert done == ["a", "b"]
