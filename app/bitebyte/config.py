@@ -294,6 +294,12 @@ class NodeConfig(BaseSettings):
     One behind the other. Each adds to `X-Forwarded-For` where a request came to it from; what
     stands before that is anybody's word."""
 
+    rate_limit_percent: Annotated[int, Field(ge=0, le=100_000)] = 100
+    """Scales how fast accounts, bars and uploads may be made; 0 lifts the limits.
+
+    At 100, in an hour: 1,000 accounts from an address; 100 bars and 1,000 uploads of an account.
+    Requests from loopback and private addresses are not counted."""
+
     insecure_cookie: bool = False
     """Cookies for plain HTTP, where no proxy speaks HTTPS for it.
 

@@ -140,11 +140,7 @@ async def open_member(
         app = create_app(
             node=node,
             queries=database.queries,
-            settings=ApiSettings(
-                streams_max=streams_max(),
-                cookie_secure=not config.insecure_cookie,
-                proxies=config.http_proxies,
-            ),
+            settings=_api_settings(config),
             site_dir=config.site_dir,
             tracer=tracer,
             metrics=metrics,
@@ -171,6 +167,15 @@ async def _open_backend(
         resealing = Resealing(backend, pace)
         _start_leader_work(stack, resealing.follow_file, resealing.run)
     return backend
+
+
+def _api_settings(config: NodeConfig) -> ApiSettings:
+    return ApiSettings(
+        streams_max=streams_max(),
+        cookie_secure=not config.insecure_cookie,
+        proxies=config.http_proxies,
+        rate_limit_percent=config.rate_limit_percent,
+    )
 
 
 async def _load_log(database: Database) -> StoredLog:

@@ -23,5 +23,8 @@ class ApiSettings(msgspec.Struct, frozen=True):
     """Proxies that each request comes through; as many addresses at the end of `X-Forwarded-For`
     are their word, and the first of these is the client's."""
 
+    rate_limit_percent: int = 100
+    """Of the usual limits on making accounts, bars and uploads; 0: none."""
+
     streams_max: int = STREAMS_MAX
     """Event streams at once on this node."""
