@@ -19,6 +19,7 @@ from bitebyte.api.http.edge import API_PREFIX, HEALTH_PATHS, Edge
 from bitebyte.api.http.event_stream import OpenStreams
 from bitebyte.api.http.headers import common_headers
 from bitebyte.api.http.problems import add_exception_handlers
+from bitebyte.api.http.rate_limits import RateLimits
 from bitebyte.api.http.request_meter import IS_SITE, RequestMeter
 from bitebyte.api.http.request_traces import RequestTraces
 from bitebyte.api.http.route import BASE_PATH
@@ -109,7 +110,8 @@ def create_app(
     streams = OpenStreams(settings.streams_max, metrics.orders)
     cluster_id = node.identity.cluster_id
     api = _build_served_api(node)
-    api.state.bitebyte = AppState(services, settings, streams, cluster_id)
+    rates = RateLimits(settings.rate_limit_percent)
+    api.state.bitebyte = AppState(services, settings, streams, cluster_id, rates)
     hot_reads = HotReads(api, api.state.bitebyte)
     hot_orders = HotOrders(services=services, settings=settings, cluster_id=cluster_id)
     site = Site(load_site(site_dir))

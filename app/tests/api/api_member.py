@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 from collections.abc import AsyncGenerator
 from pathlib import Path
+from typing import Any
 
 import asyncpg
 import uvicorn
@@ -20,13 +21,13 @@ DATABASE = "only_member"
 
 @contextlib.asynccontextmanager
 async def only_member(
-    postgres_server: EmbeddedPostgres, folder: Path, keys_file: Path | None = None
+    postgres_server: EmbeddedPostgres, folder: Path, **settings: Any
 ) -> AsyncGenerator[OpenMember]:
     """The only voter of its cluster, leading, with a database of its own that goes with it."""
     connection = await asyncpg.connect(postgres_server.dsn)
     try:
         await connection.execute(f"CREATE DATABASE {DATABASE} TEMPLATE template0")
-        async with _open(postgres_server.dsn_of(DATABASE), folder, keys_file) as opened:
+        async with _open(postgres_server.dsn_of(DATABASE), folder, settings) as opened:
             yield opened
         await connection.execute(f"DROP DATABASE {DATABASE} WITH (FORCE)")
     finally:
@@ -34,7 +35,7 @@ async def only_member(
 
 
 @contextlib.asynccontextmanager
-async def _open(dsn: str, folder: Path, keys_file: Path | None) -> AsyncGenerator[OpenMember]:
+async def _open(dsn: str, folder: Path, settings: dict[str, Any]) -> AsyncGenerator[OpenMember]:
     dsn_file = folder / "dsn"
     dsn_file.write_text(dsn)
     config = NodeConfig(
@@ -44,10 +45,10 @@ async def _open(dsn: str, folder: Path, keys_file: Path | None) -> AsyncGenerato
         bootstrap=True,
         database_dsn_file=dsn_file,
         peer_listen="127.0.0.1:0",  # pyright: ignore - parsed by the model
-        sealing_keys_file=keys_file,
         site_dir=_site(folder),
         insecure_cookie=True,
         webhooks_to_loopback=True,
+        **settings,
     )
     async with open_member(config, webhook_pace=FAST) as opened:
         async with asyncio.timeout(10):

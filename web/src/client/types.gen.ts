@@ -6812,6 +6812,10 @@ export type CreateBarErrors = {
      */
     422: ProblemAnswer;
     /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
+    /**
      * No leader, overloaded, behind, outcome unknown, or the database does not answer
      */
     503: ProblemAnswer;
@@ -8283,6 +8287,10 @@ export type UploadMenuErrors = {
      */
     422: ProblemAnswer;
     /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
+    /**
      * No leader, overloaded, behind, outcome unknown, or the database does not answer
      */
     503: ProblemAnswer;
@@ -9487,6 +9495,10 @@ export type PutBarPictureErrors = {
      * Fields at fault
      */
     422: ProblemAnswer;
+    /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
     /**
      * No leader, overloaded, behind, outcome unknown, or the database does not answer
      */
@@ -17538,6 +17550,10 @@ export type PutProductImageErrors = {
      * Fields at fault
      */
     422: ProblemAnswer;
+    /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
     /**
      * No leader, overloaded, behind, outcome unknown, or the database does not answer
      */

@@ -19,6 +19,7 @@ from bitebyte.api.http.cookies import (
     session_cookie_name,
 )
 from bitebyte.api.http.event_stream import OpenStreams
+from bitebyte.api.http.rate_limits import Made, RateLimits
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.node.types import NodeError
 from bitebyte.service.kernel.caller import Caller
@@ -46,6 +47,7 @@ class AppState(msgspec.Struct, frozen=True):
     settings: ApiSettings
     streams: OpenStreams
     cluster_id: int
+    rates: RateLimits = msgspec.field(default_factory=RateLimits)
     bodies: PublicBodies = msgspec.field(default_factory=PublicBodies)
 
 
@@ -91,6 +93,11 @@ def address_of(request: Request) -> str:
     if 0 < proxies <= len(told) and (address := told[-proxies].strip()):
         return address[:ADDRESS_LENGTH_MAX]
     return request.client.host if request.client else ""
+
+
+def limit_rate(request: Request, made: Made, caller: Caller | None = None) -> None:
+    """Before the work of making one. Raises Denied `too_many_requests`."""
+    app_state(request).rates.count(made, address_of(request), caller)
 
 
 def site_url_of(request: Request) -> str:

@@ -58,6 +58,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "validation_failed": (422, "Fields at fault"),
     "if_match_required": (428, "If-Match is missing"),
     "too_many_attempts": (429, "Too many attempts"),
+    "too_many_requests": (429, "Too many requests"),
     # Things that are not there, or not for this caller to know of.
     "account_not_found": (404, "No such account"),
     "alert_not_found": (404, "No such alert"),

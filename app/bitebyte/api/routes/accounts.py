@@ -14,6 +14,7 @@ from bitebyte.api.http.deps import (
     WithServices,
     WithState,
     address_of,
+    limit_rate,
     user_agent_of,
 )
 from bitebyte.api.http.routing import Routes
@@ -121,6 +122,7 @@ async def register_account(
     body: RegisterRequest, request: Request, services: WithServices
 ) -> At[AccountAnswer]:
     """Makes an account; signing in is the next step. 409 `email_taken`."""
+    limit_rate(request, "accounts")
     registered = await services.accounts.register(
         email=body.email,
         password=body.password,

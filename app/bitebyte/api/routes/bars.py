@@ -2,11 +2,11 @@
 
 from typing import Annotated, Literal
 
-from fastapi import Path, Query
+from fastapi import Path, Query, Request
 from pydantic import AfterValidator, Field, WithJsonSchema
 from typing_extensions import TypedDict
 
-from bitebyte.api.http.deps import OwnRead, Paging, PublicRead, SignedIn, WithServices
+from bitebyte.api.http.deps import OwnRead, Paging, PublicRead, SignedIn, WithServices, limit_rate
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.http.strict_json import is_clean_text
 from bitebyte.api.schemas.fields import (
@@ -154,9 +154,12 @@ class BarPage(TypedDict):
     next_cursor: str | None
 
 
-@router.on("POST /bars", "Open a bar", "The new bar", 409, status=201, location="/bars/{id}")
-async def create_bar(body: BarRequest, caller: SignedIn, services: WithServices) -> At[BarAnswer]:
+@router.on("POST /bars", "Open a bar", "The new bar", 409, 429, status=201, location="/bars/{id}")
+async def create_bar(
+    body: BarRequest, request: Request, caller: SignedIn, services: WithServices
+) -> At[BarAnswer]:
     """For merchants. 409 `slug_taken`, 403 `merchant_required`."""
+    limit_rate(request, "bars", caller)
     created = await services.bars.open(
         caller,
         name=body.name,

@@ -5,7 +5,7 @@ from typing import Annotated, Final, Literal
 from fastapi import Path, Request, Response
 
 from bitebyte.api.http.answers import FileAnswer
-from bitebyte.api.http.deps import OwnRead, PublicRead, SignedIn, WithServices
+from bitebyte.api.http.deps import OwnRead, PublicRead, SignedIn, WithServices, limit_rate
 from bitebyte.api.http.route import StrictRoute
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarAnswer, BarRef, show_bar
@@ -52,6 +52,7 @@ SHOWN: Final = {"image/webp": {"schema": {"type": "string", "format": "binary"}}
     "Give a product a picture",
     "The product with its picture",
     409,
+    429,
     has_etag=True,
     body=PICTURE_FILE,
 )
@@ -63,6 +64,7 @@ async def put_product_image(
     services: WithServices,
 ) -> At[ProductAnswer]:
     """Replaces the one before. 409 `image_limit_reached` when the bar's pictures take too much."""
+    limit_rate(request, "uploads", caller)
     changed = await services.images.put(caller, product_id, intent, await request.body())
     return changed.to(product_answer)
 
@@ -105,6 +107,7 @@ async def get_product_image(
     "Give the bar a logo or a photograph",
     "The bar with its picture",
     409,
+    429,
     body=PICTURE_FILE,
 )
 async def put_bar_picture(
@@ -117,6 +120,7 @@ async def put_bar_picture(
 ) -> At[BarAnswer]:
     """By owners; it replaces the one before. What is transparent stays so. 409
     `image_limit_reached` when the bar's pictures take too much, those of its menu among them."""
+    limit_rate(request, "uploads", caller)
     put = await services.images.put_of_bar(caller, bar, role, intent, await request.body())
     return await _bar_now(bar, put, services)
 

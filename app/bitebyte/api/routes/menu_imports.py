@@ -6,7 +6,7 @@ from fastapi import Path, Query, Request, Response
 from pydantic import AfterValidator, StringConstraints
 
 from bitebyte.api.http.answers import FileAnswer
-from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices
+from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices, limit_rate
 from bitebyte.api.http.route import UploadRoute
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
@@ -101,6 +101,7 @@ _FILE_DOC = {
     "POST /bars/{bar}/menu-imports",
     "Upload a menu",
     "What the file holds. Nothing changed yet",
+    429,
     status=201,
     body=_FILE_DOC,
     location="/bars/{bar_id}/menu-imports/{id}",
@@ -130,6 +131,7 @@ async def upload_menu(
 
     Lists every bad row (the first 5,000). A file that is no menu at all is 422.
     """
+    limit_rate(request, "uploads", caller)
     content = await request.body()
     uploaded = await services.menu_imports.upload(
         caller,

@@ -72,7 +72,7 @@ class AttemptThrottle:
         What it yields checks again. Ask it between a right answer and what that opens: of a hundred
         guesses at once, all of which were let in, the late ones then open nothing.
         """
-        source = _source_of(address)
+        source = source_of(address)
         if device is None:
             own = Limit(_mark("name", name, source), FAILURES_PER_NAME_MAX)
             limits = (own, Limit(_mark("address", source), FAILURES_PER_ADDRESS_MAX))
@@ -88,7 +88,7 @@ class AttemptThrottle:
         """Around an attempt to sit down. All guests of a bar may share one address, so wrong codes
         close that table only and no sign-in; and a code that is over, from a sheet that was left on
         the table, is one failure however many guests scan it."""
-        source = _source_of(address)
+        source = source_of(address)
         own = Limit(_mark("table", table_id, source), FAILURES_PER_NAME_MAX)
         limits = (own, Limit(_mark("tables", source), FAILURES_PER_ADDRESS_MAX))
         tried = Limit(_mark("code", table_id, code, source), 1)
@@ -104,7 +104,7 @@ class AttemptThrottle:
     @asynccontextmanager
     async def guarding_registration(self, address: str) -> AsyncGenerator[None]:
         """Around a registration, which tells whether somebody has an account."""
-        limit = Limit(_mark("registration", _source_of(address)), REGISTRATIONS_REFUSED_MAX)
+        limit = Limit(_mark("registration", source_of(address)), REGISTRATIONS_REFUSED_MAX)
         async with self._guarding((limit,), address):
             yield
 
@@ -159,9 +159,16 @@ class AttemptThrottle:
         )
 
 
-def _source_of(address: str) -> str:
-    """What is counted as one address, however a proxy writes it: some add the port. Text that is no
-    address stands for itself."""
+def source_of(address: str) -> str:
+    """What is counted as one address. Text that is no address stands for itself."""
+    parsed = parse_address(address)
+    if isinstance(parsed, ipaddress.IPv6Address):
+        return parsed.packed[:8].hex()
+    return address if parsed is None else str(parsed)
+
+
+def parse_address(address: str) -> ipaddress.IPv4Address | ipaddress.IPv6Address | None:
+    """However a proxy writes it: some add the port, or say IPv4 as IPv6. None if it is none."""
     host = address
     if address.startswith("["):
         host = address[1:].partition("]")[0]
@@ -170,12 +177,8 @@ def _source_of(address: str) -> str:
     try:
         parsed = ipaddress.ip_address(host)
     except ValueError:
-        return address
-    if isinstance(parsed, ipaddress.IPv4Address):
-        return str(parsed)
-    if parsed.ipv4_mapped is not None:
-        return str(parsed.ipv4_mapped)
-    return parsed.packed[:8].hex()
+        return None
+    return parsed if isinstance(parsed, ipaddress.IPv4Address) else parsed.ipv4_mapped or parsed
 
 
 def _mark(*parts: str) -> str:

@@ -1,0 +1,63 @@
+"""How fast strangers may make accounts, bars and uploads. Each node counts by itself.
+
+Requests from a local network are not counted: they are the operator's own programs, or everybody's
+behind a proxy that hides where they come from, and then one stranger would use up what all have.
+"""
+
+import ipaddress
+import time
+from typing import Final, Literal
+
+from bitebyte.api.http.allowances import Allowances
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.people.throttle import parse_address, source_of
+
+Made = Literal["accounts", "bars", "uploads"]
+
+PER_HOUR_MAX: Final[dict[Made, int]] = {
+    "accounts": 1_000,  # A full hall on one Wi-Fi. Guests at tables are not counted.
+    "bars": 100,  # A chain that moves in.
+    "uploads": 1_000,  # A long menu with a picture of every drink, twice.
+}
+
+_LOCAL: Final = tuple(
+    map(
+        ipaddress.ip_network,
+        (
+            *("127.0.0.0/8", "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10"),
+            *("169.254.0.0/16", "::1/128", "fc00::/7", "fe80::/10"),
+        ),
+    )
+)
+
+
+class RateLimits:
+    """`percent` of PER_HOUR_MAX; 0: no limits."""
+
+    def __init__(self, percent: int = 100) -> None:
+        self._allowances = {
+            made: Allowances(count * percent // 100, 3600)
+            for made, count in PER_HOUR_MAX.items()
+            if percent
+        }
+
+    def count(self, made: Made, address: str, caller: Caller | None) -> None:
+        """One more of the caller's account, or without one of the address. Raises Denied
+        `too_many_requests`."""
+        if not self._allowances or _is_local(address):
+            return
+        key = source_of(address) if caller is None else caller.account_id
+        wait_s = self._allowances[made].take(key, time.monotonic_ns())
+        if wait_s:
+            whose = "address" if caller is None else "account"
+            raise Denied(
+                "too_many_requests",
+                f"Too many new {made} from this {whose}. Try again in {wait_s} seconds.",
+                retry_after_s=wait_s,
+            )
+
+
+def _is_local(address: str) -> bool:
+    parsed = parse_address(address)
+    return parsed is not None and any(parsed in network for network in _LOCAL)
