@@ -6,6 +6,7 @@ from unittest.mock import patch
 
 import httpx
 import pytest
+import structlog
 from api_member import only_member
 from api_scene import PASSWORD, BarScene, Http, new_number, order
 from test_api_fair_shares import MENU, logo, menu_file
@@ -65,7 +66,11 @@ async def test_bars_are_counted_by_account_wherever_it_comes_from(scene: BarScen
             return await owner.send("POST", "/bars", bar)
 
     assert (await open_one(scene.merchant, "192.0.2.1")).status_code == 201
-    assert_too_many(await open_one(scene.merchant, "192.0.2.2"), 3600)
+    with structlog.testing.capture_logs() as lines:
+        assert_too_many(await open_one(scene.merchant, "192.0.2.2"), 3600)
+    assert [(line["code"], line["address"]) for line in lines if "code" in line] == [
+        ("too_many_requests", "192.0.2.2")
+    ]
     assert (await open_one(scene.other_merchant, "192.0.2.1")).status_code == 201
     assert (await open_one(scene.merchant, "10.0.0.1")).status_code == 201
 

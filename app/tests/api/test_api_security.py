@@ -1,11 +1,25 @@
 """Sessions, password and one-time codes of an account, as its owner sees them."""
 
 import time
+from unittest.mock import patch
 
 import pyotp
 import pytest
-from api_scene import PASSWORD, BarScene, Http, hire, open_bar, order, sign_in, sign_up
+import structlog
+from api_scene import (
+    PASSWORD,
+    BarScene,
+    Http,
+    hire,
+    open_bar,
+    order,
+    set_up_table,
+    sign_in,
+    sign_up,
+)
 
+from bitebyte.api.http.allowances import SECOND_NS
+from bitebyte.api.http.refusal_log import LINES_PER_MINUTE_MAX, RefusalLog
 from bitebyte.domain.people.bar import Bar
 from bitebyte.main import OpenMember
 
@@ -60,7 +74,9 @@ async def test_one_time_codes_are_asked_for_and_work_once(role: str, http: Http)
         return "ok" if answer.status_code == 201 else answer.json()["code"]
 
     assert await attempt("") == "second_factor_required"
-    assert await attempt("000000") == "second_factor_invalid"
+    with structlog.testing.capture_logs() as lines:
+        assert await attempt("000000") == "second_factor_invalid"
+    assert [line["code"] for line in lines if "code" in line] == ["second_factor_invalid"]
     code = codes.at(now_s + 30)
     assert [await attempt(code), await attempt(code)] == ["ok", "second_factor_invalid"]
     recovery = activated["recovery_codes"][0]
@@ -123,3 +139,43 @@ async def test_who_joins_a_bar_while_their_account_is_deleted_has_left_it_afterw
     assert (deleted.status_code, joined) == (204, [scene.bar.slug])
     staff = await scene.merchant.get(f"/bars/{scene.bar.slug}/staff")
     assert ada.account["id"] not in [one["account_id"] for one in staff["items"]]
+
+
+async def test_wrong_codes_and_refused_rights_are_logged_without_secrets_or_names(
+    scene: BarScene, http: Http
+) -> None:
+    bar = f"/bars/{scene.bar.slug}"
+    table = await set_up_table(scene.merchant, scene.bar.slug)
+    with structlog.testing.capture_logs() as lines:
+        guest = {"code": "WWWWWW", "display_name": "Lovelace"}
+        await http.post(f"{bar}/tables/{table['id']}/guests", guest, status=403)
+        for who in (scene.bartender, scene.other_merchant, http):
+            await who.send("GET", f"{bar}/reports/sales")
+        for who in (scene.customer, http):
+            await who.send("GET", "/bars/mistyped/menu")
+    refusals = [line for line in lines if line["event"] == "request.refused"]
+    assert [(line["code"], line["account_id"]) for line in refusals] == [
+        ("table_code_invalid", None),
+        ("owner_required", scene.bartender.account["id"]),
+        ("bar_not_found", scene.other_merchant.account["id"]),
+        ("bar_not_found", scene.customer.account["id"]),
+    ]
+    assert all(line["operation"] for line in refusals)
+    assert refusals[0]["address"].startswith("127.")
+    for secret in (*guest.values(), scene.bar.slug, scene.bartender.token):
+        assert secret not in repr(lines)
+
+
+def test_a_flood_of_one_refusal_is_counted_instead_of_logged_and_hides_no_other() -> None:
+    refusals = RefusalLog()
+    with structlog.testing.capture_logs() as lines:
+        with patch("time.monotonic_ns", return_value=0):
+            for code in ["forbidden"] * (LINES_PER_MINUTE_MAX + 500) + ["table_code_invalid"]:
+                refusals.note(code)
+        with patch("time.monotonic_ns", return_value=60 * SECOND_NS):
+            refusals.note("forbidden")
+    assert [(line["code"], line["left_out"]) for line in lines] == [
+        *[("forbidden", 0)] * LINES_PER_MINUTE_MAX,
+        ("table_code_invalid", 0),
+        ("forbidden", 500),
+    ]

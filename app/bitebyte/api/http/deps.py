@@ -20,6 +20,7 @@ from bitebyte.api.http.cookies import (
 )
 from bitebyte.api.http.event_stream import OpenStreams
 from bitebyte.api.http.rate_limits import Made, RateLimits
+from bitebyte.api.http.refusal_log import RefusalLog
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.node.types import NodeError
 from bitebyte.service.kernel.caller import Caller
@@ -49,6 +50,7 @@ class AppState(msgspec.Struct, frozen=True):
     cluster_id: int
     rates: RateLimits = msgspec.field(default_factory=RateLimits)
     bodies: PublicBodies = msgspec.field(default_factory=PublicBodies)
+    refusals: RefusalLog = msgspec.field(default_factory=RefusalLog)
 
 
 def app_state(request: Request) -> AppState:

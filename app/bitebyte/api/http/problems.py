@@ -13,6 +13,7 @@ from starlette.exceptions import HTTPException
 from starlette.routing import BaseRoute, Match
 
 from bitebyte.api.http.answers import ProblemResponse
+from bitebyte.api.http.deps import address_of, app_state, token_of
 from bitebyte.api.http.errors import (
     Problem,
     problem,
@@ -22,6 +23,7 @@ from bitebyte.api.http.errors import (
     problem_of_node_error,
     problem_of_unforeseen,
 )
+from bitebyte.api.http.refusal_log import is_suspect
 from bitebyte.api.http.strict_json import pointer_of
 from bitebyte.api.schemas.faults import field_fault
 from bitebyte.node.types import NodeError
@@ -53,7 +55,25 @@ def request_id_of(request: Request) -> str:
 
 async def answer_foreseen(request: Request, error: Exception) -> Response:
     """The answer to one of FORESEEN."""
+    # The admin API answers with this, too, and has neither sessions nor that state.
+    if isinstance(error, Denied) and hasattr(request.app.state, "bitebyte"):
+        _log_if_suspect(request, error.code)
     return ProblemResponse(problem_of_foreseen(error, request_id_of(request)))
+
+
+def _log_if_suspect(request: Request, code: str) -> None:
+    """By the route's name, since a path holds the bar's."""
+    state, token = app_state(request), token_of(request)
+    if not is_suspect(code, has_token=bool(token)):
+        return
+    caller = state.services.sessions.authenticate_at_once(token or "")
+    state.refusals.note(
+        code,
+        operation=getattr(request.scope.get("route"), "operation_id", None),
+        account_id=None if caller is None else caller.account_id,
+        address=address_of(request),
+        request_id=request_id_of(request),
+    )
 
 
 def problem_of_foreseen(error: Exception, request_id: str) -> Problem:

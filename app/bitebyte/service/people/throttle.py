@@ -21,7 +21,6 @@ from functools import partial
 from typing import Final
 
 import msgspec
-import structlog
 
 from bitebyte.domain.people.attempts import WINDOW_MS, FailedAttempts, RecordAttempt, attempts_key
 from bitebyte.service.kernel.backend import Backend
@@ -42,8 +41,6 @@ GUESSES: Final = frozenset(
     }
 )
 """Refusals that count as a failure."""
-
-log = structlog.get_logger()
 
 
 class Limit(msgspec.Struct, frozen=True):
@@ -79,8 +76,8 @@ class AttemptThrottle:
         else:
             own = Limit(_mark("device", device), FAILURES_PER_NAME_MAX)
             limits = (own,)
-        async with self._guarding(limits, address):
-            yield partial(self._check, limits, address)
+        async with self._guarding(limits):
+            yield partial(self._check, limits)
         await self._forgive(own)
 
     @asynccontextmanager
@@ -93,7 +90,7 @@ class AttemptThrottle:
         limits = (own, Limit(_mark("tables", source), FAILURES_PER_ADDRESS_MAX))
         tried = Limit(_mark("code", table_id, code, source), 1)
         is_known = tried.mark in await self._failures((tried,))
-        async with self._guarding(limits, address, counted=() if is_known else (*limits, tried)):
+        async with self._guarding(limits, counted=() if is_known else (*limits, tried)):
             yield
         await self._forgive(own)
 
@@ -105,15 +102,15 @@ class AttemptThrottle:
     async def guarding_registration(self, address: str) -> AsyncGenerator[None]:
         """Around a registration, which tells whether somebody has an account."""
         limit = Limit(_mark("registration", source_of(address)), REGISTRATIONS_REFUSED_MAX)
-        async with self._guarding((limit,), address):
+        async with self._guarding((limit,)):
             yield
 
     @asynccontextmanager
     async def _guarding(
-        self, limits: tuple[Limit, ...], address: str, *, counted: tuple[Limit, ...] | None = None
+        self, limits: tuple[Limit, ...], *, counted: tuple[Limit, ...] | None = None
     ) -> AsyncGenerator[None]:
         """`counted`: what a failure adds to, if not to the limits."""
-        await self._check(limits, address)
+        await self._check(limits)
         try:
             yield
         except Denied as denied:
@@ -122,7 +119,7 @@ class AttemptThrottle:
                 await self._record(failed_marks=marks)
             raise
 
-    async def _check(self, limits: tuple[Limit, ...], address: str) -> None:
+    async def _check(self, limits: tuple[Limit, ...]) -> None:
         failures = await self._failures(limits)
         now_ms = self._backend.now_ms()
         wait_ms = 0
@@ -133,7 +130,6 @@ class AttemptThrottle:
         if wait_ms <= 0:
             return
         wait_s = wait_ms // 1000 + 1
-        log.warning("attempt.throttled", address=address)
         raise Denied(
             "too_many_attempts",
             f"Too many failed attempts. Try again in {wait_s} seconds.",
