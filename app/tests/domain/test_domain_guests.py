@@ -6,7 +6,7 @@ from bar_scene import BarScene, takes
 from bitebyte.domain.kernel.limits import GUESTS_PER_CODE_MAX, TABLES_MAX
 from bitebyte.domain.people.bars import CreateBar
 from bitebyte.domain.people.guests import BlockGuest, Guest, SeatGuest
-from bitebyte.domain.people.sessions import Session
+from bitebyte.domain.people.sessions import EndSessions, OpenSession, Session
 from bitebyte.domain.people.staff import InviteStaff, JoinStaff
 from bitebyte.domain.people.tables import (
     CODE_PERIOD_MS,
@@ -19,6 +19,7 @@ from bitebyte.domain.people.tables import (
     code_at,
     code_expires_at_ms,
 )
+from bitebyte.repository.tables import TABLES
 
 SEATED = "e" * 64
 
@@ -124,6 +125,25 @@ def test_a_blocked_guest_is_out_and_cannot_come_back_with_the_code(scene: BarSce
     assert scene.refused(scene.placing((drink, 1), actor_id=guest.id)).code == "guest_blocked"
     assert scene.refused(sitting(scene, table, code)).code == "table_code_invalid"
     assert scene.state.rows[Guest.at(guest.id)].is_blocked
+
+
+def test_no_member_may_delete_an_old_session_by_itself_since_commands_still_write_it(
+    scene: BarScene,
+) -> None:
+    guest, own = seat(scene, set_up_table(scene)), "a" * 64
+    proof = {"actor_id": scene.guest_id, "verified_password_hash": "$argon2id$"}
+    scene.accepted(scene.say(OpenSession, token_hash=own, expires_at_ms=scene.at_ms + 9, **proof))
+    scene.at_ms += 1000 * 24 * 3600 * 1000
+    for token_hash, command in (
+        (SEATED, scene.say(BlockGuest, guest_id=guest.id, code_key="new")),
+        (own, scene.say(EndSessions, actor_id=scene.guest_id)),
+    ):
+        keeps, has_deleted = scene.state.fork(), scene.state.fork()
+        del has_deleted.rows[Session.at(token_hash)]
+        for member in (keeps, has_deleted):
+            member.execute(command)
+        assert keeps.state_hash != has_deleted.state_hash
+    assert TABLES[Session.KIND].delete_after_ms is None
 
 
 def test_a_photographed_code_lets_only_so_many_in(scene: BarScene) -> None:
