@@ -51,6 +51,7 @@ gateway:
   sectionName: ""
   backend: Leader
 trustedProxies: 1
+rateLimitPercent: 100
 sealingSecretName: ""
 networkPolicy:
   httpFrom: {}

@@ -59,6 +59,7 @@ def test_everything_that_the_schema_offers_is_accepted(api_server: ApiServer) ->
             tolerations=[{"key": "bar", "operator": "Exists", "effect": "NoSchedule"}],
             topologySpreadConstraints=[{"topologyKey": "topology.kubernetes.io/zone"}],
             priorityClassName="important",
+            rateLimitPercent=0,
             sealingSecretName="keys",
             update={"minReadySeconds": 30},
             raft={"logEntriesKept": 5000},

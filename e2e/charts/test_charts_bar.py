@@ -87,6 +87,7 @@ def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None
         },
         "networkPolicy": {"httpFrom": {"team": "web"}},
         "trustedProxies": 0,
+        "rateLimitPercent": 0,
         "sealingSecretName": "keys",
         "openShift": True,
         "paused": True,

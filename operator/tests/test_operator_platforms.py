@@ -24,6 +24,10 @@ def test_members_are_told_how_many_proxies_to_trust() -> None:
     assert options(objects_of(SPEC | {"trustedProxies": 0}))["BITEBYTE_HTTP_PROXIES"] == "0"
 
 
+def test_limits_of_rate_can_be_lifted() -> None:
+    assert options(objects_of(SPEC | {"rateLimitPercent": 0}))["BITEBYTE_RATE_LIMIT_PERCENT"] == "0"
+
+
 def test_members_find_the_owners_sealing_keys_and_start_without_them() -> None:
     objects = objects_of(SPEC | {"sealingSecretName": "keys"})
     pod = objects["StatefulSet bar"]["spec"]["template"]["spec"]

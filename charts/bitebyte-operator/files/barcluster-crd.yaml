@@ -542,6 +542,14 @@ spec:
                     ingress or a gateway, one more for each proxy before it, 0 where guests connect to
                     the members themselves. Too few make all guests one address; too many let each
                     choose their own.
+                rateLimitPercent:
+                  type: integer
+                  format: int32
+                  minimum: 0
+                  maximum: 100000
+                  description: >-
+                    Scales how fast accounts, bars and uploads may be made (docs/security.md); 0 lifts the limits.
+                    Left out: 100.
                 sealingSecretName:
                   type: string
                   minLength: 1

@@ -60,6 +60,9 @@ spec:
   {{- if and (hasKey .Values "trustedProxies") (ne (int .Values.trustedProxies) 1) }}
   trustedProxies: {{ .Values.trustedProxies }}
   {{- end }}
+  {{- if and (hasKey .Values "rateLimitPercent") (ne (int .Values.rateLimitPercent) 100) }}
+  rateLimitPercent: {{ int .Values.rateLimitPercent }}
+  {{- end }}
   {{- with .Values.sealingSecretName }}
   sealingSecretName: {{ . | quote }}
   {{- end }}

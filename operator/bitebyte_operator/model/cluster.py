@@ -132,6 +132,7 @@ class BarClusterSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     ingress: IngressSpec | None = None
     network_policy: NetworkPolicySpec = NetworkPolicySpec()
     trusted_proxies: int = 1
+    rate_limit_percent: int | None = None
     sealing_secret_name: str | None = None
     open_shift: bool = False
     paused: bool = False

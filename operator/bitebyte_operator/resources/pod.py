@@ -187,6 +187,8 @@ def _environment(
     }
     if (recovery := cluster.recovery) is not None:
         values["BITEBYTE_RECOVER_FROM"] = f"{recovery.previous_cluster_id}:{recovery.member_id}"
+    if cluster.spec.rate_limit_percent is not None:
+        values["BITEBYTE_RATE_LIMIT_PERCENT"] = str(cluster.spec.rate_limit_percent)
     if cluster.spec.tracing is not None:
         values["BITEBYTE_OTLP_ENDPOINT"] = cluster.spec.tracing.otlp_endpoint
         values["OTEL_RESOURCE_ATTRIBUTES"] = (
