@@ -44,7 +44,7 @@ def file(tmp_path_factory: pytest.TempPathFactory) -> Path:
 async def member(
     anyio_backend: object, postgres_server: EmbeddedPostgres, file: Path
 ) -> AsyncIterator[OpenMember]:
-    async with only_member(postgres_server, file.parent, file) as opened:
+    async with only_member(postgres_server, file.parent, sealing_keys_file=file) as opened:
         yield opened
 
 

@@ -37,7 +37,8 @@ async def member(
 ) -> AsyncIterator[OpenMember]:
     file = tmp_path_factory.mktemp("member") / "sealing-keys"
     file.write_bytes(format_keys(KEYS))
-    async with only_member(postgres_server, file.parent, file if is_sealed else None) as opened:
+    keys_file = file if is_sealed else None
+    async with only_member(postgres_server, file.parent, sealing_keys_file=keys_file) as opened:
         yield opened
 
 

@@ -9,6 +9,7 @@ from fastapi.security import APIKeyCookie, HTTPBearer
 from pydantic import WithJsonSchema
 
 from bitebyte.api.http.answers import INDEX_HEADER
+from bitebyte.api.http.body_room import BodyRoom
 from bitebyte.api.http.codings import PublicBodies
 from bitebyte.api.http.cookies import (
     INDEX_COOKIE,
@@ -50,7 +51,13 @@ class AppState(msgspec.Struct, frozen=True):
     cluster_id: int
     rates: RateLimits = msgspec.field(default_factory=RateLimits)
     bodies: PublicBodies = msgspec.field(default_factory=PublicBodies)
+    body_room: BodyRoom = msgspec.field(default_factory=BodyRoom)
     refusals: RefusalLog = msgspec.field(default_factory=RefusalLog)
+
+
+def is_public(request: Request) -> bool:
+    """False at the admin API, which has neither sessions nor an `app_state`."""
+    return hasattr(request.app.state, "bitebyte")
 
 
 def app_state(request: Request) -> AppState:

@@ -13,7 +13,7 @@ from starlette.exceptions import HTTPException
 from starlette.routing import BaseRoute, Match
 
 from bitebyte.api.http.answers import ProblemResponse
-from bitebyte.api.http.deps import address_of, app_state, token_of
+from bitebyte.api.http.deps import address_of, app_state, is_public, token_of
 from bitebyte.api.http.errors import (
     Problem,
     problem,
@@ -55,8 +55,7 @@ def request_id_of(request: Request) -> str:
 
 async def answer_foreseen(request: Request, error: Exception) -> Response:
     """The answer to one of FORESEEN."""
-    # The admin API answers with this, too, and has neither sessions nor that state.
-    if isinstance(error, Denied) and hasattr(request.app.state, "bitebyte"):
+    if isinstance(error, Denied) and is_public(request):
         _log_if_suspect(request, error.code)
     return ProblemResponse(problem_of_foreseen(error, request_id_of(request)))
 

@@ -10,9 +10,10 @@ from starlette.responses import Response
 from starlette.types import Message, Receive
 
 from bitebyte.api.http.answers import JsonAnswer, NoContent
+from bitebyte.api.http.body_room import BodyRoom
 from bitebyte.api.http.cookies import index_cookie
 from bitebyte.api.http.cross_site import has_session_cookie, refuse_cross_site
-from bitebyte.api.http.deps import app_state
+from bitebyte.api.http.deps import app_state, is_public
 from bitebyte.api.http.strict_json import parse_json
 from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
 from bitebyte.service.kernel.errors import Denied
@@ -47,13 +48,14 @@ class StrictRoute(APIRoute):
             if request.method not in UNSAFE_METHODS:
                 return await handle(request)
             refuse_cross_site(request.scope["headers"])
-            body = await read_body(request, self.body_bytes_max)
-            media_type = media_type_of(request)
-            if body or media_type:
-                self._check_media_type(media_type)
-            if self.reads_json and body:
-                parse_json(body)
-            answer = await handle(Request(request.scope, replay(body, request.receive)))
+            with _room_of(request).for_one() as grow_to:
+                body = await read_body(request, self.body_bytes_max, grow_to)
+                media_type = media_type_of(request)
+                if body or media_type:
+                    self._check_media_type(media_type)
+                if self.reads_json and body:
+                    parse_json(body)
+                answer = await handle(Request(request.scope, replay(body, request.receive)))
             _remember_index(request, answer)
             return answer
 
@@ -79,6 +81,11 @@ class UploadRoute(StrictRoute):
             raise Denied("unsupported_media_type", "Send the file itself as the body, not a form.")
 
 
+def _room_of(request: Request) -> BodyRoom:
+    """No stranger reaches the admin API, so its requests share none."""
+    return app_state(request).body_room if is_public(request) else BodyRoom()
+
+
 def _remember_index(request: Request, answer: Response) -> None:
     """A browser is told the index of what it wrote, so that it reads that at any node."""
     if not isinstance(answer, JsonAnswer | NoContent) or answer.written_index is None:
@@ -99,8 +106,8 @@ def _remember_index(request: Request, answer: Response) -> None:
     answer.headers.append("Set-Cookie", cookie)
 
 
-async def read_body(request: Request, bytes_max: int) -> bytes:
-    """The whole body.
+async def read_body(request: Request, bytes_max: int, grow_to: Callable[[int], None]) -> bytes:
+    """The whole body. `grow_to` is told its size so far, and may raise.
 
     Raises Denied: `body_too_large` as soon as that is clear, `body_timeout` if it is too slow,
     `unsupported_media_type` for a compressed body, which could unpack to anything.
@@ -120,6 +127,7 @@ async def read_body(request: Request, bytes_max: int) -> bytes:
                 size += len(chunk)
                 if size > bytes_max:
                     raise body_too_large(bytes_max)
+                grow_to(size)
                 chunks.append(chunk)
                 deadline.reschedule(until_s + size / BODY_BYTES_A_SECOND_MIN)
     except TimeoutError:
