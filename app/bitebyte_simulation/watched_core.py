@@ -8,6 +8,7 @@ from bitebyte.raft.messages import (
     LocalMessage,
     MsgAppResp,
     MsgHeartbeatResp,
+    MsgTransferLeader,
     MsgVote,
     MsgVoteResp,
     PeerMessage,
@@ -77,6 +78,18 @@ class WatchedRawNode(RawNode):
                     self._step_confirmation(message)
                     return
         super().step(message)
+        if kind is MsgTransferLeader:
+            self._note_transfer()
+
+    def transfer_leader(self, transferee: int) -> None:
+        super().transfer_leader(transferee)
+        self._note_transfer()
+
+    def _note_transfer(self) -> None:
+        """Not only at ticks: between two, it may go to another member and back, and begins anew."""
+        process, transfer = self.process, (self.core.term, self.core.lead_transferee)
+        if transfer != process.transfer:
+            process.transfer, process.transfer_since = transfer, process.tick_count
 
     def _step_confirmation(self, answer: MsgHeartbeatResp) -> None:
         """A heartbeat's answer confirms the rounds of reads up to the one that it names."""
@@ -155,10 +168,10 @@ class WatchedRawNode(RawNode):
         office = (core.term, core.conf_state)
         if office != process.office:
             process.office, process.office_since = office, now
-        transfer = (core.term, core.lead_transferee)
-        if transfer != process.transfer or core.is_disk_stalled:
+        self._note_transfer()
+        if core.is_disk_stalled:
             # With its disk hanging, a leader tries again at once, perhaps with the same member.
-            process.transfer, process.transfer_since = transfer, now
+            process.transfer_since = now
         elif core.is_transferring and now - process.transfer_since > core.config.election_ticks:
             self.invariants.report(
                 "a transfer ends within an election timeout (thesis §3.10)",

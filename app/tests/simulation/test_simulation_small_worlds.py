@@ -36,8 +36,12 @@ def test_no_invariant_breaks_among_cores_and_few_nodes() -> None:
 
 @pytest.mark.parametrize(
     ("world", "seed"),
-    [("small", 3473), ("core", 3319)],
-    ids=["acknowledged-with-the-write-that-replaces-it", "commit-told-by-a-snapshot-that-waited"],
+    [("small", 3473), ("core", 3319), ("core", 7986)],
+    ids=[
+        "acknowledged-with-the-write-that-replaces-it",
+        "commit-told-by-a-snapshot-that-waited",
+        "handed-to-another-and-back-within-a-tick",
+    ],
 )
 def test_rare_behaviour_that_is_correct_is_not_refused(world, seed) -> None:
     assert run_seed(seed, RunOptions(world=world)).violation is None
