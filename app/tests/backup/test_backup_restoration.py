@@ -1,5 +1,6 @@
 """A bar comes back as it was at a moment, from a backup and the log that followed it."""
 
+import asyncio
 import os
 import shutil
 from collections.abc import Callable
@@ -300,7 +301,10 @@ async def test_a_cluster_can_begin_with_a_backup_by_itself(
     await _interrupt_a_restore(evening, postgres_dsn)
     async with serving(**options) as node:
         waiting = await node.identity()
-        assert (await node.order(CLUSTER_ID, waiting["id"])).json()["state"] == "voter"
+        async with asyncio.timeout(120):  # as the operator, it asks again while the restore goes on
+            while (founded := await node.order(CLUSTER_ID, waiting["id"])).status_code == 503:
+                pass
+        assert founded.json()["state"] == "voter"
         assert (await node.identity())["name"] == "night-owl-0", "not its name who made the backup"
         await node.until_ready()
         async with httpx.AsyncClient(base_url=f"{node.http.base_url}/api/v1", timeout=15) as door:
