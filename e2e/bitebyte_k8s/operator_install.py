@@ -39,7 +39,7 @@ class OperatorInstall:
         self._helm = helm
         self._chart = charts / "bitebyte-operator"
 
-    def install(self, *, image: str = IMAGE) -> None:
+    def install(self, *, image: str = IMAGE, is_open_shift: bool = False) -> None:
         """Installs it, or brings what is there up to date, and waits until both replicas are
         ready."""
         ensure_namespace(self._api, NAMESPACE)
@@ -49,6 +49,7 @@ class OperatorInstall:
             *("--namespace", NAMESPACE, "--set", "clusterWide=true"),
             *("--set", f"image.repository={repository}", "--set", f"image.tag={tag}"),
             *("--set", f"replicas={REPLICAS}", "--set", "rbac.aggregateToUserRoles=true"),
+            *("--set", f"openShift={str(is_open_shift).lower()}"),
             env={"KUBECONFIG": str(self._kubeconfig)},
         )
         self.wait_ready(REPLICAS)
