@@ -1,7 +1,7 @@
 """What is kept of applied entries: hashes prove agreement, events let streams resume.
 
 An entry has a row. In a rush many share one, as a run: orders of the same minute tell nearly the
-same, so together they take a fifth of the bytes, and one place in the index.
+same, so together they take about a quarter of the bytes, and one place in the index.
 """
 
 from collections.abc import Callable, Sequence
