@@ -24,6 +24,7 @@ EXCEPTIONS: Final = {
 
 FROM_LICENCE_FILES: Final = {
     ("cronsim", "2.9"): "BSD-3-Clause",  # Its classifier does not say which BSD; LICENSE does.
+    ("lz4", "4.4.5"): "BSD-3-Clause",  # As cronsim.
     ("pyrage", "1.4.0"): "MIT",  # Its metadata is silent; LICENSE is not.
     ("segno", "1.6.6"): "BSD-3-Clause",  # As cronsim.
     ("tinystr", "0.7.5"): "Unicode-3.0",  # The bill in pyrage has the text, without a name.
