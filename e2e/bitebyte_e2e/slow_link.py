@@ -24,6 +24,17 @@ class SlowLink:
         self.address = ""
         """`host:port` that leads there."""
         self.passed_bytes = 0
+        self._ways = set[asyncio.Future[None]]()
+
+    def cut(self) -> None:
+        """Breaks the connections that there are, as the death of a machine would: what a killed
+        process has written waits in buffers of the system, and would go on arriving."""
+
+        async def cancel_all() -> None:
+            for way in self._ways:
+                way.cancel()
+
+        asyncio.run_coroutine_threadsafe(cancel_all(), self._loop).result()
 
     def open(self) -> None:
         """From now on everything passes at once."""
@@ -58,11 +69,15 @@ class SlowLink:
                 "127.0.0.1", self._port, limit=STEP_BYTES
             )
             with contextlib.closing(to_there):
-                ways = (self._pass(reader, to_there), self._pass(there, writer))
-                await asyncio.wait(
-                    [asyncio.ensure_future(way) for way in ways],
-                    return_when=asyncio.FIRST_COMPLETED,
-                )
+                ends = ((reader, to_there), (there, writer))
+                ways = {asyncio.ensure_future(self._pass(*pair)) for pair in ends}
+                self._ways |= ways
+                try:
+                    await asyncio.wait(ways, return_when=asyncio.FIRST_COMPLETED)
+                finally:
+                    self._ways -= ways
+                    for way in ways:
+                        way.cancel()
 
     async def _pass(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         with contextlib.suppress(OSError):

@@ -1,7 +1,6 @@
 """A snapshot that is on its way when one of its ends dies begins anew, and nothing of it stays."""
 
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -10,6 +9,7 @@ from bitebyte_e2e.bar import open_bar, register_customers
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.database import staged_tables
+from bitebyte_e2e.node_process import NodeProcess
 from bitebyte_e2e.slow_link import SlowLink, slow_link
 from bitebyte_e2e.waiting import wait_until
 
@@ -20,20 +20,28 @@ UNDER_WAY_BYTES = 8 * 1024
 TIMEOUT_S = 60.0
 
 
-def wait_under_way(cluster: Cluster, name: str, link: SlowLink) -> None:
-    """Until the leader sends a snapshot, and a part of it has arrived."""
+def times_logged(node: NodeProcess, event: str) -> int:
+    return node.log_path.read_text().count(f'"event": "{event}"')
 
-    def is_sending() -> bool:
-        return operators.member(cluster, name)["progress"] == "snapshot"
 
-    wait_until(is_sending, what=f"a snapshot for {name}", timeout_s=TIMEOUT_S)
+def wait_under_way(joiner: NodeProcess, link: SlowLink, *, begun_before: int) -> int:
+    """Until one more snapshot has begun to arrive, and a part of it is there; how many have begun.
+
+    The receiver is asked: a leader also says "snapshot" for the moment in which it is refused.
+    """
+    wait_until(
+        lambda: times_logged(joiner, "snapshot.arriving") > begun_before,
+        what="a snapshot to begin",
+        timeout_s=TIMEOUT_S,
+    )
     before = link.passed_bytes
     wait_until(
         lambda: link.passed_bytes - before > UNDER_WAY_BYTES,
         what="a part of it to arrive",
         timeout_s=TIMEOUT_S,
     )
-    assert is_sending(), "it had arrived before anybody could die"
+    assert not times_logged(joiner, "snapshot.installed"), "it had arrived before anybody could die"
+    return times_logged(joiner, "snapshot.arriving")
 
 
 # The slow link is torn down in the middle of its connections; those sockets are the test's own.
@@ -55,23 +63,24 @@ def test_a_snapshot_begins_anew_when_its_receiver_or_its_sender_dies(
                     joiner.stop()
 
 
-def join_through(cluster: Cluster, joiner: Any, link: SlowLink) -> None:
+def join_through(cluster: Cluster, joiner: NodeProcess, link: SlowLink) -> None:
     name = joiner.spec.name
     joiner.start("--peer-advertise", link.address)
     wait_until(lambda: cluster.answers_admin(joiner), what=f"{name} waits", timeout_s=TIMEOUT_S)
     operators.add_learner(cluster, joiner)
 
-    wait_under_way(cluster, name, link)
+    begun = wait_under_way(joiner, link, begun_before=0)
     joiner.kill()
     joiner.start("--peer-advertise", link.address)
 
-    wait_under_way(cluster, name, link)
+    begun = wait_under_way(joiner, link, begun_before=begun)
     sender = cluster.wait_leader().name
     cluster.kill(sender)
+    link.cut()
     cluster.wait_leader()
     cluster.start(sender)
 
-    wait_under_way(cluster, name, link)
+    wait_under_way(joiner, link, begun_before=begun)
     link.open()
     wait_until(
         lambda: operators.member(cluster, name)["progress"] == "replicate",
