@@ -31,6 +31,11 @@ HTTP_SHUTDOWN_S: Final = 5
 LAST_CALL_S: Final = 0.1
 """Without a request, until the connections that are left are closed: nobody is using them now."""
 
+LAST_CALL_FOR_GOOD_S: Final = 0.5
+"""The same when the address closes. A proxy keeps connections in reserve, and on a busy machine a
+tenth of a second passes between two of its requests. Each answer ends its connection, so whoever
+has any to use has soon used them up."""
+
 PROBE_AFTER_S: Final = 60
 """Without a byte, until the system asks whether the other side is still there. Load balancers
 forget a silent connection after four minutes and more, and do not tell."""
@@ -119,11 +124,16 @@ class HttpServer(Server):
         if listening is not None:
             self._take_waiting(listening)
         loop = asyncio.get_running_loop()
-        until_s = loop.time() + HTTP_SHUTDOWN_S
-        answered = -1
-        while self._is_asked_since(answered) and loop.time() < until_s:
+        asked_s = loop.time()
+        until_s = asked_s + HTTP_SHUTDOWN_S
+        quiet_s = LAST_CALL_S if listening is None else LAST_CALL_FOR_GOOD_S
+        while loop.time() < until_s:
             answered = self.server_state.total_requests
             await asyncio.sleep(LAST_CALL_S)
+            if self._is_asked_since(answered):
+                asked_s = loop.time()
+            elif not self.server_state.connections or loop.time() >= asked_s + quiet_s:
+                return
 
     def _is_asked_since(self, answered: int) -> bool:
         """Whether a request has come, or somebody is about to send one."""

@@ -237,24 +237,49 @@ async def test_a_request_that_comes_at_the_moment_of_closing_is_answered(
         assert (await connection[0].readuntil(b"\r\n\r\n")).startswith(b"HTTP/1.1 200 ")
 
 
-async def test_who_has_connected_when_the_address_closes_is_served(member: OpenMember) -> None:
-    """A proxy sends an order as soon as the system says that it is connected."""
+@contextlib.asynccontextmanager
+async def own_server(member: OpenMember):
+    """A server that the test may end, and its address."""
     server = listeners.HttpServer(member.app)
     listening = listeners.listen(Address(host="127.0.0.1", port=0))
     serving = asyncio.create_task(server.serve(sockets=[listening.dup()]))
     async with asyncio.timeout(10):
         while not server.started:
             await asyncio.sleep(0.005)
-    # The node shares this loop, so it has not seen this one yet.
-    waiting = socket.create_connection(listening.getsockname())
-    waiting.sendall(LIVEZ)
-    closing = asyncio.create_task(server.last_call(listening))
-    reader, writer = await asyncio.open_connection(sock=waiting)
-    assert (await reader.readuntil(b"\r\n\r\n")).startswith(b"HTTP/1.1 200 ")
-    await closing
-    server.should_exit = True
-    await serving
+    try:
+        yield server, listening
+    finally:
+        server.should_exit = True
+        await serving
+
+
+async def test_who_has_connected_when_the_address_closes_is_served(member: OpenMember) -> None:
+    """A proxy sends an order as soon as the system says that it is connected."""
+    async with own_server(member) as (server, listening):
+        # The node shares this loop, so it has not seen this one yet.
+        waiting = socket.create_connection(listening.getsockname())
+        waiting.sendall(LIVEZ)
+        closing = asyncio.create_task(server.last_call(listening))
+        reader, writer = await asyncio.open_connection(sock=waiting)
+        assert (await reader.readuntil(b"\r\n\r\n")).startswith(b"HTTP/1.1 200 ")
+        await closing
     writer.close()
+
+
+async def test_the_last_call_waits_for_a_proxy_s_reserve_and_ends_with_it(
+    member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(listeners, "LAST_CALL_S", 0.01)
+    monkeypatch.setattr(listeners, "LAST_CALL_FOR_GOOD_S", 60)
+    monkeypatch.setattr(listeners, "HTTP_SHUTDOWN_S", 60)
+    async with own_server(member) as (server, listening):
+        async with connected(f"http://127.0.0.1:{listening.getsockname()[1]}") as reserve:
+            await ask(reserve)
+            closing = asyncio.create_task(server.last_call(listening))
+            ended, _ = await asyncio.wait({closing}, timeout=20 * listeners.LAST_CALL_S)
+            assert not ended
+            await ask(reserve)
+        await asyncio.wait_for(closing, 20)
 
 
 @pytest.mark.parametrize(("bytes_each", "status"), [(20_000, 413), (1, 408)])
