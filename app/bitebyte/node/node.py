@@ -231,10 +231,11 @@ class Node:
         """Up to `applied_index`, nothing happened after this one."""
         return self._loop.feed.newest_index
 
-    def note_events_sent(self, index: int) -> None:
-        """Somebody who watches was sent the events of that index: for traces."""
+    def note_events_sent(self, index: int, viewers: int) -> None:
+        """So many who watch were sent the events of that index: for traces."""
         if self._loop.traces is not None:
-            self._loop.traces.note_events_sent(index)
+            for _ in range(viewers):
+                self._loop.traces.note_events_sent(index)
 
     # What it knows about itself -------------------------------------------------------------
 

@@ -117,9 +117,9 @@ class Events:
         longer kept."""
         return self._backend.node.events(after_index)
 
-    def note_sent(self, index: int) -> None:
-        """A stream has sent what it had to say of that index."""
-        self._backend.node.note_events_sent(index)
+    def note_sent(self, index: int, streams: int) -> None:
+        """So many streams have sent what they had to say of that index."""
+        self._backend.node.note_events_sent(index, streams)
 
     async def is_staff(self, caller: Caller | None, bar_id: str) -> bool:
         """Whether the caller works at that bar, as of now anywhere."""

@@ -77,6 +77,12 @@ class Histogram:
             if labels and sum(map(len, (*labels, *labels.values()))) <= EXEMPLAR_CHARACTERS_MAX:
                 self._exemplars[bucket] = Exemplar(dict(labels), value, time.time())
 
+    def observe_many(self, value: float, count: int) -> None:
+        """The same so many times, one at least."""
+        self.observe(value)
+        self._counts[bisect_left(self._bounds, value)] += count - 1
+        self._sum += value * (count - 1)
+
     def samples(self, name: str, labels: dict[str, str]) -> Iterator[Sample]:
         """As they are now."""
         count = 0

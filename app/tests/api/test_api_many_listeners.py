@@ -197,3 +197,16 @@ async def test_what_a_real_socket_does_not_take_waits_in_the_queue_and_comes_in_
             await asyncio.sleep(0)
         for number in range(count):
             await wire.reader.readuntil(b"\r\n: %d x" % number)
+
+
+async def test_each_who_is_told_counts_in_the_metric(member: OpenMember, scene: BarScene) -> None:
+    deliveries = member.app._streams._deliveries.at("order")
+
+    def counted() -> dict[str, float]:
+        return {sample.name: sample.value for sample in deliveries.samples("delay", {})}
+
+    async with board(member, scene), board(member, scene), board(member, scene):
+        before = counted()
+        await ordered(scene, 2)
+        await until(lambda: counted()["delay_count"] == before["delay_count"] + 6, "all count")
+    assert counted()["delay_sum"] > before["delay_sum"]

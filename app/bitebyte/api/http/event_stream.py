@@ -10,6 +10,7 @@ import time
 from collections import deque
 from collections.abc import Awaitable, Callable, Coroutine
 from functools import lru_cache, partial
+from itertools import groupby
 from typing import Any, Final
 
 import msgspec
@@ -21,7 +22,7 @@ from bitebyte.api.http.event_hub import EventHub, Frame, Group, encode_event
 from bitebyte.api.http.request_meter import IS_STREAM
 from bitebyte.domain.kernel.results import Event
 from bitebyte.node.types import EventsExpired, NodeError
-from bitebyte.service.events import Audience, SeenEvent, Workplaces, seen_by
+from bitebyte.service.events import Audience, Events, SeenEvent, Workplaces, seen_by
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.services import Services
@@ -127,6 +128,7 @@ class OpenStreams:
         self._is_closed = False
         self._round: _Round | None = None
         self._waiting = deque[Callable[[], None]]()
+        self._sent = list[Frame]()
         self.hub = EventHub()
         self.hint_frame = lru_cache(maxsize=HINTS_CACHED_MAX)(_hint_frame)
 
@@ -156,12 +158,22 @@ class OpenStreams:
         for work in some:
             work()
 
-    def note_sent(self, frame: Frame) -> None:
-        """A viewer was sent what just happened."""
-        if frame.applied_s:
-            delay_s = time.perf_counter() - frame.applied_s
-            for kind in frame.kinds:
-                self._deliveries.at(kind).observe(delay_s)
+    def note_sent(self, frame: Frame, events: Events) -> None:
+        """A viewer was sent what just happened. Metrics and traces hear of it in the next turn of
+        the loop, once for all who were sent the same."""
+        if not self._sent:
+            asyncio.get_running_loop().call_soon(self._count_sent, events)
+        self._sent.append(frame)
+
+    def _count_sent(self, events: Events) -> None:
+        sent, self._sent = self._sent, []
+        now_s = time.perf_counter()
+        for frame, same in groupby(sent):
+            count = len(list(same))
+            events.note_sent(frame.index, count)
+            if frame.applied_s:
+                for kind in frame.kinds:
+                    self._deliveries.at(kind).observe_many(now_s - frame.applied_s, count)
 
     def admit(self) -> None:
         """Raises Busy when one more is too many, or when the node is stopping."""
@@ -394,14 +406,10 @@ class _Stream:
         is_plain = self._error is None and not self._is_in_doubt
         while is_plain and queue and self._send_at_once and self._send_at_once(queue[0].data):
             self._silent_rounds = 0
-            self._note_sent(queue.pop(0))
+            self._streams.note_sent(queue.pop(0), self._events)
         if queue or not is_plain or self._has_overflowed:
             self._woken = None
             woken.set_result(None)
-
-    def _note_sent(self, frame: Frame) -> None:
-        self._streams.note_sent(frame)
-        self._events.note_sent(frame.index)
 
     async def _write(self, send: Send) -> None:
         """Ends when the client has fallen behind or may no longer watch. Nothing is sent while the
@@ -416,7 +424,7 @@ class _Stream:
                 self._is_sending, self._silent_rounds = True, 0
                 await send({"type": "http.response.body", "body": frame.data, "more_body": True})
                 self._is_sending = False
-                self._note_sent(frame)
+                self._streams.note_sent(frame, self._events)
             elif self._has_overflowed:
                 return
             else:
