@@ -17,7 +17,10 @@ REGULARS: Final = 64
 TONIGHT: Final = 5_000
 """Customers of one evening, who order more than once."""
 WARM_UP_ORDERS: Final = 15_000
-"""They fill the caches of a node, and name nine products of ten."""
+"""They fill a node's caches of orders and keys."""
+WARM_UP_ORDERS_PER_PRODUCT: Final = 6
+"""Until the rarest product has been ordered. A node reads each once after its start, and any batch
+that names one for the first time waits for that."""
 CONNECTIONS: Final = (64, 1)
 _ORDERS_PER_S_MAX: Final = 5_000
 """Requests that are made ready for a second of load; wrk would begin again after the last."""
@@ -42,6 +45,8 @@ class Compared:
     """One turn, in which so many accounts of the grown cluster took turns to order."""
 
     accounts: int
+    orders_before: int
+    """Of these accounts, since the nodes have started."""
     empty: Cost
     grown: Cost
 
@@ -91,16 +96,28 @@ class Customers:
 
 
 def compare(empty: Customers, cluster: Cluster, grown: Grown, duration_s: int) -> list[Compared]:
-    """A turn for each number of connections: with customers who have ordered before, few and many,
-    then with all accounts, of which nearly none has."""
-    turns = list[Compared]()
-    everybody = grown.size.accounts
-    empty.warm_up(min(everybody, WARM_UP_ORDERS))
-    for count in sorted({min(one, everybody) for one in (REGULARS, TONIGHT, everybody)}):
-        customers = Customers(cluster, grown, count)
+    """A turn while the nodes still read products for the first time. Then one for each number of
+    connections: with customers who have ordered before, few and many, and with all accounts, of
+    which nearly none has."""
+    size = grown.size
+    everybody = size.accounts
+
+    def turn(count: int, connections: int) -> Compared:
+        customers = crowds[count]
+        return Compared(
+            count, customers.orders, *_at_once((empty, customers), connections, duration_s)
+        )
+
+    counts = sorted({min(one, everybody) for one in (REGULARS, TONIGHT, everybody)})
+    crowds = {count: Customers(cluster, grown, count) for count in counts}
+    regulars = crowds[counts[0]]
+    for customers in (empty, regulars):
+        customers.warm_up(min(everybody, WARM_UP_ORDERS))
+    turns = [turn(counts[0], max(CONNECTIONS))]
+    regulars.warm_up(WARM_UP_ORDERS_PER_PRODUCT * size.bars * size.products_per_bar)
+    for count, customers in crowds.items():
         customers.warm_up(min(everybody, TONIGHT if count == TONIGHT else WARM_UP_ORDERS))
-        for connections in CONNECTIONS:
-            turns.append(Compared(count, *_at_once((empty, customers), connections, duration_s)))
+        turns += [turn(count, connections) for connections in CONNECTIONS]
     return turns
 
 
@@ -113,16 +130,16 @@ def _at_once(crowds: tuple[Customers, ...], connections: int, duration_s: int) -
 def table(turns: list[Compared]) -> str:
     """The turns, for people."""
     lines = [
-        "| accounts that order | connections | µs an order, empty | grown | times empty |"
-        f" {' | '.join(cpu.ROLES)} |",
-        "|---:" * 8 + "|",
+        "| accounts that order | their orders before | connections | µs an order, empty | grown |"
+        f" times empty | {' | '.join(cpu.ROLES)} |",
+        "|---:" * 9 + "|",
     ]
     for turn in turns:
         empty, grown = turn.empty, turn.grown
         more = (f"{grown.order_us[role] - empty.order_us[role]:+,.0f}" for role in cpu.ROLES)
         lines.append(
-            f"| {turn.accounts:,} | {grown.measured.connections} | {empty.total_us:,.0f}"
-            f" | {grown.total_us:,.0f} | {grown.total_us / empty.total_us:.2f}"
-            f" | {' | '.join(more)} |"
+            f"| {turn.accounts:,} | {turn.orders_before:,} | {grown.measured.connections}"
+            f" | {empty.total_us:,.0f} | {grown.total_us:,.0f}"
+            f" | {grown.total_us / empty.total_us:.2f} | {' | '.join(more)} |"
         )
     return "\n".join(lines)
