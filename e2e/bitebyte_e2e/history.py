@@ -113,6 +113,11 @@ class History:
     def unknown(self) -> list[Operation]:
         return [operation for operation in self.operations if operation.is_unknown]
 
+    def has_order_under_way(self) -> bool:
+        """Whether somebody waits for the answer to a first attempt."""
+        with self._lock:
+            return any(not operation.attempts for operation in self._operations)
+
     def confirmed_count(self) -> int:
         return len(self.confirmed)
 

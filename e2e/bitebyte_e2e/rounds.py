@@ -133,7 +133,9 @@ def _wait_confirmed(history: History, count: int) -> None:
     )
 
 
-def replay_some(cluster: Cluster, played: Evidence, chance: random.Random) -> list[str]:
+def replay_some(
+    cluster: Cluster, played: Evidence, chance: random.Random, count: int = REPLAYS
+) -> list[str]:
     """Repeats definite orders with their first key, each at a random node; those whose first
     answer came only after a retry before all others."""
     definite = played.history.confirmed + played.history.refused
@@ -141,7 +143,7 @@ def replay_some(cluster: Cluster, played: Evidence, chance: random.Random) -> li
     definite.sort(key=lambda operation: len(operation.attempts) == 1)
     broken: list[str] = []
     with Client("") as client:
-        for operation in definite[:REPLAYS]:
+        for operation in definite[:count]:
             client.token = operation.token
             answer = client.place_order(
                 played.bar.id,
@@ -154,11 +156,16 @@ def replay_some(cluster: Cluster, played: Evidence, chance: random.Random) -> li
 
 
 def broken_promises(
-    cluster: Cluster, played: Evidence, chance: random.Random, *, earlier_hashes: int = 10
+    cluster: Cluster,
+    played: Evidence,
+    chance: random.Random,
+    *,
+    earlier_hashes: int = 10,
+    replays: int = REPLAYS,
 ) -> list[str]:
     """Everything that must hold once the cluster is whole again. Beside the last state hash, so
     many earlier ones are compared, which a member that has just had a snapshot does not know."""
-    broken = replay_some(cluster, played, chance)
+    broken = replay_some(cluster, played, chance, replays)
     index = cluster.wait_settled()
     states = node_states(cluster, played.bar, token=played.merchant_token, at_least=index)
     definite = {operation.key for operation in played.history.confirmed + played.history.refused}

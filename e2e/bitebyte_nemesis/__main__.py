@@ -23,11 +23,13 @@ from bitebyte_nemesis.equipment import build_bad_hardware, check_machine
 from bitebyte_nemesis.planted import BUGS, plant
 from bitebyte_nemesis.play import Plan, Result
 from bitebyte_nemesis.sandbox import play_in_sandbox
-from bitebyte_nemesis.schedule import EPISODES, KINDS
+from bitebyte_nemesis.schedule import KINDS, POWER_CUTS
 
 _RELEASE: Final = 1
 _MIXED_EVERY: Final = 4
 """A round whose seed is a multiple of it begins with the release."""
+_TLS_EVERY: Final = 3
+"""In a round whose seed is one more than a multiple of it, members have certificates."""
 _SHOWN_MAX: Final = 10
 _SHOWN_CHARACTERS_MAX: Final = 2000
 
@@ -69,7 +71,7 @@ def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
     until_s = time.monotonic() + options.seconds
     played = 0
     for seed in itertools.count(options.seed):
-        episodes_left = options.episodes - played if options.episodes else EPISODES
+        episodes_left = options.episodes - played if options.episodes else sys.maxsize
         if played and (episodes_left <= 0 or time.monotonic() >= until_s):
             break
         is_due = options.mixed == "sometimes" and seed % _MIXED_EVERY == 0
@@ -82,12 +84,13 @@ def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
             bad_hardware=None if bad_hardware is None else str(bad_hardware),
             program=program,
             release=str(unpack_release(_RELEASE)) if is_due or options.mixed == "always" else None,
+            has_tls=seed % _TLS_EVERY == 1,
         )
-        print(f"== round with seed {seed}", flush=True)
+        print(f"== round with seed {seed}{', mutual TLS' if plan.has_tls else ''}", flush=True)
         Path(plan.folder).mkdir()
         yield (result := play_in_sandbox(plan))
         played += result.episodes
-        if result.broken or result.stuck:
+        if result.has_failed:
             _tell_failure(plan, result)
             break
         shutil.rmtree(plan.folder)
@@ -107,12 +110,24 @@ def _tell_failure(plan: Plan, result: Result) -> None:
 def _tell_totals(options: argparse.Namespace, results: list[Result]) -> None:
     faults = sum((Counter(result.faults) for result in results), Counter[str]())
     mixed = sum(result.is_mixed for result in results)
-    print(f"rounds: {len(results)}, {mixed} of them with the release")
+    with_tls = sum(result.has_tls for result in results)
+    print(f"rounds: {len(results)}, {mixed} of them with the release, {with_tls} with mutual TLS")
     print(f"episodes: {sum(result.episodes for result in results)}")
     print(f"faults: {faults.total()}:", ", ".join(f"{k} {faults[k]}" for k in options.kinds))
     print("left out:", ", ".join(kind for kind in KINDS if kind not in options.kinds) or "none")
     print(f"orders confirmed: {sum(result.orders_confirmed for result in results)}")
     print(f"operations on the last limes: {sum(one.operations_on_limes for one in results)}")
+    _tell_passed(options.seed, [result for result in results if not result.has_failed])
+
+
+def _tell_passed(first_seed: int, passed: list[Result]) -> None:
+    """For a count that several runs add up to: a round that was not judged is no part of it."""
+    cuts = sum(result.faults.get(kind, 0) for result in passed for kind in POWER_CUTS)
+    machines = sum(result.machines_cut for result in passed)
+    torn = sum((Counter(result.pages_torn) for result in passed), Counter[str]())
+    print(f"power cuts passed: {cuts}, in which {machines} machines lost power")
+    print(f"torn pages survived: {torn['tables']} of tables, {torn['WAL']} of WAL")
+    print(f"to go on: --seed {first_seed + len(passed)}")
 
 
 def main() -> int:
@@ -131,7 +146,7 @@ def main() -> int:
     finally:
         if results:
             _tell_totals(options, results)
-    has_failed = bool(results[-1].broken or results[-1].stuck)
+    has_failed = results[-1].has_failed
     print(f"{'FAILED' if has_failed else 'PASSED'} after {time.monotonic() - began_s:.0f} s")
     if not has_failed:
         shutil.rmtree(folder)

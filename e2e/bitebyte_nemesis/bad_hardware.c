@@ -1,5 +1,5 @@
-/* Preloaded into the processes of one member: their clocks are ahead, and their fsync is slow or
- * fails, as the file $NEMESIS_DIALS says at that moment (`Dials` in machine.py).
+/* Preloaded into the processes of one member: their clocks are ahead, and their fsync is slow,
+ * hangs or fails, as the file $NEMESIS_DIALS says at that moment (`Dials` in machine.py).
  *
  * libfaketime does not do: with its monotonic clock Python's timed waits never end, and its
  * processes share a semaphore that a killed one may hold. */
@@ -11,7 +11,9 @@
 #include <semaphore.h>
 #include <stdatomic.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/time.h>
 #include <time.h>
@@ -23,6 +25,7 @@
 
 static struct dials {
     _Atomic int64_t wall_ahead_ns, monotonic_ahead_ns, fsync_delay_us, fsync_fails;
+    _Atomic int64_t fsync_stalls, fsyncs_stalled;
 } at_rest, *dials = &at_rest;
 
 __attribute__((constructor)) static void begin(void) {
@@ -75,13 +78,28 @@ int pthread_cond_timedwait(pthread_cond_t *cond, pthread_mutex_t *mutex,
     return REAL(pthread_cond_timedwait)(cond, mutex, &real);
 }
 
+/* `fsync_stalls` 1: for PostgreSQL's tables; 2: for every file. */
+static int stalls(int fd) {
+    if (dials->fsync_stalls != 1) return dials->fsync_stalls;
+    char link[32], path[512] = {0};
+    snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
+    return readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/base/");
+}
+
+/* A hint that promises nothing, and would leave little to tear. */
+int sync_file_range(int fd, off64_t from, off64_t length, unsigned flags) {
+    return stalls(fd) ? 0 : REAL(sync_file_range)(fd, from, length, flags);
+}
+
 /* A failure happens once. The next fsync succeeds, as on Linux, where that proves nothing. */
-static int fails(void) {
+static int fails(int fd) {
+    if (stalls(fd)) dials->fsyncs_stalled++;
+    while (stalls(fd)) usleep(100000);
     if (dials->fsync_delay_us) usleep(dials->fsync_delay_us);
     if (!atomic_exchange(&dials->fsync_fails, 0)) return 0;
     errno = EIO;
     return 1;
 }
 
-int fsync(int fd) { return fails() ? -1 : REAL(fsync)(fd); }
-int fdatasync(int fd) { return fails() ? -1 : REAL(fdatasync)(fd); }
+int fsync(int fd) { return fails(fd) ? -1 : REAL(fsync)(fd); }
+int fdatasync(int fd) { return fails(fd) ? -1 : REAL(fdatasync)(fd); }

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_cluster.commands import ClusterError, run
-from bitebyte_nemesis.schedule import KINDS
+from bitebyte_nemesis.schedule import KINDS, POWER_CUTS
 
 _DEVICES: Final = ("/dev/net/tun", "/dev/loop-control")
 _PACKAGES: Final = {"ip": "iproute2", "mkfs.ext4": "e2fsprogs", "unshare": "util-linux"}
@@ -28,7 +28,7 @@ def check_machine() -> None:
 def build_bad_hardware(kinds: Collection[str], folder: Path) -> Path | None:
     """The library of bad_hardware.c in `folder`, if one of these kinds needs it. Raises
     ClusterError."""
-    needing = [kind for kind in kinds if KINDS[kind].family in ("clock", "fsync")]
+    needing = [k for k in kinds if KINDS[k].family in ("clock", "fsync") or k in POWER_CUTS]
     if not needing:
         return None
     if not shutil.which("cc"):

@@ -8,6 +8,7 @@ import contextlib
 import random
 import signal
 import time
+from collections import Counter
 from collections.abc import Callable, Generator, Iterator, Mapping
 from dataclasses import replace
 from typing import Final
@@ -16,6 +17,7 @@ from bitebyte_nemesis import member_changes
 from bitebyte_nemesis.machine import send
 from bitebyte_nemesis.network import CUSTOMERS_HOST, Rule
 from bitebyte_nemesis.stage import Stage
+from bitebyte_nemesis.torn_writes import draw_tear, flushes_stalled, let_some_arrive, read_cached
 
 Injection = Callable[[Stage, list[str], random.Random], Iterator[str]]
 
@@ -124,18 +126,30 @@ def lost_answers(stage: Stage, names: list[str], _: random.Random) -> Iterator[s
         yield ""
 
 
-def power_cut(stage: Stage, names: list[str], _: random.Random) -> Iterator[str]:
-    """The cable goes first: a machine without power tells nobody that its connections end."""
+def power_cut(stage: Stage, names: list[str], chance: random.Random) -> Iterator[str]:
+    """The cable goes before the processes: a machine without power tells nobody that its
+    connections end."""
     machines = [stage.machines[name] for name in names]
     silence = Rule(stage.hosts(names), stage.hosts(stage.machines) | {CUSTOMERS_HOST})
-    with stage.held_down(names), stage.network.disturbed(*_both_ways(silence)):
-        for machine in machines:
-            machine.volume.fail()
-        for machine in machines:
-            machine.switch_off()
-        for machine in machines:
+    tear, torn = draw_tear(chance), Counter[str]()
+    with stage.held_down(names), contextlib.ExitStack() as cable:
+        with flushes_stalled(machines) if tear else contextlib.nullcontext():
+            cable.enter_context(stage.network.disturbed(*_both_ways(silence)))
+            cached = [read_cached(one.volume.folder) if tear else {} for one in machines]
+            for machine in machines:
+                machine.volume.fail()
+            for machine in machines:
+                machine.switch_off()
+        for machine, files in zip(machines, cached, strict=True):
             machine.volume.remount()
-        yield ""
+            if tear:
+                torn += let_some_arrive(files, tear, chance)
+                machine.volume.sync()
+        stage.machines_cut += len(machines)
+        stage.pages_torn += torn
+        yield (
+            f"{tear}; torn pages: {torn['tables']} of tables, {torn['WAL']} of WAL" if tear else ""
+        )
 
 
 def failing_disk(stage: Stage, names: list[str], _: random.Random) -> Iterator[str]:

@@ -1,5 +1,6 @@
 """The verdict on a round: the promises that it broke, each as a sentence."""
 
+import math
 import random
 import re
 from typing import Final
@@ -9,8 +10,9 @@ import httpx
 from bitebyte_e2e import checks, operators
 from bitebyte_e2e.client import UnexpectedAnswer
 from bitebyte_e2e.observe import node_state
-from bitebyte_e2e.rounds import Evidence, broken_promises
+from bitebyte_e2e.rounds import REPLAYS, Evidence, broken_promises
 from bitebyte_nemesis.last_limes import LastLimes
+from bitebyte_nemesis.schedule import EPISODES
 from bitebyte_nemesis.stage import Stage
 from bitebyte_simulation.history import write_history
 from bitebyte_simulation.linearizability import Verdict, check_history
@@ -21,16 +23,21 @@ _OWN_BUG: Final = re.compile(
 _DAMAGE: Final = re.compile(r"node\.damaged|node\.stopped_by_damage|DamagedDatabase")
 
 
-def judge_whole(stage: Stage, played: Evidence, limes: LastLimes, seed: int) -> list[str]:
+def judge_whole(
+    stage: Stage, played: Evidence, limes: LastLimes, seed: int, episodes: int
+) -> list[str]:
     """Of a cluster that has recovered: everything, at every member. Raises WaitExpired if they do
     not keep still for long enough."""
     cluster = stage.cluster
+    replays = REPLAYS * math.ceil(max(episodes, 1) / EPISODES)
 
     def compare() -> tuple[list[str]] | None:
         """An election on a busy machine makes members answer 503. What is broken stays so."""
         try:
             leader = cluster.wait_leader()
-            broken = broken_promises(cluster, played, random.Random(seed), earlier_hashes=0)
+            broken = broken_promises(
+                cluster, played, random.Random(seed), earlier_hashes=0, replays=replays
+            )
         except (AssertionError, httpx.TransportError) as problem:
             stage.say(f"the members are not compared yet: {problem!r}")
             return None

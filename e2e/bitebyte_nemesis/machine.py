@@ -6,9 +6,12 @@ import dataclasses
 import mmap
 import os
 import signal
+import time
+from datetime import UTC, datetime
 from pathlib import Path
 from typing import Final
 
+from bitebyte.home.certificates import Authority, ensure_certificates, write_authority
 from bitebyte_e2e.node_process import NodeSpec
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_nemesis.network import Network
@@ -22,7 +25,10 @@ class Dials(ctypes.Structure):
 
     _fields_ = tuple(
         (name, ctypes.c_int64)
-        for name in ("wall_ahead_ns", "monotonic_ahead_ns", "fsync_delay_us", "fsync_fails")
+        for name in (
+            *("wall_ahead_ns", "monotonic_ahead_ns"),
+            *("fsync_delay_us", "fsync_fails", "fsync_stalls", "fsyncs_stalled"),
+        )
     )
 
 
@@ -35,10 +41,16 @@ def make_dials(file: Path) -> Dials:
 
 
 class Machine:
-    """Made for `spec`, in `folder`. Without the library `bad_hardware`, `dials` do nothing."""
+    """Made for `spec`, in `folder`. Without the library `bad_hardware`, `dials` do nothing.
+    With an `authority` the member has a certificate of it, and asks its peers for theirs."""
 
     def __init__(
-        self, spec: NodeSpec, folder: Path, network: Network, bad_hardware: Path | None
+        self,
+        spec: NodeSpec,
+        folder: Path,
+        network: Network,
+        bad_hardware: Path | None,
+        authority: Authority | None,
     ) -> None:
         folder.mkdir()
         self._namespace = folder / "network"
@@ -48,6 +60,8 @@ class Machine:
         launcher = ("nsenter", f"--net={self._namespace}")
         if bad_hardware is not None:
             launcher += ("env", f"LD_PRELOAD={bad_hardware}", f"NEMESIS_DIALS={dials}")
+        if authority is not None:
+            launcher += ("env", *_peer_certificates(folder, spec.name, authority))
         self.host = network.add_host(self._namespace)
         self.spec = dataclasses.replace(
             spec, host=self.host, data_dir=self.volume.folder / "data", launcher=launcher
@@ -78,6 +92,26 @@ class Machine:
             return not self.processes()
 
         wait_until(is_off, what=f"nothing runs on {self.spec.name}", timeout_s=_ENDING_S_MAX)
+
+
+def _peer_certificates(folder: Path, name: str, authority: Authority) -> tuple[str, ...]:
+    """As variables of the environment. The files lie beside the volume, as a Secret does."""
+    write_authority(folder, authority)
+    files = ensure_certificates(folder, name, datetime.fromtimestamp(time.time(), UTC))
+    return (
+        f"BITEBYTE_PEER_CA_FILE={files.ca}",
+        f"BITEBYTE_PEER_CERTIFICATE_FILE={files.certificate}",
+        f"BITEBYTE_PEER_KEY_FILE={files.key}",
+    )
+
+
+def reap_databases() -> None:
+    """Those that outlived their node are children of the sandbox's first process. Each cut leaves
+    dozens, which everybody who searches /proc has to read."""
+    for name in Path("/proc").glob("[0-9]*/comm"):
+        with contextlib.suppress(OSError):  # it is gone, or its parent lives
+            if name.read_text() == "postgres\n":
+                os.waitpid(int(name.parent.name), os.WNOHANG)
 
 
 def send(pid: int, number: signal.Signals) -> None:

@@ -3,7 +3,7 @@ delay or double it. So the kernel's own TCP meets the faults, with its timeouts 
 connections, also on a kernel that has neither netem nor a firewall.
 
 Each end is a TUN device in a network namespace of its own. Addresses are loopback ones, on which
-members speak without certificates; none of these namespaces has a way out.
+members need no certificates; none of these namespaces has a way out.
 """
 
 import contextlib

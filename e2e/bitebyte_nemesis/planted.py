@@ -14,6 +14,8 @@ class Bug(NamedTuple):
     file: str
     sound: str
     planted: str
+    unguarded_by: "Bug | None" = None
+    """A second edit, where the program would refuse to run with the first."""
 
 
 BUGS: Final[Mapping[str, Bug]] = {
@@ -30,6 +32,12 @@ BUGS: Final[Mapping[str, Bug]] = {
         "IDEMPOTENCY_WINDOW_MS: Final = 24 * 3600 * 1000",
         "IDEMPOTENCY_WINDOW_MS: Final = 1000",
     ),
+    "trusts-whole-pages": Bug(
+        "repository/postgres_settings.py",
+        '"full_page_writes": "on"',
+        '"full_page_writes": "off"',
+        unguarded_by=Bug("repository/database.py", '"full_page_writes": "set', '"fsync": "set'),
+    ),
 }
 
 
@@ -37,7 +45,8 @@ def plant(bug: Bug, folder: Path) -> Path:
     """Copies the program into `folder`, with the bug; that folder, for `NodeProcess.program`."""
     package = folder / "app" / "bitebyte"
     shutil.copytree(REPOSITORY / "app" / "bitebyte", package)
-    source = (package / bug.file).read_text()
-    assert source.count(bug.sound) == 1, f"{bug.file} has changed: change the bug with it"
-    (package / bug.file).write_text(source.replace(bug.sound, bug.planted))
+    for edit in filter(None, (bug, bug.unguarded_by)):
+        source = (package / edit.file).read_text()
+        assert source.count(edit.sound) == 1, f"{edit.file} has changed: change the bug with it"
+        (package / edit.file).write_text(source.replace(edit.sound, edit.planted))
     return folder

@@ -18,7 +18,7 @@ from bitebyte_nemesis.faults import INJECTIONS
 from bitebyte_nemesis.judge import judge_remains, judge_story, judge_whole
 from bitebyte_nemesis.last_limes import REQUEST_S_MAX, THINK_S_MAX, LastLimes
 from bitebyte_nemesis.network import Network
-from bitebyte_nemesis.schedule import KINDS, Episode, choose_victims, draw_episodes
+from bitebyte_nemesis.schedule import KINDS, POWER_CUTS, Episode, choose_victims, draw_episodes
 from bitebyte_nemesis.stage import RECOVERY_S_MAX, Stage
 from bitebyte_simulation.history import Outcome
 
@@ -44,14 +44,19 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True):
     """Sources to run in place of those that are checked out."""
     release: str | None
     """Sources that the cluster is founded with. One member is upgraded before the first fault."""
+    has_tls: bool
+    """Between the members."""
 
 
 class Result(msgspec.Struct, kw_only=True):
     """What a round did and found."""
 
     is_mixed: bool
+    has_tls: bool
     episodes: int = 0
     faults: dict[str, int] = {}
+    machines_cut: int = 0
+    pages_torn: dict[str, int] = {}
     orders_confirmed: int = 0
     operations_on_limes: int = 0
     """With a definite answer."""
@@ -59,6 +64,10 @@ class Result(msgspec.Struct, kw_only=True):
     """Promises of safety."""
     stuck: str = ""
     """What did not happen in time once the faults were over."""
+
+    @property
+    def has_failed(self) -> bool:
+        return bool(self.broken or self.stuck)
 
 
 def play(plan: Plan, scratch: Path) -> Result:
@@ -74,6 +83,7 @@ def play(plan: Plan, scratch: Path) -> Result:
             bad_hardware=None if plan.bad_hardware is None else Path(plan.bad_hardware),
             program=program,
             founders_program=program if plan.release is None else Path(plan.release),
+            has_tls=plan.has_tls,
         )
         try:
             return _play_on(stage, plan, until_s)
@@ -85,7 +95,7 @@ def play(plan: Plan, scratch: Path) -> Result:
 def _play_on(stage: Stage, plan: Plan, until_s: float) -> Result:
     evidence, limes = _open_bars(stage, plan)
     workload, counts = evidence.workload, Counter[str]()
-    result = Result(is_mixed=plan.release is not None)
+    result = Result(is_mixed=plan.release is not None, has_tls=plan.has_tls)
     limes.start()
     with workload:
         try:
@@ -94,7 +104,7 @@ def _play_on(stage: Stage, plan: Plan, until_s: float) -> Result:
                 if result.episodes and time.monotonic() > until_s:
                     break
                 result.episodes += 1
-                _play_episode(stage, episode, counts)
+                _play_episode(stage, workload, episode, counts)
                 _wait_for_orders(stage, workload)
                 if episode.waits_for_all:
                     stage.wait_all_ready()
@@ -106,13 +116,14 @@ def _play_on(stage: Stage, plan: Plan, until_s: float) -> Result:
             limes.stop()
     if not result.stuck:
         try:
-            result.broken = judge_whole(stage, evidence, limes, plan.seed)
+            result.broken = judge_whole(stage, evidence, limes, plan.seed, result.episodes)
         except WaitExpired as problem:
             result.stuck = str(problem)
     if result.stuck:
         result.broken = judge_remains(stage, evidence, limes)
     result.broken = list(dict.fromkeys(result.broken + judge_story(stage, evidence, limes)))
     result.faults = dict(counts)
+    result.machines_cut, result.pages_torn = stage.machines_cut, dict(stage.pages_torn)
     result.orders_confirmed = workload.history.confirmed_count()
     result.operations_on_limes = sum(one.outcome in _DEFINITE for one in limes.operations)
     return result
@@ -145,7 +156,7 @@ def _zone_at_noon() -> str:
     return f"Etc/GMT{time.gmtime().tm_hour - 12:+}"
 
 
-def _play_episode(stage: Stage, episode: Episode, counts: Counter[str]) -> None:
+def _play_episode(stage: Stage, workload: Workload, episode: Episode, counts: Counter[str]) -> None:
     if any(KINDS[fault.kind].is_alone for fault in episode.faults):
         stage.wait_all_ready()
     over_s = max(fault.begin_s + fault.hold_s for fault in episode.faults)
@@ -163,6 +174,8 @@ def _play_episode(stage: Stage, episode: Episode, counts: Counter[str]) -> None:
             continue
         chance, leader = random.Random(fault.seed), stage.leader()
         names = choose_victims(fault.victims, stage.cluster.nodes, leader, chance)
+        if fault.kind in POWER_CUTS:
+            stage.wait_until(workload.history.has_order_under_way, what="somebody orders")
         under_way[fault.kind] = INJECTIONS[fault.kind](stage, names, chance)
         chosen = next(under_way[fault.kind])
         counts[fault.kind] += 1

@@ -2,11 +2,15 @@
 
 import random
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Final, Literal
 
 EPISODES: Final = 10
 """Of a round: about two minutes, so that a failure is soon played again."""
+BLACKOUTS: Final = 50
+"""The same where all that happens is `power-cut-all`: to found and judge a cluster costs as much as
+several of them."""
+POWER_CUTS: Final = ("power-cut", "power-cut-all")
 BEGIN_S_MAX: Final = 2.0
 HOLD_S_MIN: Final = 0.2
 HOLD_S_MAX: Final = 6.0
@@ -83,9 +87,17 @@ class Episode:
 
 
 def draw_episodes(seed: int, kinds: Collection[str]) -> tuple[Episode, ...]:
-    """The `EPISODES` of a round, of these kinds only."""
+    """Those of a round, of these kinds only."""
     chance = random.Random(f"episodes-{seed}")
+    if set(kinds) == {"power-cut-all"}:
+        return tuple(_hurried(_episode(chance, sorted(kinds))) for _ in range(BLACKOUTS))
     return tuple(_episode(chance, sorted(kinds)) for _ in range(EPISODES))
+
+
+def _hurried(episode: Episode) -> Episode:
+    """While no machine has power nothing happens, and there is no other fault to meet."""
+    [cut] = episode.faults
+    return replace(episode, faults=(replace(cut, begin_s=cut.begin_s / 4, hold_s=0.0),))
 
 
 def _episode(chance: random.Random, kinds: list[str]) -> Episode:

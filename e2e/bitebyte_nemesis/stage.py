@@ -9,10 +9,11 @@ from typing import Final, TypeVar
 
 import httpx
 
+from bitebyte.home.certificates import draw_authority
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.node_process import NodeSpec
 from bitebyte_e2e.waiting import pause, wait_until
-from bitebyte_nemesis.machine import Machine
+from bitebyte_nemesis.machine import Machine, reap_databases
 from bitebyte_nemesis.network import Network
 
 T = TypeVar("T")
@@ -40,6 +41,7 @@ class Stage:
         bad_hardware: Path | None,
         program: Path | None,
         founders_program: Path | None,
+        has_tls: bool,
     ) -> None:
         self.network = network
         self.program = program
@@ -53,14 +55,20 @@ class Stage:
         """Done at every tick."""
         self.surprises: dict[str, str] = {}
         """Of each member, the first time that it ended without such a reason."""
+        self.machines_cut = 0
+        """How often one has lost power."""
+        self.pages_torn = Counter[str]()
         self._excused_pids: set[int] = set()
         self._held_down = Counter[str]()
         self._stopped: set[str] = set()
         self._began_s = time.monotonic()
         self._http = httpx.Client(timeout=_GLANCE_S_MAX)
+        authority = draw_authority() if has_tls else None
 
         def place(spec: NodeSpec) -> NodeSpec:
-            self.machines[spec.name] = Machine(spec, scratch / spec.name, network, bad_hardware)
+            self.machines[spec.name] = Machine(
+                spec, scratch / spec.name, network, bad_hardware, authority
+            )
             return self.machines[spec.name].spec
 
         arguments = ("--log-entries-kept", str(_LOG_ENTRIES_KEPT))
@@ -126,6 +134,7 @@ class Stage:
         nodes = self.cluster.nodes
         self._excused_pids |= {nodes[name].pid for name in self.may_end & nodes.keys()}
         self.may_end.clear()
+        reap_databases()
         self.say("healed")
 
     def tick(self) -> None:

@@ -39,8 +39,10 @@ def volumes() -> list[str]:
 def test_the_bar_keeps_its_promises_beside_the_release() -> None:
     done = make("make nemesis SECONDS=1200", "SEED=1", "EPISODES=3", "MIXED=always")
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "rounds: 1, 1 of them with the release\nepisodes: 3\n" in done.stdout
+    assert "rounds: 1, 1 of them with the release, 1 with mutual TLS\nepisodes: 3\n" in done.stdout
     assert "power-cut-all 1," in done.stdout
+    assert "power cuts passed: 1, in which 3 machines lost power\n" in done.stdout
+    assert "to go on: --seed 2\n" in done.stdout
 
 
 def test_power_cuts_find_a_member_that_acknowledges_too_early() -> None:
@@ -52,6 +54,7 @@ def test_power_cuts_find_a_member_that_acknowledges_too_early() -> None:
             break
     assert done.returncode == MAKE_FAILED
     assert "BROKEN: " in done.stdout, done.stdout + done.stderr
+    assert "power cuts passed: 0," in done.stdout
 
 
 @pytest.mark.parametrize("name", BUGS)

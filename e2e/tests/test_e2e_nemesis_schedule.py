@@ -36,6 +36,11 @@ def test_with_one_kind_episodes_count_its_faults() -> None:
         assert [(f.kind, f.victims) for f in episode.faults] == [("power-cut-all", "all")]
 
 
+def test_power_comes_back_at_once_only_where_all_cuts_are_of_all_machines() -> None:
+    assert {one.faults[0].hold_s for one in draw_episodes(1, ["power-cut-all"])} == {0}
+    assert all(fault.hold_s > 0 for episode in EPISODES for fault in episode.faults)
+
+
 def test_victims_are_who_their_word_says() -> None:
     chance = random.Random(1)
     assert choose_victims("leader", "abcde", "c", chance) == ["c"]
