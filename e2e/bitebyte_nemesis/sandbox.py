@@ -20,7 +20,7 @@ _UNSHARE: Final = (
     *("unshare", "--pid", "--mount", "--net", "--ipc", "--mount-proc", "--fork", "--kill-child"),
 )
 _ROUND_S_MAX: Final = 3600.0
-"""For what hangs: thirty times the usual."""
+"""For what hangs: ten times what the longest round takes, that of fifty power cuts."""
 _SWITCH_INTERVAL_S: Final = 0.0005
 """The thread that passes packets on must not wait for those of the customers."""
 _SCRATCH: Final = Path("/run")
