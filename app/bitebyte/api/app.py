@@ -1,5 +1,6 @@
 """All HTTP of one node in one ASGI callable."""
 
+import asyncio
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -137,19 +138,22 @@ def create_app(
     return App(edge, hot_orders, hot_reads, streams, services)
 
 
-@cache
 def _encoded_document() -> bytes:
-    """The same for every app of a process; building it takes most of a second."""
     return msgspec.json.encode(openapi_document())
 
 
 def _build_served_api(node: Node) -> FastAPI:
     api = build_api()
     add_exception_handlers(api)
-    document = _encoded_document()
+
+    @cache
+    def building() -> asyncio.Task[bytes]:
+        # It takes half a second: too long for the loop, and for a start that somebody waits for.
+        return asyncio.create_task(asyncio.to_thread(_encoded_document))
 
     async def openapi(request: Request) -> Response:
         del request
+        document = await asyncio.shield(building())
         return Response(
             document, media_type="application/json", headers={"Cache-Control": "no-cache"}
         )

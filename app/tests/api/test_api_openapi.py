@@ -1,14 +1,19 @@
 """The OpenAPI document is the truth: the one on disk is the current one, and answers obey it."""
 
+import asyncio
 import json
+import threading
 from pathlib import Path
 from typing import Any
 
+import httpx
 import pytest
 from api_scene import BarScene, Http, new_number, order
 from fastapi.routing import APIRoute
+from member_waiting import until
 from pydantic import TypeAdapter
 
+from bitebyte.api import app
 from bitebyte.api.http.edge import LIST_PARAMETERS
 from bitebyte.api.http.errors import PROBLEMS
 from bitebyte.api.openapi import build_api, openapi_document
@@ -21,6 +26,27 @@ REPOSITORY = Path(__file__).parents[3]
 async def test_the_document_that_the_client_is_generated_from_is_current() -> None:
     kept = json.loads((REPOSITORY / "web" / "openapi.json").read_text(encoding="utf-8"))
     assert kept == json.loads(json.dumps(openapi_document())), "routes changed: run `make client`"
+
+
+async def test_a_node_builds_it_for_the_first_who_asks_and_answers_others_meanwhile(
+    base_url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    may_end, begun = threading.Event(), []
+
+    def slowly() -> dict[str, Any]:
+        begun.append(True)
+        assert may_end.wait(20)
+        return openapi_document()
+
+    monkeypatch.setattr(app, "openapi_document", slowly)
+    async with httpx.AsyncClient(base_url=base_url, timeout=30) as client:
+        asked = asyncio.gather(*(client.get("/api/v1/openapi.json") for _ in range(2)))
+        await until(lambda: bool(begun), "it is being built")
+        assert (await client.get("/livez")).status_code == 200
+        may_end.set()
+        first, second = await asked
+    assert first.json() == second.json() == json.loads(json.dumps(openapi_document()))
+    assert len(begun) == 1
 
 
 async def test_every_operation_is_named_tagged_and_explained() -> None:
