@@ -75,6 +75,7 @@ class SiteTls:
         """For accepting."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         context.minimum_version = ssl.TLSVersion.TLSv1_2
+        context.set_ciphers("ECDHE+AESGCM:ECDHE+CHACHA20")  # of 1.2; Python's own include CBC
         context.set_alpn_protocols(["http/1.1"])
         try:
             # Without a passphrase at hand OpenSSL would ask for one in the terminal, and wait.

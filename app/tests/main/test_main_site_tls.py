@@ -142,6 +142,13 @@ async def test_tls_is_1_2_at_least(site: SecureSite) -> None:
         await site.shown(site.trusting(ssl.TLSVersion.TLSv1_1))
 
 
+async def test_tls_1_2_takes_no_cipher_without_authentication(site: SecureSite) -> None:
+    context = site.trusting(ssl.TLSVersion.TLSv1_2)
+    context.set_ciphers("ALL:!AESGCM:!CHACHA20")
+    with pytest.raises((ssl.SSLError, ConnectionError)):
+        await site.shown(context)
+
+
 async def test_who_says_nothing_keeps_nobody_out(
     site: SecureSite, monkeypatch: pytest.MonkeyPatch
 ) -> None:
