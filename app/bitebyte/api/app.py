@@ -114,7 +114,12 @@ def create_app(
     rates = RateLimits(settings.rate_limit_percent)
     api.state.bitebyte = AppState(services, settings, streams, cluster_id, rates)
     hot_reads = HotReads(api, api.state.bitebyte)
-    hot_orders = HotOrders(services=services, settings=settings, cluster_id=cluster_id)
+    hot_orders = HotOrders(
+        services=services,
+        settings=settings,
+        cluster_id=cluster_id,
+        refusals=api.state.bitebyte.refusals,
+    )
     site = Site(load_site(site_dir))
 
     async def dispatch(scope: Scope, receive: Receive, send: Send) -> None:

@@ -19,6 +19,7 @@ from bitebyte.api.http.errors import problem_of_node_error
 from bitebyte.api.http.headers import Header
 from bitebyte.api.http.idempotency import IDEMPOTENCY_KEY
 from bitebyte.api.http.problems import FORESEEN, problem_of_foreseen
+from bitebyte.api.http.refusal_log import RefusalLog, is_suspect
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.api.routes.orders import TOTAL_PATTERN, order_answer
 from bitebyte.domain.kernel.ids import is_id
@@ -89,7 +90,10 @@ class Recognised(msgspec.Struct, gc=False):
 class HotOrders:
     """Recognises ordinary orders and answers them; who asks sends the rest the long way."""
 
-    def __init__(self, *, services: Services, settings: ApiSettings, cluster_id: int) -> None:
+    def __init__(
+        self, *, services: Services, settings: ApiSettings, cluster_id: int, refusals: RefusalLog
+    ) -> None:
+        self._refusals = refusals
         self._services = services
         self._is_secure = settings.cookie_secure
         self._cookie_name = session_cookie_name(is_secure=settings.cookie_secure)
@@ -162,6 +166,14 @@ class HotOrders:
                 total_minor_max=recognised.total_minor_max,
             )
         except FORESEEN as error:
+            if isinstance(error, Denied) and is_suspect(error.code, has_token=True):
+                caller = sessions.authenticate_at_once(token)
+                self._refusals.note(
+                    error.code,
+                    operation="place_order",
+                    account_id=None if caller is None else caller.account_id,
+                    request_id=request_id,
+                )
             return answer_of(problem_of_foreseen(error, request_id))
         body = msgspec.json.encode(order_answer(placed.value, is_staff=False))
         return 201, self._headers(placed, len(body), has_cookie=recognised.has_cookie), body

@@ -5,9 +5,11 @@ import json
 from typing import Any
 
 import pytest
-from api_scene import BarScene, Http, new_number, open_bar, order, sign_up
+import structlog
+from api_scene import BarScene, Http, new_number, open_bar, order, set_up_table, sign_up, sit_down
 
 from bitebyte.api.hot_orders import HotOrders, decode_lines
+from bitebyte.api.http.refusal_log import RefusalLog
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.main import OpenMember
 from bitebyte.repository.errors import DatabaseUnavailable
@@ -206,6 +208,7 @@ async def test_an_ordinary_order_does_not_go_the_long_way(
         ),
         settings=ApiSettings(cookie_secure=False),
         cluster_id=1,
+        refusals=RefusalLog(),
     )
     body = json.dumps(
         {"lines": [{"product_id": scene.bar.martini, "quantity": 1, "note": "dry"}]}
@@ -227,6 +230,24 @@ async def test_an_ordinary_order_does_not_go_the_long_way(
         assert recognised is not None, "went the long way"
         status, _, _ = await hot_orders.answer(recognised, lines, "r")
         assert status == 201
+
+
+@BOTH_WAYS
+async def test_an_order_of_a_guest_at_another_bar_is_logged(
+    query: str, scene: BarScene, http: Http
+) -> None:
+    table = await set_up_table(scene.merchant, scene.bar.slug)
+    guest = await sit_down(http, scene.bar.slug, table)
+    with structlog.testing.capture_logs() as lines:
+        refused = await guest.post(
+            f"/bars/{scene.other_bar.slug}/orders{query}",
+            {"lines": [{"product_id": scene.other_bar.martini, "quantity": 1}]},
+            headers={"Idempotency-Key": "elsewhere"},
+            status=403,
+        )
+    (line,) = [line for line in lines if line["event"] == "request.refused"]
+    assert (line["code"], line["operation"]) == ("guest_elsewhere", "place_order")
+    assert (line["account_id"], line["request_id"]) == (guest.account["id"], refused["request_id"])
 
 
 @BOTH_WAYS
