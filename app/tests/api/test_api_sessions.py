@@ -7,7 +7,16 @@ from contextlib import asynccontextmanager
 import httpx
 import pyotp
 import pytest
-from api_scene import PASSWORD, BarScene, Http, device, new_address, new_number, sign_up
+from api_scene import (
+    PASSWORD,
+    BarScene,
+    Http,
+    device,
+    new_address,
+    new_number,
+    set_up_table,
+    sign_up,
+)
 
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.people.accounts import Account
@@ -144,6 +153,28 @@ async def _sign_in(
     body = {"email": email, "password": password, "code": code}
     answer = await client.post("/api/v1/session", json=body, headers=OWN)
     return "ok" if answer.status_code == 201 else answer.json()["code"]
+
+
+@pytest.mark.parametrize("way", ["password", "table"])
+@pytest.mark.parametrize("said", ["Sec-Fetch-Site", "Origin", "nothing"])
+async def test_a_new_session_ends_the_one_that_a_browser_had_and_none_of_a_program(
+    way: str, said: str, base_url: str, http: Http, scene: BarScene
+) -> None:
+    elsewhere = await sign_up(http, "customer")
+    path, body = "/session", {"email": elsewhere.account["email"], "password": PASSWORD}
+    if way == "table":
+        table = await set_up_table(scene.merchant, scene.bar.slug)
+        path = f"/bars/{scene.bar.slug}/tables/{table['id']}/guests"
+        body = {"code": table["code"], "display_name": "Ada"}
+    headers = {"Sec-Fetch-Site": OWN, "Origin": {"Origin": base_url}, "nothing": {}}[said]
+    async with _browser(base_url, elsewhere.account["email"]) as client:
+        before = Http(http.client, client.cookies["bitebyte_session"])
+        assert await _sign_in(client, elsewhere.account["email"], "wrong") == "invalid_credentials"
+        await before.get("/me")
+        await Http(client).post(path, body, headers=headers)
+        await Http(client).get("/me")
+    assert (await before.send("GET", "/me")).status_code == (200 if said == "nothing" else 401)
+    await elsewhere.get("/me")
 
 
 async def _close_to_strangers(base_url: str, email: str, address: str) -> None:

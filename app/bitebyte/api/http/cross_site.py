@@ -33,6 +33,11 @@ def refuse_cross_site(headers: Iterable[tuple[bytes, bytes]]) -> None:
         )
 
 
+def is_from_browser(headers: Iterable[tuple[bytes, bytes]]) -> bool:
+    """Whether an unsafe request says where it comes from, as those of browsers do."""
+    return any(name in {b"sec-fetch-site", b"origin"} for name, _ in headers)
+
+
 def has_session_cookie(cookie_header: bytes) -> bool:
     """Whether the header might carry a session."""
     return any(name.encode("ascii") in cookie_header for name in SESSION_COOKIES)

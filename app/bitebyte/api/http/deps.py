@@ -12,9 +12,9 @@ from bitebyte.api.http.answers import INDEX_HEADER
 from bitebyte.api.http.body_room import BodyRoom
 from bitebyte.api.http.codings import PublicBodies
 from bitebyte.api.http.cookies import (
-    INDEX_COOKIE,
     SECURE_SESSION_COOKIE,
     cookie_value,
+    index_cookie_value,
     index_of_cookie,
     parse_index,
     session_cookie_name,
@@ -90,6 +90,11 @@ def token_of(request: Request) -> str | None:
     if authorization is not None:
         scheme, _, token = authorization.partition(" ")
         return token.strip() if scheme.lower() == "bearer" else ""
+    return cookie_token_of(request)
+
+
+def cookie_token_of(request: Request) -> str | None:
+    """The session token in the request's cookie."""
     name = session_cookie_name(is_secure=app_state(request).settings.cookie_secure)
     return cookie_value(request.headers.get("cookie", ""), name)
 
@@ -141,8 +146,8 @@ async def _min_index(
         if index is None:
             raise Denied("min_index_invalid", f"{MIN_INDEX_HEADER} must be a log index.")
         return index
-    value = cookie_value(request.headers.get("cookie", ""), INDEX_COOKIE)
-    return 0 if value is None else index_of_cookie(value, app_state(request).cluster_id)
+    value = index_cookie_value(request.headers.get("cookie", ""))
+    return index_of_cookie(value, app_state(request).cluster_id)
 
 
 ConsistencyParameter = Annotated[

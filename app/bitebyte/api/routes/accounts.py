@@ -8,12 +8,15 @@ from typing_extensions import TypedDict
 
 from bitebyte.api.http.answers import JsonAnswer
 from bitebyte.api.http.cookies import device_cookie, devices_of, session_cookie
+from bitebyte.api.http.cross_site import is_from_browser
 from bitebyte.api.http.deps import (
     OwnRead,
     SignedIn,
     WithServices,
     WithState,
     address_of,
+    app_state,
+    cookie_token_of,
     limit_rate,
     user_agent_of,
 )
@@ -151,7 +154,7 @@ async def sign_in(
         user_agent=user_agent_of(request),
         devices=devices,
     )
-    answer = signed_in_answer(signed_in.value, signed_in.index, is_secure=is_secure)
+    answer = await hand_over_session(request, signed_in)
     others = tuple(device for device in devices if device != signed_in.value.known_device)
     known = (signed_in.value.session.token_hash, *others)
     remembered = device_cookie(known, age_s_max=DEVICE_KNOWN_S, is_secure=is_secure)
@@ -201,17 +204,23 @@ async def update_profile(
     return updated.to(account_answer)
 
 
-def signed_in_answer(
-    signed_in: NewSession, index: int, *, is_secure: bool
-) -> JsonAnswer[SessionAnswer]:
-    """The new session, as a token and as a cookie."""
+async def hand_over_session(request: Request, opened: At[NewSession]) -> JsonAnswer[SessionAnswer]:
+    """The new session, as a token and as a cookie. The one whose cookie a browser loses by it ends.
+
+    A program's does not: its HTTP library may send cookies unasked, while it works with the tokens
+    of several people.
+    """
+    state, signed_in = app_state(request), opened.value
+    is_secure = state.settings.cookie_secure
+    if is_from_browser(request.headers.raw) and (replaced := cookie_token_of(request)):
+        await state.services.sessions.end_replaced(replaced)
     answer = JsonAnswer(
         SessionAnswer(
             token=signed_in.token,
             expires_at=time_answer(signed_in.session.expires_at_ms),
             account=account_answer(signed_in.account),
         ),
-        index=index,
+        index=opened.index,
         status=201,
         is_write=True,
     )

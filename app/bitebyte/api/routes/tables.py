@@ -17,9 +17,9 @@ from bitebyte.api.http.deps import (
     address_of,
     site_url_of,
 )
-from bitebyte.api.http.qr_codes import qr_svg
+from bitebyte.api.http.qr_codes import QR_MEDIA_TYPE, qr_svg
 from bitebyte.api.http.routing import Routes
-from bitebyte.api.routes.accounts import SessionAnswer, signed_in_answer
+from bitebyte.api.routes.accounts import SessionAnswer, hand_over_session
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.schemas.fields import Id, Name, RequestModel
 from bitebyte.api.schemas.quantities import time_answer
@@ -151,7 +151,7 @@ async def get_table_qr(
     no server sees it."""
     shown = await state.services.tables.table(caller, bar, intent, table_id)
     link = f"{site_url_of(request)}/bars/{bar}/tables/{table_id}#{shown.value.code}"
-    return FileAnswer(qr_svg(link), "image/svg+xml", index=shown.index)
+    return FileAnswer(qr_svg(link), QR_MEDIA_TYPE, index=shown.index)
 
 
 @router.on(
@@ -181,7 +181,7 @@ async def sit_down(
         display_name=body.display_name,
         address=address_of(request),
     )
-    return signed_in_answer(seated.value, seated.index, is_secure=state.settings.cookie_secure)
+    return await hand_over_session(request, seated)
 
 
 @router.on(

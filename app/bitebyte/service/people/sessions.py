@@ -27,6 +27,7 @@ from bitebyte.domain.people.sessions import (
     Session,
 )
 from bitebyte.node.types import NodeError
+from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
@@ -171,6 +172,16 @@ class Sessions:
         """Ends the caller's session on every node; returns the index at which it ended."""
         ended = await self._backend.propose(caller, EndSession(token_hash=caller.token_hash))
         return ended.index
+
+    async def end_replaced(self, token: str) -> None:
+        """Ends the session of `token`, if it has one, because its browser has got another. Never
+        raises for the cluster's state: the new session is open, and has used up a one-time code."""
+        try:
+            await self.sign_out(await self.authenticate(token))
+        except Denied:
+            return
+        except (NodeError, DatabaseUnavailable) as error:
+            log.warning("session.not_ended", reason=str(error))
 
     async def all_live(self, caller: Caller, intent: ReadIntent) -> At[tuple[Session, ...]]:
         """The caller's sessions, newest first."""
