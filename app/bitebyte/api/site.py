@@ -157,4 +157,5 @@ def _media_type(address: str) -> str:
         return "text/javascript; charset=utf-8"
     guessed, _ = mimetypes.guess_type(address)
     media_type = guessed or "application/octet-stream"
-    return f"{media_type}; charset=utf-8" if media_type.startswith("text/") else media_type
+    is_text = media_type.startswith("text/") or media_type.endswith("xml")
+    return f"{media_type}; charset=utf-8" if is_text else media_type
