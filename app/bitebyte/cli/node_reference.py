@@ -6,7 +6,7 @@ from bitebyte.cli.node_settings import Setting, node_settings
 
 _HEAD: Final = """# Configuration
 
-*Written by `make reference` from the fields of `NodeConfig` in `app/bitebyte/config.py`; a test
+*Written by `make reference` from the fields of `NodeConfig` in `app/bitebyte/config/`; a test
 holds the two equal.*
 
 These are all the settings of a node. Whoever starts one with `bitebyte node` gives them as flags or

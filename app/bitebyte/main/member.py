@@ -126,7 +126,10 @@ async def open_member(
         stack.push_async_callback(node.stop)
         # For webhooks, browsers, what people try out, and payments: whoever keeps all resolvers of
         # one busy, with names whose servers never answer, must not stop the others.
-        clients = [PublicClient(allows_loopback=config.webhooks_to_loopback) for _ in range(4)]
+        clients = [
+            PublicClient(allows_loopback=config.webhooks_to_loopback, hosts=config.outbound_host)
+            for _ in range(4)
+        ]
         for client in clients:
             stack.push_async_callback(client.close)
         backend = await _open_backend(stack, config, node, database, webhook_pace)

@@ -59,7 +59,9 @@ class PublicClient:
     """Sends without following redirects, without a proxy, without keeping cookies, and with a
     connection for each attempt: one that was checked for one name is never used for another."""
 
-    def __init__(self, *, allows_loopback: bool = False) -> None:
+    def __init__(self, *, allows_loopback: bool = False, hosts: tuple[str, ...] = ()) -> None:
+        """`hosts`, as `host:port` or `*.domain:port`: if there are any, no others are called."""
+        self._hosts = hosts
         self._allows_loopback = allows_loopback
         self._resolver = ThreadPoolExecutor(RESOLVER_THREADS, "public-resolver")
         self._client: httpx.AsyncClient | None = None
@@ -82,11 +84,22 @@ class PublicClient:
             raise AddressForbidden("must begin with https://")
         if not host:
             raise AddressForbidden("names no host")
-        if not 0 < (parsed.port or _PORTS[parsed.scheme]) < 2**16:
+        port = parsed.port or _PORTS[parsed.scheme]
+        if not 0 < port < 2**16:
             raise AddressForbidden("names a port that does not exist")
         if parsed.userinfo or parsed.fragment:
             raise AddressForbidden("must have neither a password nor a #")
+        if self._hosts and not self.is_listed(parsed.raw_host.decode("ascii"), port):
+            raise AddressForbidden("names a host or port that these servers are not set up to call")
         return parsed
+
+    def is_listed(self, name: str, port: int) -> bool:
+        """Whether one of `hosts` stands for it. `name` is in lower-case ASCII."""
+        called = f"{name}:{port}"
+        return any(
+            called.endswith(host[1:]) if host.startswith("*.") else called == host
+            for host in self._hosts
+        )
 
     async def check(self, url: str) -> None:
         """Raises AddressForbidden if nothing would ever be sent there."""

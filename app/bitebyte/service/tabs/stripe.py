@@ -3,6 +3,7 @@
 Not by Stripe's library, which opens its own connections: ours go through `outbound`.
 """
 
+import re
 from dataclasses import dataclass, field
 from typing import Annotated, Final
 from urllib.parse import urlencode
@@ -17,6 +18,9 @@ _API_VERSION: Final = "2024-06-20"
 
 _HUNDREDTHS: Final = {"ISK": 10_000, "MGA": 1}
 """Of Stripe's unit in a minor one, where it differs from ISO 4217 (docs.stripe.com/currencies)."""
+
+_PAGE: Final = re.compile(r"https://(?P<host>[a-z0-9.-]+)/")
+"""So narrow that no browser reads another host in it."""
 
 _Id = Annotated[str, msgspec.Meta(pattern=r"\A[A-Za-z0-9_]{1,255}\Z")]
 
@@ -56,11 +60,25 @@ class Stripe:
             "cancel_url": charge.return_url,
             "expires_at": charge.expires_at_ms // 1000,
         }
-        return await self._call("POST", "", urlencode(form).encode())
+        made = await self._call("POST", "", urlencode(form).encode())
+        # A double, which only a node for development calls, has pages of its own.
+        if self._url == API_URL and not self._is_trusted(made.url):
+            raise ProviderError(
+                "Stripe's page for paying is not at stripe.com. A custom domain has to be named"
+                " by --outbound-host."
+            )
+        return made
 
     async def look_up(self, reference: str) -> Checkout:
         """By `payment_status`: a session can be complete and not paid."""
         return await self._call("GET", f"/{reference}", b"")
+
+    def _is_trusted(self, page_url: str) -> bool:
+        """Whether a guest may be sent there."""
+        page = _PAGE.match(page_url)
+        return page is not None and (
+            page["host"].endswith(".stripe.com") or self._client.is_listed(page["host"], 443)
+        )
 
     async def _call(self, method: str, path: str, body: bytes) -> Checkout:
         headers = {

@@ -4,9 +4,8 @@ Every option is a flag of `bitebyte node` and an environment variable (`--http-l
 `BITEBYTE_HTTP_LISTEN`); the flag wins. Secrets are files, never values.
 """
 
-import ipaddress
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Annotated, Literal, Self
 
@@ -14,8 +13,6 @@ from pydantic import (
     AliasChoices,
     AnyHttpUrl,
     AwareDatetime,
-    BaseModel,
-    ConfigDict,
     Field,
     IPvAnyAddress,
     ValidationError,
@@ -24,10 +21,10 @@ from pydantic import (
 )
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
-_NAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
-_SLICE = re.compile(rf"{_NAME.pattern}/[a-z0-9]([a-z0-9.-]{{0,251}}[a-z0-9])?")
+from bitebyte.config.addresses import NAME, Address, Member, parse_outbound_host
+
+_SLICE = re.compile(rf"{NAME.pattern}/[a-z0-9]([a-z0-9.-]{{0,251}}[a-z0-9])?")
 _SURVIVOR = re.compile(r"([1-9][0-9]{0,18}):([1-9][0-9]{0,18})")
-_MEMBER = re.compile(r"(?P<name>[^=]+)=(?P<id>[0-9]+)@(?P<address>.+)")
 
 
 SamplerName = Literal[
@@ -48,60 +45,6 @@ def _standard(own: str, standard: str) -> AliasChoices:
 
 class ConfigProblems(Exception):
     """The configuration cannot be used. The text lists every problem, one a line."""
-
-
-class Address(BaseModel):
-    """A host and a port, written `host:port`; IPv6 hosts in brackets."""
-
-    model_config = ConfigDict(frozen=True)
-    host: str
-    port: Annotated[int, Field(ge=0, le=65535)]
-
-    @classmethod
-    def parse(cls, text: str) -> Self:
-        """Raises ValueError saying what is allowed."""
-        host, separator, port = text.rpartition(":")
-        host = host.removeprefix("[").removesuffix("]")
-        if not separator or not host or not port.isascii() or not port.isdigit():
-            raise ValueError(f"{text!r} is not host:port")
-        if int(port) > 65535:
-            raise ValueError(f"port {port} is above 65535")
-        return cls(host=host, port=int(port))
-
-    def __str__(self) -> str:
-        host = f"[{self.host}]" if ":" in self.host else self.host
-        return f"{host}:{self.port}"
-
-    @property
-    def is_loopback(self) -> bool:
-        """Whether only this machine can reach it."""
-        if self.host == "localhost":
-            return True
-        try:
-            return ipaddress.ip_address(self.host).is_loopback
-        except ValueError:
-            return False
-
-
-class Member(BaseModel):
-    """One member of the cluster, written `name=id@host:port`."""
-
-    model_config = ConfigDict(frozen=True)
-    name: str
-    id: Annotated[int, Field(gt=0, lt=2**63)]
-    address: Address
-
-    @classmethod
-    def parse(cls, text: str) -> Self:
-        """Raises ValueError saying what is allowed."""
-        match = _MEMBER.fullmatch(text)
-        if match is None:
-            raise ValueError(f"{text!r} is not name=id@host:port, with a decimal id")
-        if not _NAME.fullmatch(match["name"]):
-            raise ValueError(f"{match['name']!r} is not a DNS label (a-z, 0-9 and -)")
-        if not 0 < int(match["id"]) < 2**63:
-            raise ValueError(f"member id {match['id']} is not between 1 and 2^63 - 1")
-        return cls(name=match["name"], id=int(match["id"]), address=Address.parse(match["address"]))
 
 
 class NodeConfig(BaseSettings):
@@ -310,6 +253,13 @@ class NodeConfig(BaseSettings):
 
     Whoever owns a bar, or sits in one, can then reach everything that listens here."""
 
+    outbound_host: Annotated[tuple[str, ...], NoDecode] = ()
+    """A host that webhooks, news for browsers and payments may go to; once for each.
+
+    Without it they go to any public one. As `host` or `*.domain`, with `:port` if that is not 443;
+    in the environment separated by commas. The same for all members. See
+    [connections](security.md#connections)."""
+
     log_format: Literal["console", "json"] = "json"
     """How log lines are written: for people or for programs."""
 
@@ -351,6 +301,12 @@ class NodeConfig(BaseSettings):
             return tuple(Member.parse(v) if isinstance(v, str) else v for v in value)
         return value
 
+    @field_validator("outbound_host", mode="before")
+    @classmethod
+    def _parse_outbound_hosts(cls, value: str | Iterable[str]) -> tuple[str, ...]:
+        texts = filter(None, value.split(",")) if isinstance(value, str) else value
+        return tuple(map(parse_outbound_host, texts))
+
     @field_validator(
         "http_listen",
         "peer_listen",
@@ -370,7 +326,7 @@ class NodeConfig(BaseSettings):
             problems.append("bootstrap begins a cluster and join enters one: give one of them")
         if self.bootstrap and self.name not in {member.name for member in self.member}:
             problems.append(f"name {self.name!r} is not among the members")
-        if not _NAME.fullmatch(self.name):
+        if not NAME.fullmatch(self.name):
             problems.append(f"name {self.name!r} is not a DNS label (a-z, 0-9 and -)")
         if len({m.name for m in self.member}) < len(self.member):
             problems.append("two members have the same name")

@@ -1,0 +1,78 @@
+"""Addresses, as options write them."""
+
+import ipaddress
+import re
+from typing import Annotated, Self
+
+from pydantic import BaseModel, ConfigDict, Field
+
+NAME = re.compile(r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")
+"""A DNS label."""
+
+_MEMBER = re.compile(r"(?P<name>[^=]+)=(?P<id>[0-9]+)@(?P<address>.+)")
+_OUTBOUND = re.compile(
+    rf"(?P<host>(\*\.)?({NAME.pattern}\.)*{NAME.pattern})(:(?P<port>[1-9][0-9]{{0,4}}))?"
+)
+
+
+class Address(BaseModel):
+    """A host and a port, written `host:port`; IPv6 hosts in brackets."""
+
+    model_config = ConfigDict(frozen=True)
+    host: str
+    port: Annotated[int, Field(ge=0, le=65535)]
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Raises ValueError saying what is allowed."""
+        host, separator, port = text.rpartition(":")
+        host = host.removeprefix("[").removesuffix("]")
+        if not separator or not host or not port.isascii() or not port.isdigit():
+            raise ValueError(f"{text!r} is not host:port")
+        if int(port) > 65535:
+            raise ValueError(f"port {port} is above 65535")
+        return cls(host=host, port=int(port))
+
+    def __str__(self) -> str:
+        host = f"[{self.host}]" if ":" in self.host else self.host
+        return f"{host}:{self.port}"
+
+    @property
+    def is_loopback(self) -> bool:
+        """Whether only this machine can reach it."""
+        if self.host == "localhost":
+            return True
+        try:
+            return ipaddress.ip_address(self.host).is_loopback
+        except ValueError:
+            return False
+
+
+class Member(BaseModel):
+    """One member of the cluster, written `name=id@host:port`."""
+
+    model_config = ConfigDict(frozen=True)
+    name: str
+    id: Annotated[int, Field(gt=0, lt=2**63)]
+    address: Address
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Raises ValueError saying what is allowed."""
+        match = _MEMBER.fullmatch(text)
+        if match is None:
+            raise ValueError(f"{text!r} is not name=id@host:port, with a decimal id")
+        if not NAME.fullmatch(match["name"]):
+            raise ValueError(f"{match['name']!r} is not a DNS label (a-z, 0-9 and -)")
+        if not 0 < int(match["id"]) < 2**63:
+            raise ValueError(f"member id {match['id']} is not between 1 and 2^63 - 1")
+        return cls(name=match["name"], id=int(match["id"]), address=Address.parse(match["address"]))
+
+
+def parse_outbound_host(text: str) -> str:
+    """`host:port` in lower case, with 443 if it names no port. Raises ValueError saying what is
+    allowed."""
+    match = _OUTBOUND.fullmatch(text.strip().lower())
+    if match is None:
+        raise ValueError(f"{text!r} is not host or *.domain, in ASCII, with or without a :port")
+    return str(Address.parse(f"{match['host']}:{match['port'] or 443}"))

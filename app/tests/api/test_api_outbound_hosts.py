@@ -1,0 +1,106 @@
+"""With a list of hosts a node calls no others, and no guest is sent to pay at a stranger's."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import httpx
+import pytest
+from api_member import only_member
+from api_scene import Http, open_bar, sign_up
+from push_browser import Browser
+from webhook_receiver import receiving
+
+from bitebyte.config import ConfigProblems, NodeConfig, load_node_config
+from bitebyte.repository.embedded import EmbeddedPostgres
+from bitebyte.service.outbound.public_client import AddressForbidden, Answer, PublicClient
+from bitebyte.service.tabs.provider import Charge, ProviderError
+from bitebyte.service.tabs.stripe import API_URL, Stripe
+
+pytestmark = pytest.mark.anyio
+
+
+def configured(hosts: str) -> NodeConfig:
+    return load_node_config(name="node-1", cluster_id=1, data_dir="data", outbound_host=hosts)
+
+
+async def test_webhooks_and_browsers_are_taken_only_at_hosts_of_the_list(
+    postgres_server: EmbeddedPostgres, tmp_path: Path
+) -> None:
+    async with receiving() as listed, receiving() as other:
+        hosts = (httpx.URL(listed.url).netloc.decode(),)
+        async with (
+            only_member(postgres_server, tmp_path, outbound_host=hosts) as member,
+            httpx.AsyncClient(
+                transport=httpx.ASGITransport(member.app), base_url="http://bar"
+            ) as client,
+        ):
+            owner = await sign_up(Http(client), "merchant")
+            path, events = f"/bars/{(await open_bar(owner)).slug}/webhooks", ["order.placed"]
+            refused = await owner.post(path, {"url": other.url, "events": events}, status=422)
+            assert "not set up to call" in refused["errors"][0]["message"]
+            await owner.post("/me/push-subscriptions", Browser(other).subscription, status=422)
+            added = await owner.post(path, {"url": listed.url, "events": events})
+            await owner.post(f"{path}/{added['id']}/test", status=200)
+        assert (len(listed.received), other.received) == (1, [])
+
+
+async def test_an_address_from_before_the_list_is_not_called() -> None:
+    client = PublicClient(allows_loopback=True, hosts=("till.example:443",))
+    async with receiving() as receiver:
+        answer = await client.post(receiver.url, b"{}", {})
+    await client.close()
+    assert (answer.outcome, receiver.received) == ("forbidden_address", [])
+
+
+async def test_a_host_of_the_list_is_that_name_and_port_and_a_star_all_names_below() -> None:
+    client = PublicClient(hosts=configured("Till.example, *.push.example:8443").outbound_host)
+    for host in ("till.example", "TILL.example:443", "a.b.push.example:8443"):
+        client.parse(f"https://{host}/in")
+    for host in (
+        "till.example:8443",
+        "a.till.example",
+        "till.example.other.example",
+        "a.push.example",
+        "push.example:8443",
+        "apush.example:8443",
+        "other.example/till.example:443",
+    ):
+        with pytest.raises(AddressForbidden, match="not set up to call"):
+            client.parse(f"https://{host}/in")
+
+
+@pytest.mark.parametrize(
+    "host", ["https://a.example", "*", "a.*.example", "a.example:0", "a:70000"]
+)
+async def test_what_is_no_host_is_refused_at_the_start(host: str) -> None:
+    with pytest.raises(ConfigProblems, match="outbound_host: "):
+        configured(host)
+
+
+class NamingPage(PublicClient):
+    """Calls nobody, and answers as Stripe does."""
+
+    page = ""
+
+    async def ask(self, *_: Any) -> Answer:
+        session = {"id": "cs_1", "payment_status": "unpaid", "url": self.page}
+        return Answer("accepted", 200, 0, body=json.dumps(session).encode())
+
+
+async def test_a_guest_is_sent_to_pay_at_stripe_or_at_a_host_of_the_list_only() -> None:
+    client = NamingPage(hosts=("pay.bar.example:443",))
+    stripe, charge = Stripe(client, API_URL, "key"), Charge(900, "EUR", "Tab", "", 0)
+    for host in ("checkout.stripe.com", "pay.bar.example"):
+        client.page = f"https://{host}/c/pay/cs_1#part"
+        assert (await stripe.create(charge)).url == client.page
+    for host in (
+        "other.example",
+        "checkout.stripe.com.other.example",
+        "checkout.stripe.com@other.example",
+        "other.example\\.stripe.com",
+        "notstripe.com",
+    ):
+        client.page = f"https://{host}/c/pay/cs_1"
+        with pytest.raises(ProviderError, match="not at stripe"):
+            await stripe.create(charge)
