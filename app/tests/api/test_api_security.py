@@ -80,6 +80,7 @@ async def test_one_time_codes_are_asked_for_and_work_once(role: str, http: Http)
     code = codes.at(now_s + 30)
     assert [await attempt(code), await attempt(code)] == ["ok", "second_factor_invalid"]
     recovery = activated["recovery_codes"][0]
+    assert len(bytes.fromhex(recovery.replace("-", ""))) * 8 >= 112
     assert await attempt(recovery.lower()) == "ok"
     assert await attempt(recovery) == "second_factor_invalid"
     off = await merchant.send(

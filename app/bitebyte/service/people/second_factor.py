@@ -28,8 +28,8 @@ STEPS_ASIDE: Final = 1
 CODE_LENGTH: Final = 6
 
 RECOVERY_CODES: Final = 10
-RECOVERY_BYTES: Final = 10
-"""80 bits, so that a plain hash keeps them."""
+RECOVERY_BYTES: Final = 14
+"""112 bits, so that a plain hash keeps them (ASVS 6.5.2). A sign-in takes 32 characters."""
 
 
 class Proof(msgspec.Struct, frozen=True):
@@ -122,9 +122,9 @@ def _step_of(secret: str, code: str, at_ms: int) -> int:
 
 
 def _new_recovery_code() -> str:
-    """Twenty hexadecimal digits in groups of five, to be written down."""
+    """Hexadecimal digits in four groups of seven, to be written down."""
     digits = secrets.token_hex(RECOVERY_BYTES).upper()
-    return "-".join(digits[start : start + 5] for start in range(0, len(digits), 5))
+    return "-".join(digits[start : start + 7] for start in range(0, len(digits), 7))
 
 
 def _recovery_hash(code: str) -> str:
