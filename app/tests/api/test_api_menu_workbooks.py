@@ -98,6 +98,24 @@ def test_cells_that_lie_worlds_apart_cost_a_process_and_not_the_node() -> None:
         plain_cells(changed(lambda part: part.replace(b"</sheetData>", far)))
 
 
+def test_a_workbook_reads_no_file_by_an_entity(tmp_path: Path) -> None:
+    (tmp_path / "note").write_text("not for the menu")
+    entity = f'<!DOCTYPE worksheet [<!ENTITY e SYSTEM "{(tmp_path / "note").as_uri()}">]>'.encode()
+    cell = b'<row r="9"><c r="A9" t="inlineStr"><is><t>&e;</t></is></c></row></sheetData>'
+    workbook = changed(
+        lambda part: part.replace(b"<worksheet", entity + b"<worksheet").replace(
+            b"</sheetData>", cell
+        )
+    )
+    with pytest.raises(WorkbookRefused):
+        plain_cells(workbook)
+    assert "Gin" in repr(
+        plain_cells(
+            changed(lambda part: part.replace(b"</sheetData>", cell.replace(b"&e;", b"Gin")))
+        )
+    )
+
+
 def test_what_unpacks_to_gigabytes_is_not_unpacked() -> None:
     with pytest.raises(WorkbookRefused, match="too large"):
         plain_cells(changed(lambda part: part + b" " * 101 * 2**20))

@@ -296,3 +296,11 @@ def test_the_first_release_refuses_what_has_no_price() -> None:
 def test_a_recipe_without_a_name_is_told_so() -> None:
     (fault,) = read({"@type": "Recipe", "recipeIngredient": ["3 cl gin"]}).errors
     assert "a recipe without a `name`" in fault.message
+
+
+def test_a_character_reference_is_read_once_wherever_it_stands() -> None:
+    name, once = "Gin &amp;amp co", "Gin &amp co"
+    parts = {"name": name, "amount": 30, "units": "ml"}
+    as_text = lines(read(DAIQUIRI | {"recipeIngredient": [f"30 ml {name}"]}))
+    in_parts = lines(read(NEGRONI | {"ingredients": [parts], "garnish": f"{name} peel"}))
+    assert [line[0] for line in as_text + in_parts] == [once, once, f"{once} peel"]

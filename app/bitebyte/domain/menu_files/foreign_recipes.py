@@ -77,6 +77,15 @@ def _line_of(text: str) -> ForeignLine:
     return ForeignLine(found.ingredient, found.amount, found.is_optional, found.is_garnish)
 
 
+def _plain_line(line: ForeignLine) -> ForeignLine:
+    """A line that came in parts."""
+    return msgspec.structs.replace(
+        line,
+        ingredient=plain_text(line.ingredient, NAME_LENGTH_MAX),
+        amount=plain_text(line.amount, NAME_LENGTH_MAX),
+    )
+
+
 def take_recipes(
     reader: MenuReader, recipes: Iterable[ForeignRecipe], options: ReadOptions
 ) -> None:
@@ -101,7 +110,8 @@ def _take(reader: MenuReader, recipe: ForeignRecipe, options: ReadOptions) -> No
     name = reader.product_name("name", title)
     today = options.products.get(fold(title), _NEW)
     said = (
-        _line_of(one) if isinstance(one, str) else one for one in recipe.lines[:RECIPE_LINES_MAX]
+        _line_of(one) if isinstance(one, str) else _plain_line(one)
+        for one in recipe.lines[:RECIPE_LINES_MAX]
     )
     lines = [_line(reader, line) for line in said if line.ingredient]
     garnish = plain_text(recipe.garnish, DESCRIPTION_LENGTH_MAX)
@@ -121,9 +131,10 @@ def _take(reader: MenuReader, recipe: ForeignRecipe, options: ReadOptions) -> No
 
 
 def _line(reader: MenuReader, line: ForeignLine) -> PendingLine:
+    """Ingredient and amount are plain text already: nothing is unescaped twice."""
     return reader.recipe_line(
-        plain_text(line.ingredient, NAME_LENGTH_MAX),
-        plain_text(line.amount, NAME_LENGTH_MAX),
+        _cut(line.ingredient, NAME_LENGTH_MAX),
+        _cut(line.amount, NAME_LENGTH_MAX),
         "",
         is_optional=line.is_optional,
         is_garnish=line.is_garnish,
@@ -176,7 +187,10 @@ def plain_text(text: str, length_max: int) -> str:
         if unicodedata.category(character) not in {"Cs", "Cn", "Co"}
     )
     lines = (" ".join(line.split()) for line in text.splitlines())
-    text = normalize("NFC", "\n".join(filter(None, lines)))
+    return _cut(normalize("NFC", "\n".join(filter(None, lines))), length_max)
+
+
+def _cut(text: str, length_max: int) -> str:
     if length_max <= NAME_LENGTH_MAX * 2:
         text = text.replace("\n", " ")
     return text if len(text) <= length_max else text[: length_max - 1].rstrip() + "…"
