@@ -45,13 +45,14 @@ class Evening(msgspec.Struct, frozen=True):
     """After that one, and before the next."""
     last: str
     log_index: int
+    webhook_secret: str = ""
 
 
-async def play(folder: Path, receiver: Receiver) -> Evening:
+async def play(folder: Path, receiver: Receiver, **settings: Any) -> Evening:
     """One member, three orders, a backup after the first, and the log copied after the last."""
     cluster = Cluster(folder / "machines", 1)
     cluster.webhook_pace = FAST
-    await cluster.start_all(insecure_cookie=True, webhooks_to_loopback=True)
+    await cluster.start_all(insecure_cookie=True, webhooks_to_loopback=True, **settings)
     try:
         client = Client(cluster)
         _, owner = await client.register(0, "olga", "merchant")
@@ -60,7 +61,7 @@ async def play(folder: Path, receiver: Receiver) -> Evening:
         drink = {"name": "Water", "section": "All", "price_minor": 100}
         product = await client.post(0, "/bars/owl/products", drink, token=owner)
         webhook = {"url": receiver.url, "events": ["order.placed"]}
-        await client.post(0, "/bars/owl/webhooks", webhook, token=owner)
+        added = await client.post(0, "/bars/owl/webhooks", webhook, token=owner)
         body = {"lines": [{"product_id": product["id"], "quantity": 1}]}
 
         async def order(key: str) -> str:
@@ -86,12 +87,22 @@ async def play(folder: Path, receiver: Receiver) -> Evening:
             archived = await archive.copy()
     finally:
         await cluster.stop_all()
-    return Evening(folder / "store", owner, name, first, second, noted_at_ms, last, archived.index)
+    return Evening(
+        folder / "store",
+        owner,
+        name,
+        first,
+        second,
+        noted_at_ms,
+        last,
+        archived.index,
+        added["secret"],
+    )
 
 
 @contextlib.asynccontextmanager
 async def restored_bar(
-    evening: Evening, folder: Path, moment: Until
+    evening: Evening, folder: Path, moment: Until, **settings: Any
 ) -> AsyncGenerator[tuple[Restored, httpx.AsyncClient]]:
     """The bar as of that moment, open again, and a door to it."""
     store = await BackupStore.open(str(evening.store), PASSWORD)
@@ -107,6 +118,7 @@ async def restored_bar(
             peer_listen="127.0.0.1:0",
             insecure_cookie=True,
             webhooks_to_loopback=True,
+            **settings,
         )
         async with open_member(config, dsn=server.dsn, webhook_pace=FAST) as member:
             await until(lambda: member.node.is_caught_up, "the bar to open")

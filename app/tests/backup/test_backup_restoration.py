@@ -49,6 +49,7 @@ from bitebyte.backup.verification import verify_backup
 from bitebyte.repository.database import Database
 from bitebyte.repository.errors import ForeignDatabase, RepositoryError
 from bitebyte.repository.restoring import install_snapshot
+from bitebyte.service.kernel.sealing_keys import SealingKey, SealingKeys, format_keys
 
 pytestmark = pytest.mark.anyio
 
@@ -123,6 +124,31 @@ async def _is_told_only_what_is_new(
     assert placed.status_code == 201
     await receiver.until_count(told + 1)
     assert receiver.events[told]["data"]["order_id"] == placed.json()["id"]
+
+
+async def test_sealed_secrets_come_back_sealed_and_work_as_soon_as_their_key_is_there(
+    tmp_path: Path,
+) -> None:
+    file, key = tmp_path / "sealing-keys", SealingKey(b"a" * 32)
+    keys = format_keys(SealingKeys((key,), key))
+    file.write_bytes(keys)
+    async with receiving() as receiver:
+        evening = await play(tmp_path, receiver, sealing_keys_file=file)
+        told = len(receiver.received)
+        file.unlink()
+        restoring = restored_bar(evening, tmp_path / "new", Until(), sealing_keys_file=file)
+        async with restoring as (_, door):
+            token = await _sign_in(door)
+            door.headers["Authorization"] = f"Bearer {token}"
+            assert len(await order_ids(door, token)) == 3
+            [webhook] = (await door.get("/bars/owl/webhooks")).json()["items"]
+            refused = await door.post(f"/bars/owl/webhooks/{webhook['id']}/test")
+            assert (refused.status_code, refused.json()["code"]) == (503, "sealing_key_missing")
+            assert len(receiver.received) == told
+
+            file.write_bytes(keys)
+            await _is_told_only_what_is_new(receiver, told, door, token)
+            assert receiver.is_signed(told, evening.webhook_secret)
 
 
 async def test_backups_of_the_first_format_are_restored_for_ever(tmp_path: Path) -> None:
