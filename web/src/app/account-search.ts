@@ -3,7 +3,8 @@ export interface AccountSearch {
   next?: string;
 }
 
-/** Only a path of this site: an address from elsewhere must not be able to send people away. */
+/** Only a path of this site: an address from elsewhere must not be able to send people away. Browsers drop
+ * tabs and ends of lines from an address, which may bring two slashes together. */
 export function parseAccountSearch({ next }: Record<string, unknown>): AccountSearch {
-  return typeof next === "string" && /^\/(?![/\\])/.test(next) ? { next } : {};
+  return typeof next === "string" && /^\/(?![/\\])\S*$/.test(next) ? { next } : {};
 }

@@ -12,6 +12,7 @@ it.each([
   ["//elsewhere.example", {}],
   ["/\\elsewhere.example", {}],
   ["\\\\elsewhere.example", {}],
+  ["/\t/elsewhere.example", {}],
   ["https:elsewhere.example", {}],
   ["https://elsewhere.example", {}],
   ["javascript:alert(1)", {}],

@@ -8,6 +8,7 @@ import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
 import { currentLanguage, loadWords, onLanguageChosen, startLanguage, withWords } from "~/lib/language";
 import { workOffline } from "~/lib/offline";
+import { readStored } from "~/lib/storage";
 import "~/styles/tokens.css";
 import "~/styles/base.css";
 
@@ -32,6 +33,8 @@ function prepareRest(): void {
   prepareDialogs();
   void loadWords("order").catch(() => undefined); // Whoever orders asks again.
   prepareProblems();
+  if (readStored("sign-out", Boolean))
+    void import("~/features/account/sign-out").then(({ finishSignOut }) => finishSignOut()).catch(() => undefined); // At the next visit.
 }
 
 function prepareProblems(): void {

@@ -24,7 +24,7 @@ export function OpenRoute() {
           <FirstCode bar={bar} />
           <p>
             <Trans>
-              Or send them the menu: <a href={`/bars/${bar}`}>{address}</a>
+              Or send them the menu: <a href={`/bars/${encodeURIComponent(bar)}`}>{address}</a>
             </Trans>
           </p>
           <div>

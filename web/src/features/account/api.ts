@@ -1,14 +1,11 @@
+import { t } from "@lingui/core/macro";
 import { useMutation } from "@tanstack/react-query";
-import {
-  getProfile,
-  registerAccount,
-  signIn as openSession,
-  signOut as closeSession,
-  updateProfile,
-} from "~/client/sdk.gen";
-import { forgetAccount, rememberAccount } from "~/lib/account-store";
+import { getProfile, registerAccount, signIn as openSession, updateProfile } from "~/client/sdk.gen";
+import { showToast } from "~/components/toasts";
+import { endSession, forgetAccount, rememberAccount } from "~/lib/account-store";
 import { ALLERGENS, type Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
+import { closeSession, closeSessionLater } from "./sign-out";
 
 export type Role = "customer" | "merchant";
 
@@ -43,13 +40,20 @@ export function useRegister() {
   });
 }
 
+/** The browser forgets the account whether or not a node answers. */
 export function useSignOut() {
   return useMutation({
-    mutationFn: () => unwrap(closeSession()),
+    mutationFn: closeSession,
     // Loading the site anew leaves nothing in memory of what the account could see.
     onSuccess: () => {
       forgetAccount();
       location.assign("/");
+    },
+    // Without a node the site may not load again.
+    onError: () => {
+      endSession();
+      closeSessionLater();
+      showToast(t`Signed out here. The session ends as soon as this page reaches the bar.`);
     },
   });
 }

@@ -53,7 +53,6 @@ export function ProfileForm({ account }: { account: Account }) {
       </form>
       <AllergensForm avoided={account.allergens ?? []} />
       <hr className={styles.rule} />
-      {signOut.isError && <Notice tone="bad">{describeError(signOut.error)}</Notice>}
       <Button look="secondary" onClick={() => signOut.mutate()} disabled={signOut.isPending}>
         {t`Sign out`}
       </Button>

@@ -65,7 +65,9 @@ function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
   const save = useSaveTranslations(bar);
   // The order of when the page was opened: a row must not move away from who types in it.
   const [rows] = useState(() => missingFirst(texts, (text) => nameIn(items, text, locale) !== ""));
-  const missing = rows.filter((text) => (typed[text] ?? nameIn(items, text, locale)) === "").length;
+  // A drink may be called "constructor", which every object has.
+  const shown = (text: string) => (Object.hasOwn(typed, text) ? typed[text] : nameIn(items, text, locale));
+  const missing = rows.filter((text) => shown(text) === "").length;
   const count = Object.keys(typed).length;
   return (
     <form
@@ -107,7 +109,7 @@ function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
                   lang={locale}
                   aria-label={t`${text}, translated`}
                   maxLength={NAME_LENGTH_MAX}
-                  value={typed[text] ?? nameIn(items, text, locale)}
+                  value={shown(text)}
                   onChange={(event) => setTyped({ ...typed, [text]: event.currentTarget.value })}
                 />
               </td>

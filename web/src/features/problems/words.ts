@@ -43,6 +43,7 @@ const WORDS: Readonly<Record<string, () => string>> = {
   price_changed: () => t`This costs more now than you saw. Nothing was ordered: look at the new price.`,
   product_not_available: () => t`Some of this is not on the menu, or not served now.`,
   product_not_found: () => t`This drink does not exist.`,
+  sealing_key_missing: () => t`The bar’s machine lacks a key that this needs. Please tell whoever runs it.`,
   second_factor_active: () => t`One-time codes are on already. Switch them off to begin anew.`,
   second_factor_invalid: () => t`The code is wrong, or it was used before.`,
   second_factor_required: () => t`Type the code that your authenticator shows.`,
