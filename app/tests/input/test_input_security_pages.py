@@ -57,3 +57,11 @@ def test_every_requirement_of_level_2_stands_once() -> None:
         for number in range(count)
     ]
     assert f"the {len(listed)} requirements" in page("asvs.md")
+
+
+def test_the_page_on_logs_lists_the_events_of_node_and_operator_and_no_others() -> None:
+    naming = r'(?:log\.\w+\(\s*|\bevent(?:: str = |=|": ))"([a-z_]+)\.([a-z_]+)"'
+    files = [*ROOT.glob("app/bitebyte/**/*.py"), *ROOT.glob("operator/bitebyte_operator/**/*.py")]
+    logged = {event for file in files for event in re.findall(naming, file.read_text("utf-8"))}
+    rows = re.findall(r"^\| `(\w+)\.` \|(.*)", page("logs.md"), re.MULTILINE)
+    assert {(area, fact) for area, facts in rows for fact in re.findall(r"\w+", facts)} == logged
