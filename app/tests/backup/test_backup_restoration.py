@@ -98,17 +98,26 @@ async def _sign_in(door: httpx.AsyncClient) -> str:
 async def test_everything_that_was_archived_comes_back_and_is_told_nobody_twice(
     tmp_path: Path,
 ) -> None:
+    """Sealed secrets come back sealed, and work as soon as their key is there."""
+    file, key = tmp_path / "sealing-keys", SealingKey(b"a" * 32)
+    keys = format_keys(SealingKeys((key,), key))
+    file.write_bytes(keys)
     async with receiving() as receiver:
-        evening = await play(tmp_path, receiver)
+        evening = await play(tmp_path, receiver, sealing_keys_file=file)
         told = len(receiver.received)
-        async with restored_bar(evening, tmp_path / "new", Until()) as (restored, door):
+        file.unlink()
+        restoring = restored_bar(evening, tmp_path / "new", Until(), sealing_keys_file=file)
+        async with restoring as (restored, door):
             assert restored.index == evening.log_index
             old = {"Authorization": f"Bearer {evening.token}"}
             assert (await door.get("/me", headers=old)).status_code == 401, "signed in again"
             token = await _sign_in(door)
             everything = {evening.before_backup, evening.after_backup, evening.last}
             assert await order_ids(door, token) == everything
+            await _refuses_what_needs_a_key(door, token)
+            file.write_bytes(keys)
             await _is_told_only_what_is_new(receiver, told, door, token)
+            assert receiver.is_signed(told, evening.webhook_secret)
 
 
 async def _is_told_only_what_is_new(
@@ -126,29 +135,11 @@ async def _is_told_only_what_is_new(
     assert receiver.events[told]["data"]["order_id"] == placed.json()["id"]
 
 
-async def test_sealed_secrets_come_back_sealed_and_work_as_soon_as_their_key_is_there(
-    tmp_path: Path,
-) -> None:
-    file, key = tmp_path / "sealing-keys", SealingKey(b"a" * 32)
-    keys = format_keys(SealingKeys((key,), key))
-    file.write_bytes(keys)
-    async with receiving() as receiver:
-        evening = await play(tmp_path, receiver, sealing_keys_file=file)
-        told = len(receiver.received)
-        file.unlink()
-        restoring = restored_bar(evening, tmp_path / "new", Until(), sealing_keys_file=file)
-        async with restoring as (_, door):
-            token = await _sign_in(door)
-            door.headers["Authorization"] = f"Bearer {token}"
-            assert len(await order_ids(door, token)) == 3
-            [webhook] = (await door.get("/bars/owl/webhooks")).json()["items"]
-            refused = await door.post(f"/bars/owl/webhooks/{webhook['id']}/test")
-            assert (refused.status_code, refused.json()["code"]) == (503, "sealing_key_missing")
-            assert len(receiver.received) == told
-
-            file.write_bytes(keys)
-            await _is_told_only_what_is_new(receiver, told, door, token)
-            assert receiver.is_signed(told, evening.webhook_secret)
+async def _refuses_what_needs_a_key(door: httpx.AsyncClient, token: str) -> None:
+    headers = {"Authorization": f"Bearer {token}"}
+    [webhook] = (await door.get("/bars/owl/webhooks", headers=headers)).json()["items"]
+    refused = await door.post(f"/bars/owl/webhooks/{webhook['id']}/test", headers=headers)
+    assert (refused.status_code, refused.json()["code"]) == (503, "sealing_key_missing")
 
 
 async def test_backups_of_the_first_format_are_restored_for_ever(tmp_path: Path) -> None:
