@@ -5,7 +5,7 @@ import pytest
 from api_member import DATABASE
 from api_scene import PASSWORD, BarScene, Http, device, sign_up
 
-from bitebyte.api.http.cookies import index_cookie, index_cookie_value, index_of_cookie
+from bitebyte.api.http.cookies import index_cookie, index_of_cookie
 from bitebyte.repository.embedded import EmbeddedPostgres
 
 pytestmark = pytest.mark.anyio
@@ -62,14 +62,6 @@ async def test_a_browser_carries_the_index_of_its_newest_write(base_url: str, ht
         assert browser.cookies["bitebyte_index"].endswith(f".{index}")
         read = await browser.get("/api/v1/me")
         assert int(read.headers["BiteByte-Index"]) >= int(index)
-
-
-async def test_the_index_cookie_on_https_is_bound_to_the_host_and_goes_before_a_plain_one() -> None:
-    bound, *attributes = index_cookie(1, 17, age_s_max=60, is_secure=True).split("; ")
-    assert bound == "__Host-bitebyte_index=1.17"
-    assert {"Path=/", "Secure"} <= set(attributes)
-    assert index_cookie_value(f"bitebyte_index=1.999; {bound}") == "1.17"
-    assert index_cookie_value("bitebyte_index=1.999") == "1.999"
 
 
 async def test_the_index_of_another_cluster_is_no_reason_to_wait() -> None:

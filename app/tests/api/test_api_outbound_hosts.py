@@ -104,3 +104,10 @@ async def test_a_guest_is_sent_to_pay_at_stripe_or_at_a_host_of_the_list_only() 
         client.page = f"https://{host}/c/pay/cs_1"
         with pytest.raises(ProviderError, match="not at stripe"):
             await stripe.create(charge)
+
+
+async def test_without_a_list_a_custom_domain_at_stripe_needs_no_setting() -> None:
+    client = NamingPage()
+    client.page = "https://pay.bar.example/c/pay/cs_1"
+    made = await Stripe(client, API_URL, "key").create(Charge(900, "EUR", "Tab", "", 0))
+    assert made.url == client.page

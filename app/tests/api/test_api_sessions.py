@@ -177,6 +177,20 @@ async def test_a_new_session_ends_the_one_that_a_browser_had_and_none_of_a_progr
     await elsewhere.get("/me")
 
 
+async def test_a_guest_who_moves_to_another_table_keeps_the_session_of_their_orders(
+    base_url: str, http: Http, scene: BarScene
+) -> None:
+    tokens = []
+    async with device(base_url) as client:
+        for _ in range(2):
+            table = await set_up_table(scene.merchant, scene.bar.slug)
+            path = f"/bars/{scene.bar.slug}/tables/{table['id']}/guests"
+            body = {"code": table["code"], "display_name": "Ada"}
+            tokens.append((await Http(client).post(path, body, headers=OWN))["token"])
+    for token in tokens:
+        await Http(http.client, token).get("/me")
+
+
 async def _close_to_strangers(base_url: str, email: str, address: str) -> None:
     """Somebody guesses, from the one address that everybody seems to have."""
     async with device(base_url, address=address) as stranger:

@@ -65,7 +65,7 @@ async def test_the_code_to_scan_leads_to_the_page_of_the_table(scene: BarScene) 
     table = await set_up_table(scene.merchant, scene.bar.slug)
     path = f"/bars/{scene.bar.slug}/tables/{table['id']}/qr"
     answer = await scene.bartender.send("GET", path)
-    assert answer.headers["Content-Type"] == "image/svg+xml; charset=utf-8"
+    assert answer.headers["Content-Type"] == "image/svg+xml"
     assert b"<svg" in answer.content
     before = answer.content
     await scene.bartender.post(path.removesuffix("qr") + "code", status=200)

@@ -117,7 +117,7 @@ def _read_order_both_ways(body: bytes) -> None:
 
 def _read_cookies(header: str) -> None:
     cookies.devices_of(header, is_secure=False)
-    index = cookies.index_of_cookie(cookies.index_cookie_value(header), 1)
+    index = cookies.index_of_cookie(cookies.cookie_value(header, cookies.INDEX_COOKIE) or "", 1)
     assert 0 <= index <= cookies.INDEX_MAX
 
 

@@ -11,9 +11,7 @@ from typing import Final
 SECURE_SESSION_COOKIE: Final = "__Host-bitebyte_session"
 PLAIN_SESSION_COOKIE: Final = "bitebyte_session"
 SESSION_COOKIES: Final = (SECURE_SESSION_COOKIE, PLAIN_SESSION_COOKIE)
-
-SECURE_INDEX_COOKIE: Final = "__Host-bitebyte_index"
-PLAIN_INDEX_COOKIE: Final = "bitebyte_index"
+INDEX_COOKIE: Final = "bitebyte_index"
 
 SECURE_DEVICE_COOKIE: Final = "__Host-bitebyte_device"
 PLAIN_DEVICE_COOKIE: Final = "bitebyte_device"
@@ -43,8 +41,7 @@ def index_cookie(cluster_id: int, index: int, *, age_s_max: int, is_secure: bool
     It names the cluster, because an index of another one (a demo that was set up anew) means
     nothing here and must not make this browser wait for ever.
     """
-    name = SECURE_INDEX_COOKIE if is_secure else PLAIN_INDEX_COOKIE
-    return _cookie(name, f"{cluster_id:x}.{index}", age_s_max, is_secure)
+    return _cookie(INDEX_COOKIE, f"{cluster_id:x}.{index}", age_s_max, is_secure)
 
 
 def device_cookie(devices: tuple[str, ...], *, age_s_max: int, is_secure: bool) -> str:
@@ -62,16 +59,6 @@ def devices_of(cookie_header: str, *, is_secure: bool) -> tuple[str, ...]:
     told = (cookie_value(cookie_header, name) or "").split(".", DEVICE_ACCOUNTS_MAX)
     hashes = (one for one in told[:DEVICE_ACCOUNTS_MAX] if _TOKEN_HASH.fullmatch(one))
     return tuple(dict.fromkeys(hashes))
-
-
-def index_cookie_value(cookie_header: str) -> str:
-    """What `index_cookie` has put there; empty if nothing.
-
-    Older members use the plain name on HTTPS, too. A neighbouring host can set that one, so
-    it counts only where the other is missing.
-    """
-    bound = cookie_value(cookie_header, SECURE_INDEX_COOKIE)
-    return bound or cookie_value(cookie_header, PLAIN_INDEX_COOKIE) or ""
 
 
 def index_of_cookie(value: str, cluster_id: int) -> int:

@@ -12,9 +12,9 @@ from bitebyte.api.http.answers import INDEX_HEADER
 from bitebyte.api.http.body_room import BodyRoom
 from bitebyte.api.http.codings import PublicBodies
 from bitebyte.api.http.cookies import (
+    INDEX_COOKIE,
     SECURE_SESSION_COOKIE,
     cookie_value,
-    index_cookie_value,
     index_of_cookie,
     parse_index,
     session_cookie_name,
@@ -146,8 +146,8 @@ async def _min_index(
         if index is None:
             raise Denied("min_index_invalid", f"{MIN_INDEX_HEADER} must be a log index.")
         return index
-    value = index_cookie_value(request.headers.get("cookie", ""))
-    return index_of_cookie(value, app_state(request).cluster_id)
+    value = cookie_value(request.headers.get("cookie", ""), INDEX_COOKIE)
+    return 0 if value is None else index_of_cookie(value, app_state(request).cluster_id)
 
 
 ConsistencyParameter = Annotated[

@@ -1,9 +1,6 @@
 """Pictures to scan."""
 
 import io
-from typing import Final
-
-QR_MEDIA_TYPE: Final = "image/svg+xml; charset=utf-8"
 
 
 def qr_svg(text: str, *, is_for_banks: bool = False) -> bytes:

@@ -11,7 +11,7 @@ from typing_extensions import TypedDict
 from bitebyte.api.http.answers import FileAnswer
 from bitebyte.api.http.deps import Paging, WithServices, site_url_of
 from bitebyte.api.http.idempotency import RequiredKey
-from bitebyte.api.http.qr_codes import QR_MEDIA_TYPE, qr_svg
+from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.tabs import AtBar, Count, Lines, Minor, SignedMinor, TabId, Why
 from bitebyte.api.schemas.fields import Description, Id, Reason, RequestModel
@@ -179,7 +179,7 @@ async def get_tab_transfer_qr(
     """For banking apps."""
     found = await get_tab_transfer(asking, tab_id, services, amount_minor)
     drawn = qr_svg(found.value["payload"], is_for_banks=True)
-    return FileAnswer(drawn, QR_MEDIA_TYPE, index=found.index)
+    return FileAnswer(drawn, _SVG, index=found.index)
 
 
 @router.on(
@@ -225,9 +225,7 @@ async def check_payment_link(
 async def get_payment_link_qr(asking: AtBar, link_id: LinkId, services: WithServices) -> FileAnswer:
     """Of the provider's page."""
     found = await services.tabs.of_tab(asking, PaymentLink, link_id)
-    return FileAnswer(
-        await asyncio.to_thread(qr_svg, found.value.it.url), QR_MEDIA_TYPE, index=found.index
-    )
+    return FileAnswer(await asyncio.to_thread(qr_svg, found.value.it.url), _SVG, index=found.index)
 
 
 def _link_answer(link: PaymentLink) -> PaymentLinkAnswer:

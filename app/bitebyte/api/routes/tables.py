@@ -17,7 +17,7 @@ from bitebyte.api.http.deps import (
     address_of,
     site_url_of,
 )
-from bitebyte.api.http.qr_codes import QR_MEDIA_TYPE, qr_svg
+from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.accounts import SessionAnswer, hand_over_session
 from bitebyte.api.routes.bars import BarRef
@@ -151,7 +151,7 @@ async def get_table_qr(
     no server sees it."""
     shown = await state.services.tables.table(caller, bar, intent, table_id)
     link = f"{site_url_of(request)}/bars/{bar}/tables/{table_id}#{shown.value.code}"
-    return FileAnswer(qr_svg(link), QR_MEDIA_TYPE, index=shown.index)
+    return FileAnswer(qr_svg(link), "image/svg+xml", index=shown.index)
 
 
 @router.on(

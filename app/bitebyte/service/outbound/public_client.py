@@ -93,6 +93,11 @@ class PublicClient:
             raise AddressForbidden("names a host or port that these servers are not set up to call")
         return parsed
 
+    @property
+    def has_list(self) -> bool:
+        """Whether only some hosts are called."""
+        return bool(self._hosts)
+
     def is_listed(self, name: str, port: int) -> bool:
         """Whether one of `hosts` stands for it. `name` is in lower-case ASCII."""
         called = f"{name}:{port}"

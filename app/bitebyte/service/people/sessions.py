@@ -16,6 +16,7 @@ from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.names import NameClaim, fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.people.accounts import Account
+from bitebyte.domain.people.guests import GUEST
 from bitebyte.domain.people.second_factor import SecondFactor
 from bitebyte.domain.people.sessions import (
     AccountSessions,
@@ -174,10 +175,16 @@ class Sessions:
         return ended.index
 
     async def end_replaced(self, token: str) -> None:
-        """Ends the session of `token`, if it has one, because its browser has got another. Never
-        raises for the cluster's state: the new session is open, and has used up a one-time code."""
+        """Ends the session of `token`, if it has one, because its browser has got another. That of
+        a guest at a table lasts: the news of their open orders go by it.
+
+        Never raises for the cluster's state: the new session is open, and has used up a one-time
+        code."""
         try:
-            await self.sign_out(await self.authenticate(token))
+            caller = await self.authenticate(token)
+            account = await self._backend.row(Account, (caller.account_id,), ReadIntent())
+            if account is not None and account.role != GUEST:
+                await self.sign_out(caller)
         except Denied:
             return
         except (NodeError, DatabaseUnavailable) as error:

@@ -62,7 +62,7 @@ class Stripe:
         }
         made = await self._call("POST", "", urlencode(form).encode())
         # A double, which only a node for development calls, has pages of its own.
-        if self._url == API_URL and not self._is_trusted(made.url):
+        if self._url == API_URL and self._client.has_list and not self._is_trusted(made.url):
             raise ProviderError(
                 "Stripe's page for paying is not at stripe.com. A custom domain has to be named"
                 " by --outbound-host."
