@@ -19,6 +19,7 @@ from bitebyte.cli.admin_client import Refused
 from bitebyte.cli.errors import FAILED, USAGE, fail
 from bitebyte.cli.home_place import Place
 from bitebyte.cli.roster_view import MEMBERS_PATH, parse_roster
+from bitebyte.cli.server_import import import_server
 from bitebyte.config import Address, ConfigProblems, NodeConfig, load_node_config
 from bitebyte.demo.public_api import Unreachable, call
 from bitebyte.home import systemd
@@ -92,8 +93,7 @@ class HomeNode:
     def run(self) -> int:
         """Until it is told to stop, fails or was removed; the exit code is that of `bitebyte node`.
         After HomeNodeEnds it ends the program instead, with the text. Raises FolderError."""
-        from bitebyte.main import run  # the whole server hangs on this import
-
+        run = import_server()
         while True:
             self._address = self._place.address()
             config = self._configure()

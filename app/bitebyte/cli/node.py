@@ -6,6 +6,7 @@ from typing import Annotated
 import typer
 
 from bitebyte.cli.node_settings import Setting, node_settings
+from bitebyte.cli.server_import import import_server
 from bitebyte.config import ConfigProblems, load_node_config
 
 EXIT_BAD_CONFIG = 2
@@ -30,9 +31,7 @@ def node(**options: object) -> None:
     except ConfigProblems as problems:
         typer.echo(f"bitebyte node: the configuration cannot be used:\n{problems}", err=True)
         raise typer.Exit(EXIT_BAD_CONFIG) from None
-    # The whole server hangs on this import; other commands must not wait seconds for it.
-    from bitebyte.main import run
-
+    run = import_server()
     raise typer.Exit(run(config))
 
 
