@@ -34,8 +34,8 @@ class LastLimes:
     def __init__(
         self, owner: Client, guests: list[str], urls: Callable[[], dict[str, str]], seed: int
     ) -> None:
-        self._bar = open_bar(owner, slug="last-limes", ingredients=(_LIME,), products=(_DRINK,))
-        self._lime = self._bar.ingredients[_LIME.name]
+        self.bar = open_bar(owner, slug="last-limes", ingredients=(_LIME,), products=(_DRINK,))
+        self._lime = self.bar.ingredients[_LIME.name]
         self._urls = urls
         self._owner = str(owner.token)
         self._history = History(time.monotonic_ns)
@@ -100,7 +100,7 @@ class LastLimes:
 
     def _order(self, number: int, client: Client, chance: random.Random) -> None:
         count = chance.randint(1, 3)
-        body = {"lines": [{"product_id": self._bar.products[_DRINK.name], "quantity": count}]}
+        body = {"lines": [{"product_id": self.bar.products[_DRINK.name], "quantity": count}]}
         op = self._invoke(number, "reserve", count * _PER_PIECE)
         self._write(op, client, chance, "orders", body)
 
@@ -115,7 +115,7 @@ class LastLimes:
         key = {"Idempotency-Key": str(uuid.UUID(int=chance.getrandbits(128), version=4))}
         while not self._stopping.is_set():
             url = chance.choice(sorted(self._urls().values()))
-            answer = _ask(client, url, "POST", f"/bars/{self._bar.id}/{what}", body, key)
+            answer = _ask(client, url, "POST", f"/bars/{self.bar.id}/{what}", body, key)
             if answer is None:
                 pause(chance.uniform(0, THINK_S_MAX))
                 continue
