@@ -11,6 +11,7 @@ const ADA = { id: "ada", email: "ada@bar.example", display_name: "Ada", role: "c
 const node = vi.fn<(request: Request) => Promise<Response>>();
 
 beforeEach(async () => {
+  localStorage.clear(); // Test files share it.
   vi.useFakeTimers();
   client.setConfig({ baseUrl: "http://bar.test" });
   vi.stubGlobal("fetch", node.mockReset().mockRejectedValue(new TypeError("no network")));
