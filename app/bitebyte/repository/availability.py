@@ -22,6 +22,9 @@ _WAYS_TO_BE_UNAVAILABLE = (
     asyncpg.InsufficientResourcesError,  # too many connections, disk full, out of memory
     asyncpg.OperatorInterventionError,  # shutting down, starting up, statement timeout
     asyncpg.LockNotAvailableError,
+    asyncpg.PostgresSystemError,  # the disk fails, or a file is gone
+    asyncpg.DataCorruptedError,  # a rotten page; `scrubbing.damage_in` finds it as the cause
+    asyncpg.IndexCorruptedError,
 )
 
 

@@ -27,6 +27,7 @@ from bitebyte.repository.errors import (
     WriteFailed,
 )
 from bitebyte.repository.postgres_launch import find_bin_dir
+from bitebyte.repository.scrubbing import damage_in
 from bitebyte.repository.types import AppliedEntry, FlushBatch, Identity
 from bitebyte.repository.write_guard import WriteGuard
 from bitebyte_e2e.reader import of_message
@@ -249,6 +250,21 @@ def test_a_lost_connection_is_one_thing_whatever_the_driver_calls_it(words: Exce
         raise words
     with pytest.raises(WriteFailed), WriteGuard("the log").writing():
         raise words
+
+
+@pytest.mark.parametrize(
+    ("condition", "is_damage"),
+    [("io_error", False), ("data_corrupted", True), ("index_corrupted", True)],
+)
+async def test_a_read_that_meets_a_bad_disk_is_no_bug_of_ours(
+    condition: str, is_damage: bool, postgres_dsn: str
+) -> None:
+    """Whoever asked is told to try again, and may come to another node."""
+    connection = await asyncpg.connect(postgres_dsn)
+    with pytest.raises(DatabaseUnavailable) as raised, reaching_the_database():
+        await connection.execute(f"DO 'BEGIN RAISE {condition}; END'")
+    await connection.close()
+    assert (damage_in(raised.value) is not None) == is_damage
 
 
 async def test_an_unknown_database_is_unavailable(postgres_server: EmbeddedPostgres) -> None:
