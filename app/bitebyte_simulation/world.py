@@ -293,7 +293,7 @@ class World:
         if ROWS_KEPT in bounds:
             keep_few_rows(loop.applier.rows, bounds[ROWS_KEPT])
         if bounds.get(IS_COMPILED):
-            loop.applier.plain_orders = PlainOrders.load(member.id)
+            loop.applier.plain_orders = PlainOrders.load()
             assert loop.applier.plain_orders, "`make setup` builds app/native, with Rust 1.85"
         life.node = life.process.node = node
         life.driver = loop

@@ -156,7 +156,7 @@ def machine() -> dict[str, Any]:
         "memory": f"{memory_kib / 1024 / 1024:.0f} GiB",
         "kernel": platform.release(),
         "Python": platform.python_version(),
-        "plain orders": "compiled" if PlainOrders.load(member_id=0) else "NOT compiled",
+        "plain orders": "compiled" if PlainOrders.load() else "NOT compiled",
     }
 
 

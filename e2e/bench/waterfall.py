@@ -134,7 +134,7 @@ def main() -> int:
         if not (options.beside / "app" / "bitebyte").is_dir():
             parser.error(f"--beside: {options.beside} has no app/bitebyte, so it is no checkout")
         programs["beside"] = options.beside.absolute()
-    if PlainOrders.load(member_id=0) is None:
+    if PlainOrders.load() is None:
         parser.error("the probe takes the compiled code apart, which needs Rust to be built")
     options.out.mkdir(parents=True, exist_ok=True)
     try:

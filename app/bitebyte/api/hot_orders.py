@@ -12,8 +12,8 @@ from typing import Annotated, Final
 
 import msgspec
 
-from bitebyte.api.http.answers import RawAnswer, answer_of, etag_of_version
-from bitebyte.api.http.cookies import cookie_value, index_cookie, session_cookie_name
+from bitebyte.api.http.answers import RawAnswer, answer_of
+from bitebyte.api.http.cookies import cookie_value, session_cookie_name
 from bitebyte.api.http.cross_site import refuse_cross_site
 from bitebyte.api.http.errors import problem_of_node_error
 from bitebyte.api.http.headers import Header
@@ -21,19 +21,21 @@ from bitebyte.api.http.idempotency import IDEMPOTENCY_KEY
 from bitebyte.api.http.problems import FORESEEN, problem_of_foreseen
 from bitebyte.api.http.refusal_log import RefusalLog, is_suspect
 from bitebyte.api.http.settings import ApiSettings
-from bitebyte.api.routes.orders import TOTAL_PATTERN, order_answer
+from bitebyte.api.placed_answers import PlacedAnswers
+from bitebyte.api.routes.orders import TOTAL_PATTERN
 from bitebyte.domain.kernel.ids import is_id
 from bitebyte.domain.kernel.limits import (
     ORDER_LINE_QUANTITY_MAX,
     ORDER_LINES_MAX,
     ORDER_NOTE_LENGTH_MAX,
 )
-from bitebyte.domain.orders.order import Order, OrderLineInput
-from bitebyte.service.kernel.backend import Done
+from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.domain.people.bar import Bar
+from bitebyte.service.kernel.backend import OrderOutcome
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import ReadIntent
 from bitebyte.service.kernel.tokens import is_token
-from bitebyte.service.people.sessions import SESSION_LIFETIME_MS
+from bitebyte.service.orders.placing import WantedOrder
 from bitebyte.service.services import Services
 
 BODY_BYTES_MAX: Final = 32 * 1024
@@ -87,6 +89,19 @@ class Recognised(msgspec.Struct, gc=False):
     total_minor_max: int | None
 
 
+class AskedOrder(msgspec.Struct, frozen=True, gc=False):
+    """An ordinary request."""
+
+    head: Recognised
+    lines: tuple[OrderLineInput, ...]
+    request_id: str
+
+    def wanted_by(self, account_id: str, bar: Bar) -> WantedOrder:
+        """Once it is known whose token it has, and which bar it names."""
+        head = self.head
+        return WantedOrder(account_id, bar, self.lines, head.idempotency_key, head.total_minor_max)
+
+
 class HotOrders:
     """Recognises ordinary orders and answers them; who asks sends the rest the long way."""
 
@@ -95,17 +110,16 @@ class HotOrders:
     ) -> None:
         self._refusals = refusals
         self._services = services
-        self._is_secure = settings.cookie_secure
         self._cookie_name = session_cookie_name(is_secure=settings.cookie_secure)
-        self._cluster_id = cluster_id
+        self._placed = PlacedAnswers(cluster_id=cluster_id, is_secure=settings.cookie_secure)
 
     def has_no_room_for(self, path: str) -> bool:
         """Whether a POST to it is an order that would be refused as one too many, whoever asks."""
-        return self._services.ordering.admission.is_full and _PATH.fullmatch(path) is not None
+        return self._services.placing.admission.is_full and _PATH.fullmatch(path) is not None
 
     def turn_away(self, request_id: str) -> RawAnswer:
         """The answer to such an order."""
-        return answer_of(problem_of_node_error(self._services.ordering.turn_away(), request_id))
+        return answer_of(problem_of_node_error(self._services.placing.turn_away(), request_id))
 
     def recognise(self, path: str, raw_headers: Sequence[Header]) -> Recognised | None:
         """An ordinary order by its path (without a query) and headers (lower-case names)."""
@@ -151,55 +165,52 @@ class HotOrders:
             total_minor_max=None if total is None else int(total),
         )
 
-    async def answer(
-        self, recognised: Recognised, lines: tuple[OrderLineInput, ...], request_id: str
-    ) -> RawAnswer:
+    async def answer(self, asked: AskedOrder) -> RawAnswer:
         """Places the order. Status, headers and body as the long way would answer."""
-        sessions, bars = self._services.sessions, self._services.bars
-        token, bar_ref = recognised.token, recognised.bar_ref
-        try:
-            placed = await self._services.ordering.place(
-                sessions.authenticate_at_once(token) or await sessions.authenticate(token),
-                bars.find_at_once(bar_ref) or (await bars.find(bar_ref, ReadIntent())).value,
-                lines,
-                idempotency_key=recognised.idempotency_key,
-                total_minor_max=recognised.total_minor_max,
-            )
-        except FORESEEN as error:
-            if isinstance(error, Denied) and is_suspect(error.code, has_token=True):
-                caller = sessions.authenticate_at_once(token)
-                self._refusals.note(
-                    error.code,
-                    operation="place_order",
-                    account_id=None if caller is None else caller.account_id,
-                    request_id=request_id,
-                )
-            return answer_of(problem_of_foreseen(error, request_id))
-        body = msgspec.json.encode(order_answer(placed.value, is_staff=False))
-        return 201, self._headers(placed, len(body), has_cookie=recognised.has_cookie), body
+        return self.answer_to(asked, await self.place(asked))
 
-    def _headers(
-        self, placed: Done[Order], body_bytes: int, *, has_cookie: bool
-    ) -> list[tuple[bytes, bytes]]:
-        headers = [
-            (b"content-type", b"application/json"),
-            (b"content-length", b"%d" % body_bytes),
-            (b"bitebyte-index", b"%d" % placed.index),
-            (b"cache-control", b"no-store"),
-            (b"location", b"/api/v1/orders/" + placed.value.id.encode()),
-            (b"etag", etag_of_version(placed.value.version).encode()),
+    async def place(self, asked: AskedOrder) -> OrderOutcome:
+        """What became of it, for `answer_to`."""
+        sessions, bars = self._services.sessions, self._services.bars
+        token, bar_ref = asked.head.token, asked.head.bar_ref
+        try:
+            caller = sessions.authenticate_at_once(token) or await sessions.authenticate(token)
+            bar = bars.find_at_once(bar_ref) or (await bars.find(bar_ref, ReadIntent())).value
+            return await self._services.placing.place(asked.wanted_by(caller.account_id, bar))
+        except Exception as error:  # noqa: BLE001  it is the outcome
+            return error
+
+    def find_at_once(self, group: Sequence[AskedOrder]) -> list[WantedOrder | None]:
+        """Each order whose caller and bar are known without waiting. Others go to `place`."""
+        accounts = self._services.sessions.accounts_at_once([one.head.token for one in group])
+        find_bar = self._services.bars.find_at_once
+        bars = {ref: find_bar(ref) for ref in {one.head.bar_ref for one in group}}
+        return [
+            None
+            if account_id is None or (bar := bars[one.head.bar_ref]) is None
+            else one.wanted_by(account_id, bar)
+            for one, account_id in zip(group, accounts, strict=True)
         ]
-        if placed.is_replay:
-            headers.append((b"idempotent-replayed", b"true"))
-        if has_cookie:
-            cookie = index_cookie(
-                self._cluster_id,
-                placed.index,
-                age_s_max=SESSION_LIFETIME_MS // 1000,
-                is_secure=self._is_secure,
+
+    async def place_group(self, group: Sequence[WantedOrder]) -> list[OrderOutcome]:
+        """What became of each, for `answer_to`."""
+        return await self._services.placing.place_group(group)
+
+    def answer_to(self, asked: AskedOrder, outcome: OrderOutcome) -> RawAnswer:
+        """As the long way would answer. Raises an outcome that nobody foresaw."""
+        if not isinstance(outcome, Exception):
+            return self._placed.of(outcome, has_cookie=asked.head.has_cookie)
+        if not isinstance(outcome, FORESEEN):
+            raise outcome
+        if isinstance(outcome, Denied) and is_suspect(outcome.code, has_token=True):
+            caller = self._services.sessions.authenticate_at_once(asked.head.token)
+            self._refusals.note(
+                outcome.code,
+                operation="place_order",
+                account_id=None if caller is None else caller.account_id,
+                request_id=asked.request_id,
             )
-            headers.append((b"set-cookie", cookie.encode()))
-        return headers
+        return answer_of(problem_of_foreseen(outcome, asked.request_id))
 
 
 def _repeats_what_is_read(headers: Sequence[Header]) -> bool:

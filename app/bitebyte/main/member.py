@@ -370,7 +370,7 @@ async def build_node(
         meter=meter,
     )
     loop.keeper.clocks.own_ms = SystemClock().now_ms
-    loop.applier.plain_orders = PlainOrders.load(identity.member_id)
+    loop.applier.plain_orders = PlainOrders.load()
     return Node(loop)
 
 

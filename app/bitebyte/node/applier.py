@@ -92,8 +92,8 @@ class Applier:
     """The state machine of one member. All methods are for the event loop of the node.
 
     `on_applied(entry, envelope_origin, sequence, result)` is called for every entry, in
-    order, right after it was applied; origin and sequence are 0 for a no-op, and may be
-    for a command of another member, whose result is not told then. `on_progress()`
+    order, right after it was applied; origin and sequence are 0 for a no-op. For a run of plain
+    orders `on_placed(packed, term_of_the_last)` is called instead. `on_progress()`
     is called when the applied index moved; `on_fatal(error)` when the member cannot go on.
     `on_checkpoint(index)` is awaited when the database shows exactly `index`, where a checkpoint
     stands in the log; nothing is applied until it returns.
@@ -111,6 +111,7 @@ class Applier:
         log_time_ms: int,
         hash_history: Sequence[tuple[int, bytes]],
         on_applied: Callable[[Entry, int, int, Result], None],
+        on_placed: Callable[[Sequence[PackedEntry], int], None],
         on_progress: Callable[[], None],
         on_events: Callable[[_Events], None],
         on_fatal: Callable[[BaseException], None],
@@ -134,6 +135,7 @@ class Applier:
         self._flushed_conf_state = conf_state
         self._storage = storage
         self._on_applied = on_applied
+        self._on_placed = on_placed
         self._on_progress = on_progress
         self._on_events = on_events
         self._on_fatal = on_fatal
@@ -364,22 +366,20 @@ class Applier:
         placed = plain and plain.place(
             islice(queue, count_max), self.rows, self.state_hash, self.log_time_ms
         )
-        if not plain or not placed:
+        if not placed:
             return 0
         packed, copy_rows = placed
         self._unflushed += packed
         self._copy_rows.append(copy_rows)
-        for one in packed:
-            index = one.index
-            assert index == self.applied_index + 1, "entries are applied in order, once"
-            self.applied_index, self.state_hash, self.log_time_ms = index, one.state_hash, one.at_ms
+        for index, one in enumerate(packed, self.applied_index + 1):
+            assert one.index == index, "entries are applied in order, once"
             self._hashes.append((index, one.state_hash))
             self._decoded.pop(index, None)
             events.append(PackedEvents(index, one.events, self._pumped_s, one.at_ms))
-            if one.origin == plain.member_id:
-                self._on_applied(queue.popleft(), one.origin, one.sequence, Accepted(one.order()))
-            else:
-                self._on_applied(queue.popleft(), 0, 0, NO_EFFECT.result)
+        last, term = packed[-1], [queue.popleft() for _ in packed][-1].term
+        self.applied_index, self.state_hash = last.index, last.state_hash
+        self.log_time_ms = last.at_ms
+        self._on_placed(packed, term)
         return len(packed)
 
     def _apply_one(self, events: _Events) -> int:

@@ -56,6 +56,7 @@ from bitebyte.raft.types import (
     Snapshot,
     SoftState,
 )
+from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.types import Identity, SnapshotMeta, StoredLog
 from bitebyte.transport.frames import StatusReport
 
@@ -129,6 +130,7 @@ class NodeLoop:
             log_time_ms=stored.log_time_ms,
             hash_history=hash_history,
             on_applied=self._on_applied,
+            on_placed=self._on_placed,
             on_progress=self._on_progress,
             on_events=self._on_events,
             on_fatal=self._on_fatal,
@@ -429,10 +431,20 @@ class NodeLoop:
             is_change = entry.kind == EntryKind.CONF_CHANGE
             waiting = self.keeper.changes if is_change else self.proposals
             waiting.resolve(sequence, entry.index, result)
-        if entry.term > self._applied_term:
-            self._applied_term = entry.term
-            self.proposals.requeue_lost(entry.term)
-            self.keeper.changes.requeue_lost(entry.term)
+        self._note_applied_term(entry.term)
+
+    def _on_placed(self, entries: Sequence[PackedEntry], last_term: int) -> None:
+        if self.traces is not None:
+            for entry in entries:
+                self.traces.note_applied(entry.index)
+        self.proposals.resolve_placed(entries)
+        self._note_applied_term(last_term)
+
+    def _note_applied_term(self, term: int) -> None:
+        if term > self._applied_term:
+            self._applied_term = term
+            self.proposals.requeue_lost(term)
+            self.keeper.changes.requeue_lost(term)
             self.schedule_turn()
 
     def _hash_at(self, index: int) -> str | None:

@@ -3,7 +3,7 @@ for the metrics reads it then."""
 
 import contextlib
 import time
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Generator, Sequence
 from typing import Final
 
@@ -13,12 +13,15 @@ from bitebyte.node.types import (
     NodeStopped,
     NoLeader,
     NotYetSupported,
+    Outcome,
     Overloaded,
+    Proposed,
     TooFarBehind,
     VolumeFull,
 )
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import NONE_ID, Entry, Role, SoftState
+from bitebyte.repository.packed import PackedEntry
 from bitebyte.telemetry.catalogue.peers import PeerMetrics
 from bitebyte.telemetry.catalogue.raft import PROPOSAL_STAGES, RaftMetrics
 from bitebyte.telemetry.registry import Registry
@@ -43,6 +46,14 @@ _READ_OUTCOMES: Final[dict[type[BaseException], str]] = {
     VolumeFull: "behind",
     NodeStopped: "stopped",
 }
+
+
+def _outcome_of(ended: Outcome | BaseException) -> str:
+    if isinstance(ended, PackedEntry):
+        return "accepted"
+    if isinstance(ended, Proposed):
+        return "accepted" if isinstance(ended.result, Accepted) else "refused"
+    return _ERROR_OUTCOMES.get(type(ended), "unknown")
 
 
 class ProposalTimes:
@@ -130,6 +141,20 @@ class NodeMeter:
         """The caller goes on with the outcome."""
         outcome = "accepted" if isinstance(result, Accepted) else "refused"
         self.metrics.proposals.at(HANDLINGS[type(command)].area, outcome).inc()
+        self._note_stages(times, 1)
+
+    def note_answers(
+        self, command: AnyCommand, times: ProposalTimes, outcomes: Sequence[Outcome]
+    ) -> None:
+        """The same for a group of commands of one area. All count with the times of the last."""
+        counts = Counter(map(_outcome_of, outcomes))
+        for outcome, count in counts.items():
+            self.metrics.proposals.at(HANDLINGS[type(command)].area, outcome).inc(count)
+        # Where the last has failed, nobody noted how far it had come.
+        if counts.keys() <= {"accepted", "refused"}:
+            self._note_stages(times, len(outcomes))
+
+    def _note_stages(self, times: ProposalTimes, count: int) -> None:
         answered_s = self.now_s()
         reached_s = (
             times.handed_on_s,
@@ -141,14 +166,13 @@ class NodeMeter:
         )
         before_s = times.proposed_s
         for stage, at_s in zip(self._stages, reached_s, strict=True):
-            stage.observe(at_s - before_s)
+            stage.observe(at_s - before_s, count)
             before_s = at_s
-        self.metrics.proposal_duration.observe(answered_s - times.proposed_s)
+        self.metrics.proposal_duration.observe(answered_s - times.proposed_s, count)
 
-    def note_no_answer(self, kind: type[AnyCommand], error: BaseException) -> None:
+    def note_no_answer(self, kind: type[AnyCommand], error: BaseException, count: int = 1) -> None:
         """The caller goes on without one, or has left."""
-        outcome = _ERROR_OUTCOMES.get(type(error), "unknown")
-        self.metrics.proposals.at(HANDLINGS[kind].area, outcome).inc()
+        self.metrics.proposals.at(HANDLINGS[kind].area, _outcome_of(error)).inc(count)
 
     def note_pump(self, entries: int, began_s: float) -> None:
         """So many entries were applied in one go."""

@@ -8,6 +8,7 @@ from bitebyte.domain.cluster.membership import ChangeMembers, DescribeMembers, W
 from bitebyte.domain.cluster.roster import Cluster
 from bitebyte.domain.commands import HANDLINGS, AnyCommand, level_of
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.node.administration import MemberAdministration
 from bitebyte.node.entry_traces import EntryTraces
 from bitebyte.node.loop import NodeLoop
@@ -21,6 +22,7 @@ from bitebyte.node.types import (
     NodeStopped,
     NoLeader,
     NotYetSupported,
+    Outcome,
     PositionedEvents,
     Proposed,
     VolumeFull,
@@ -112,28 +114,48 @@ class Node:
         written) or OutcomeUnknown.
         """
         try:
-            if self.no_room is not None:
-                self._check_room(command, self.no_room)
-            if type(command) in HANDLINGS and level_of(command) > self.cluster.cluster_version:
-                timeout_s -= await self._wait_for_level(command, timeout_s=timeout_s)
-            self._check_belongs()
+            deadline_s = await self._admit(command, timeout_s=timeout_s)
             traces = self._loop.traces
             span = None if traces is None else traces.proposals.begin(command)
-            proposal = self._loop.proposals.begin(
-                command,
-                deadline_s=self._loop.now_s() + timeout_s,
-                trace=None if span is None else note_of(span),
+            caller = self._loop.proposals.begin(
+                command, deadline_s=deadline_s, trace=None if span is None else note_of(span)
             )
             self._loop.schedule_turn()
             if traces is None or span is None:
-                proposed = await proposal.future
+                proposed = await caller.future
             else:
-                proposed = await traces.proposals.follow(span, proposal.sequence, proposal.future)
+                proposed = await traces.proposals.follow(span, caller.sequence, caller.future)
         except BaseException as error:
             self.meter.note_no_answer(type(command), error)
             raise
-        self.meter.note_answer(command, proposal.times, proposed.result)
+        self.meter.note_answer(command, caller.times, proposed.result)
         return proposed
+
+    async def propose_orders(
+        self, commands: Sequence[PlaceOrder], *, timeout_s: float
+    ) -> list[Outcome]:
+        """The same for one or more orders, with one wait and without traces: what became of each,
+        in their order. Where it raises, nothing was written."""
+        newest = max(commands, key=level_of)
+        try:
+            deadline_s = await self._admit(newest, timeout_s=timeout_s)
+            caller = self._loop.proposals.begin_group(commands, deadline_s=deadline_s)
+            self._loop.schedule_turn()
+            outcomes = await caller.future
+        except BaseException as error:
+            self.meter.note_no_answer(PlaceOrder, error, len(commands))
+            raise
+        self.meter.note_answers(newest, caller.times, outcomes)
+        return outcomes
+
+    async def _admit(self, command: AnyCommand, *, timeout_s: float) -> float:
+        """The deadline of a command that may be proposed here now."""
+        if self.no_room is not None:
+            self._check_room(command, self.no_room)
+        if type(command) in HANDLINGS and level_of(command) > self.cluster.cluster_version:
+            timeout_s -= await self._wait_for_level(command, timeout_s=timeout_s)
+        self._check_belongs()
+        return self._loop.now_s() + timeout_s
 
     def _check_room(self, command: AnyCommand, no_room: NoRoom) -> None:
         """A leader goes on for the moment until it has handed over. Members can be replaced in a

@@ -1,21 +1,16 @@
 """Runs of plain orders, placed by compiled code where that is installed (decision 0045)."""
 
-import importlib
 from collections.abc import Callable, Iterable, Mapping
-from typing import Final, Protocol
+from typing import Protocol
 
 import structlog
 
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.orders import plain
 from bitebyte.node.identity_map import IdentityMap
+from bitebyte.node.native import import_native
 from bitebyte.raft.types import Entry
 from bitebyte.repository.packed import CopyRows, PackedEntry
-
-NATIVE_MODULE: Final = "bitebyte_native"
-
-INTERFACE: Final = 2
-"""Of what passes between this and `app/native`. One that was built for another is not used."""
 
 log = structlog.get_logger()
 
@@ -34,23 +29,17 @@ class _Placer(Protocol):
 class PlainOrders:
     """For one member. Does exactly what `domain.apply` and `next_state_hash` would."""
 
-    def __init__(self, placer: _Placer, member_id: int) -> None:
+    def __init__(self, placer: _Placer) -> None:
         self._placer = placer
-        self.member_id = member_id
-        """Only orders from here have a caller who wants them unpacked."""
 
     @classmethod
-    def load(cls, member_id: int) -> "PlainOrders | None":
+    def load(cls) -> "PlainOrders | None":
         """None where the compiled code is not installed, or is of another version."""
         try:
-            native = importlib.import_module(NATIVE_MODULE)
+            return cls(import_native().Placer(plain, PackedEntry))
         except ImportError as error:
             log.info("node.not_compiled", reason=str(error))
             return None
-        if native.INTERFACE != INTERFACE:
-            log.warning("node.not_compiled", reason=f"{NATIVE_MODULE} is of another version")
-            return None
-        return cls(native.Placer(plain, PackedEntry), member_id)
 
     def place(
         self, entries: Iterable[Entry], rows: IdentityMap, state_hash: bytes, log_time_ms: int

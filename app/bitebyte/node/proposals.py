@@ -10,8 +10,11 @@ was lost inside a term that goes on stays unknown until its deadline.
 import asyncio
 from collections.abc import Sequence
 
+import msgspec
+
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.results import Result
+from bitebyte.node.callers import Caller, GroupCaller, SingleCaller
 from bitebyte.node.envelope import TraceNote, seal
 from bitebyte.node.meter import NodeMeter, ProposalTimes
 from bitebyte.node.types import (
@@ -23,6 +26,7 @@ from bitebyte.node.types import (
     Overloaded,
     Proposed,
 )
+from bitebyte.repository.packed import PackedEntry
 
 PROPOSALS_OPEN_MAX = 8192
 """Commands waiting at one node. At 10,000 commands a second that is under a second of work;
@@ -33,26 +37,15 @@ BATCH_BYTES_MAX = 4 * 1024 * 1024
 gathers while there is no leader may be more than that can hold."""
 
 
-class Proposal:
-    """One waiting caller."""
+class Proposal(msgspec.Struct, eq=False):
+    """One command that somebody waits for."""
 
-    __slots__ = ("data", "deadline_s", "future", "sequence", "term", "times")
-
-    def __init__(
-        self,
-        sequence: int,
-        data: bytes,
-        deadline_s: float,
-        future: asyncio.Future[Proposed],
-        times: ProposalTimes,
-    ) -> None:
-        self.sequence = sequence
-        self.data = data
-        self.deadline_s = deadline_s
-        self.future = future
-        self.times = times
-        self.term: int | None = None
-        """The term it was handed on in; None while it is only queued here."""
+    sequence: int
+    data: bytes
+    deadline_s: float
+    caller: Caller
+    term: int | None = None
+    """The term it was handed on in; None while it is only queued here."""
 
 
 class Proposals:
@@ -76,6 +69,11 @@ class Proposals:
         return bool(self._queued)
 
     @property
+    def queued_count(self) -> int:
+        """How many."""
+        return len(self._queued)
+
+    @property
     def has_open(self) -> bool:
         """Whether any caller waits."""
         return bool(self._open)
@@ -96,21 +94,37 @@ class Proposals:
 
     def begin(
         self, command: AnyCommand, *, deadline_s: float, trace: TraceNote | None = None
-    ) -> Proposal:
+    ) -> SingleCaller:
         """The same, for whoever wants to know where the time went."""
-        times = ProposalTimes(self._meter.now_s())
+        caller = SingleCaller(self._next_sequence, ProposalTimes(self._meter.now_s()))
+        self._queue((command,), caller, deadline_s, trace)
+        return caller
+
+    def begin_group(self, commands: Sequence[AnyCommand], *, deadline_s: float) -> GroupCaller:
+        """Queues all of them, one at least. Raises Overloaded or NodeStopped, and queues none."""
+        caller = GroupCaller(self._next_sequence, len(commands), ProposalTimes(self._meter.now_s()))
+        self._queue(commands, caller, deadline_s, None)
+        return caller
+
+    def _queue(
+        self,
+        commands: Sequence[AnyCommand],
+        caller: Caller,
+        deadline_s: float,
+        trace: TraceNote | None,
+    ) -> None:
         if self._is_stopped:
             raise NodeStopped("the node is stopping")
-        if len(self._open) >= PROPOSALS_OPEN_MAX:
+        if len(self._open) + len(commands) > PROPOSALS_OPEN_MAX:
             raise Overloaded(f"{PROPOSALS_OPEN_MAX} commands are waiting already")
-        sequence = self._next_sequence
-        self._next_sequence += 1
-        data = seal(self._member_id, sequence, command, trace)
-        future: asyncio.Future[Proposed] = asyncio.get_running_loop().create_future()
-        proposal = Proposal(sequence, data, deadline_s, future, times)
-        self._open[sequence] = proposal
-        self._queued.append(proposal)
-        return proposal
+        origin = self._member_id
+        proposals = {
+            sequence: Proposal(sequence, seal(origin, sequence, command, trace), deadline_s, caller)
+            for sequence, command in enumerate(commands, self._next_sequence)
+        }
+        self._next_sequence += len(proposals)
+        self._open.update(proposals)
+        self._queued += proposals.values()
 
     def next_batch(self) -> Sequence[Proposal]:
         """Those to be handed to the core next, in order: BATCH_BYTES_MAX at most, unless the first
@@ -135,24 +149,31 @@ class Proposals:
     def fail(self, proposal: Proposal, error: NodeError) -> None:
         """This queued one will certainly not be handed on."""
         self._queued.remove(proposal)
-        del self._open[proposal.sequence]
-        if not proposal.future.done():
-            proposal.future.set_exception(error)
+        self._end(proposal, error)
 
     def mark_handed_on(self, batch: Sequence[Proposal], term: int) -> None:
         """The next batch was given to the core in `term`."""
         now_s = self._meter.now_s()
         for proposal in batch:
             proposal.term = term
-            proposal.times.handed_on_s = now_s
+            proposal.caller.times.handed_on_s = now_s
         self._queued = self._queued[len(batch) :]
 
     def resolve(self, sequence: int, index: int, result: Result) -> None:
         """The entry of that sequence was applied."""
+        self._resolve(sequence, Proposed(index, result))
+
+    def resolve_placed(self, entries: Sequence[PackedEntry]) -> None:
+        """These plain orders were placed, whichever member proposed them."""
+        if self._open:
+            for entry in entries:
+                if entry.origin == self._member_id:
+                    self._resolve(entry.sequence, entry)
+
+    def _resolve(self, sequence: int, applied: Proposed | PackedEntry) -> None:
         proposal = self._open.pop(sequence, None)
-        if proposal is not None and not proposal.future.done():
-            self._meter.note_applied(proposal.times, index)
-            proposal.future.set_result(Proposed(index, result))
+        if proposal is not None and proposal.caller.settle(sequence, applied):
+            self._meter.note_applied(proposal.caller.times, applied.index)
 
     def requeue_lost(self, applied_term: int) -> None:
         """An entry of `applied_term` was applied: open ones of earlier terms are lost."""
@@ -170,11 +191,10 @@ class Proposals:
         among them, and nobody here will ever know."""
         unseen = [proposal for proposal in self._open.values() if proposal.term is not None]
         for proposal in unseen:
-            del self._open[proposal.sequence]
-            if not proposal.future.done():
-                proposal.future.set_exception(
-                    OutcomeUnknown("the node caught up by a snapshot, which may hold the command")
-                )
+            self._end(
+                proposal,
+                OutcomeUnknown("the node caught up by a snapshot, which may hold the command"),
+            )
 
     def expire(self, now_s: float, *, obstacle: str | None = None) -> None:
         """Ends those whose deadline has passed, with what is known of them. `obstacle`: why the
@@ -183,35 +203,29 @@ class Proposals:
         if not expired:
             return
         for proposal in expired:
-            del self._open[proposal.sequence]
-            if proposal.future.done():
-                continue
-            if proposal.term is None:
-                proposal.future.set_exception(
-                    NoLeader("no leader was found in time")
-                    if obstacle is None
-                    else MembershipRefused("change_under_way", obstacle)
-                )
+            if proposal.term is not None:
+                error = OutcomeUnknown("the command was handed on, but its outcome is not known")
+            elif obstacle is None:
+                error = NoLeader("no leader was found in time")
             else:
-                proposal.future.set_exception(
-                    OutcomeUnknown("the command was handed on, but its outcome is not known")
-                )
+                error = MembershipRefused("change_under_way", obstacle)
+            self._end(proposal, error)
         self._drop_from_queue(expired)
 
     def stop(self) -> None:
         """Ends all of them: nobody will be there to answer."""
         self._is_stopped = True
-        for proposal in self._open.values():
-            if proposal.future.done():
-                continue
+        for proposal in tuple(self._open.values()):
             if proposal.term is None:
-                proposal.future.set_exception(NodeStopped("the node is stopping"))
+                error = NodeStopped("the node is stopping")
             else:
-                proposal.future.set_exception(
-                    OutcomeUnknown("the node stopped before the outcome was known")
-                )
-        self._open.clear()
+                error = OutcomeUnknown("the node stopped before the outcome was known")
+            self._end(proposal, error)
         self._queued.clear()
+
+    def _end(self, proposal: Proposal, error: NodeError) -> None:
+        del self._open[proposal.sequence]
+        proposal.caller.settle(proposal.sequence, error)
 
     def _drop_from_queue(self, gone: Sequence[Proposal]) -> None:
         sequences = {proposal.sequence for proposal in gone}

@@ -16,8 +16,9 @@ NodeError
 import msgspec
 
 from bitebyte.domain.cluster.roster import LEVEL_NEWEST
-from bitebyte.domain.kernel.results import Event, Result
+from bitebyte.domain.kernel.results import Accepted, Event, Result
 from bitebyte.raft.config import RaftConfig
+from bitebyte.repository.packed import PackedEntry
 
 
 class NodeError(Exception):
@@ -69,6 +70,17 @@ class Proposed(msgspec.Struct, frozen=True, gc=False):
 
     index: int
     result: Result
+
+    @classmethod
+    def of(cls, applied: "Proposed | PackedEntry") -> "Proposed":
+        """Unpacked, if it is a plain order."""
+        if isinstance(applied, Proposed):
+            return applied
+        return cls(applied.index, Accepted(applied.order()))
+
+
+Outcome = Proposed | PackedEntry | NodeError
+"""What became of a command. A plain order that was placed is still packed (decision 0045)."""
 
 
 class MemberStatus(msgspec.Struct, frozen=True):

@@ -27,6 +27,9 @@ class PackedEntry(msgspec.Struct, frozen=True, gc=False):
     """Of the key of its idempotency record."""
     request_hash: str
     answer: bytes
+    total_minor: int
+    currency: str
+    """Of the order, for metrics."""
 
     def order(self) -> Order:
         """As it was placed."""

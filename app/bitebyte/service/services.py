@@ -23,6 +23,7 @@ from bitebyte.service.menu.translations import Translations
 from bitebyte.service.menu_files.menu_imports import MenuImports
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.orders.ordering import Ordering
+from bitebyte.service.orders.placing import Placing
 from bitebyte.service.orders.queueing import Queueing
 from bitebyte.service.orders.quoting import Quoting
 from bitebyte.service.orders.reports import Reports
@@ -66,6 +67,7 @@ class Services:
     menus: Menus
     order_meter: OrderMeter
     ordering: Ordering
+    placing: Placing
     payment_links: PaymentLinks
     prices: Prices
     products: Products
@@ -117,6 +119,7 @@ def build_services(
         menus=Menus(backend, bars, looks, menu_search),
         order_meter=order_meter,
         ordering=ordering,
+        placing=Placing(backend, bars, order_meter),
         payment_links=PaymentLinks(backend, webhook_client),
         prices=Prices(backend, bars),
         products=products,

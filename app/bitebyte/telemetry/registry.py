@@ -67,21 +67,15 @@ class Histogram:
         self._sum = 0.0
         self._exemplars: dict[int, Exemplar] = {}
 
-    def observe(self, value: float) -> None:
-        """Counts the value, in the unit of the metric's name."""
+    def observe(self, value: float, count: int = 1) -> None:
+        """Counts the value, in the unit of the metric's name, so many times."""
         bucket = bisect_left(self._bounds, value)
-        self._counts[bucket] += 1
-        self._sum += value
+        self._counts[bucket] += count
+        self._sum += value * count
         if self._exemplar is not None:
             labels = self._exemplar()
             if labels and sum(map(len, (*labels, *labels.values()))) <= EXEMPLAR_CHARACTERS_MAX:
                 self._exemplars[bucket] = Exemplar(dict(labels), value, time.time())
-
-    def observe_many(self, value: float, count: int) -> None:
-        """The same so many times, one at least."""
-        self.observe(value)
-        self._counts[bisect_left(self._bounds, value)] += count - 1
-        self._sum += value * (count - 1)
 
     def samples(self, name: str, labels: dict[str, str]) -> Iterator[Sample]:
         """As they are now."""

@@ -1,8 +1,9 @@
 //! Places plain orders, many at once, with the very bytes that the rules in Python make.
 //!
 //! Those rules are the reference: `app/tests/node/test_node_plain_orders.py` holds this to them.
-//! `app/bitebyte/node/plain_orders.py` is the only caller, and says the types of what it passes.
+//! The callers, `node/plain_orders.py` and `api/placed_answers.py`, say the types of what they pass.
 
+mod answer;
 mod command;
 mod copy;
 mod order;
@@ -22,8 +23,8 @@ use packing::Packer;
 use placing::{Run, Shelves};
 use rows::Shelf;
 
-/// `plain_orders.INTERFACE`. Whoever changes what passes between the two raises both.
-const INTERFACE: u32 = 2;
+/// `INTERFACE` of `node/native.py`. Whoever changes what passes between the two raises both.
+const INTERFACE: u32 = 3;
 
 /// `EntryKind.NORMAL`.
 const NORMAL: u8 = 0;
@@ -112,7 +113,7 @@ impl Placer {
             };
             command.at_ms = command.at_ms.max(log_time_ms);
             let index = entry.getattr(intern!(py, "index"))?;
-            let Some(keys) = run.place(shelves, packer, &command, index.extract()?)? else {
+            let Some(made) = run.place(shelves, packer, &command, index.extract()?)? else {
                 break;
             };
             log_time_ms = command.at_ms;
@@ -124,10 +125,12 @@ impl Placer {
                 log_time_ms,
                 envelope.origin,
                 envelope.sequence,
-                keys.order,
-                keys.record,
+                made.keys.order,
+                made.keys.record,
                 command.request_hash,
                 bytes(&packer.answer),
+                made.total_minor,
+                made.currency,
             ))?);
         }
         if packed.is_empty() {
@@ -157,8 +160,21 @@ impl Placer {
     }
 }
 
+/// What the guest is told of a `PackedEntry`, by its answer and its time; and the order's version.
+#[pyfunction]
+fn encode_answer<'py>(
+    py: Python<'py>,
+    stored: &[u8],
+    at: &str,
+) -> PyResult<(Bound<'py, PyBytes>, i64)> {
+    let (json, version) = answer::encode(stored, at)
+        .ok_or_else(|| PyAssertionError::new_err("that is no answer of a plain order"))?;
+    Ok((PyBytes::new(py, &json), version))
+}
+
 #[pymodule]
 fn bitebyte_native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add("INTERFACE", INTERFACE)?;
+    module.add_function(wrap_pyfunction!(encode_answer, module)?)?;
     module.add_class::<Placer>()
 }

@@ -10,7 +10,7 @@ use crate::order::{Order, Stock, events_of};
 use crate::rows::{Bar, Ingredient};
 
 /// `idempotency.encode_answer` of an order, up to the order.
-const ACCEPTED_ORDER: &[u8] = b"\xde\x00\x02\xa1r\xa8accepted\xa5order";
+pub const ACCEPTED_ORDER: &[u8] = b"\xde\x00\x02\xa1r\xa8accepted\xa5order";
 
 /// Those of an order that are uuid in the database.
 pub struct Ids {

@@ -6,6 +6,7 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use pyo3::IntoPyObjectExt;
 use pyo3::intern;
 use pyo3::prelude::*;
 use pyo3::types::{PyString, PyTuple};
@@ -56,8 +57,14 @@ pub struct NewKeys<'py> {
     pub record: Bound<'py, PyTuple>,
 }
 
+/// What Python is told of an order, beside its bytes.
+pub struct Made<'py> {
+    pub keys: NewKeys<'py>,
+    pub total_minor: i64,
+    pub currency: Bound<'py, PyAny>,
+}
+
 /// `Draft`.
-#[derive(Default)]
 struct Draft<'a> {
     lines: Vec<OrderLine<'a>>,
     total_minor: i64,
@@ -93,7 +100,7 @@ impl<'py> Run<'py> {
         packer: &mut Packer,
         command: &Command,
         index: i64,
-    ) -> PyResult<Option<NewKeys<'py>>> {
+    ) -> PyResult<Option<Made<'py>>> {
         let ids = or_leave!(Ids::of(command));
         let bar = or_leave!(self.plain_bar(shelves, command)?);
         let products = or_leave!(self.plain_products(shelves, command)?);
@@ -118,7 +125,11 @@ impl<'py> Run<'py> {
             &shelves.ingredients,
             &draft,
         );
-        Ok(Some(keys))
+        Ok(Some(Made {
+            currency: (&bar.currency).into_bound_py_any(keys.order.py())?,
+            keys,
+            total_minor: draft.total_minor,
+        }))
     }
 
     fn plain_bar(&self, shelves: &mut Shelves, command: &Command) -> PyResult<Option<Slot>> {
@@ -190,7 +201,13 @@ impl<'py> Run<'py> {
         command: &'a Command,
         products: &'a [Arc<Product>],
     ) -> PyResult<Option<Draft<'a>>> {
-        let mut draft = Draft::default();
+        let takes_count = products.iter().map(|product| product.takes.len()).sum();
+        let mut draft = Draft {
+            lines: Vec::with_capacity(products.len()),
+            total_minor: 0,
+            reservation: Vec::with_capacity(takes_count),
+            reserved: Vec::with_capacity(takes_count),
+        };
         for (index, (line, product)) in command.lines.iter().zip(products).enumerate() {
             let total_minor = or_leave!(product.price_minor.checked_mul(line.quantity));
             draft.total_minor = or_leave!(draft.total_minor.checked_add(total_minor));

@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use pyo3::prelude::*;
-use pyo3::pybacked::PyBackedBytes;
+use pyo3::pybacked::{PyBackedBytes, PyBackedStr};
 use pyo3::types::{PyDict, PyTuple};
 
 /// Descriptions kept of each kind, some 10 MB. Beyond it they are all made anew.
@@ -16,7 +16,7 @@ const KNOWN_ROWS_MAX: usize = 16_384;
 /// `PlainBar`.
 #[derive(FromPyObject)]
 pub struct Bar {
-    pub currency: String,
+    pub currency: PyBackedStr,
     pub accepts_at_once: bool,
     pub order_day: String,
     pub order_number_last: i64,

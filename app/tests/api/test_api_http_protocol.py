@@ -1,48 +1,13 @@
 """The short way of an order, byte by byte: it is HTTP like any other, only faster."""
 
-import asyncio
-import contextlib
 import json
-import uuid
 from collections.abc import AsyncGenerator
-from urllib.parse import urlsplit
 
 import pytest
 from api_scene import BarScene
+from api_wire import Response, Wire, order
 
 pytestmark = pytest.mark.anyio
-
-Response = tuple[int, dict[str, str], bytes]
-
-
-class Wire:
-    """A raw connection."""
-
-    def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        self.reader = reader
-        self.writer = writer
-
-    @classmethod
-    @contextlib.asynccontextmanager
-    async def open(cls, base_url: str) -> AsyncGenerator["Wire"]:
-        url = urlsplit(base_url)
-        wire = cls(*await asyncio.open_connection(url.hostname, url.port))
-        try:
-            yield wire
-        finally:
-            wire.writer.close()
-            with contextlib.suppress(ConnectionError):
-                await wire.writer.wait_closed()
-
-    async def response(self) -> Response:
-        async with asyncio.timeout(10):
-            head = (await self.reader.readuntil(b"\r\n\r\n")).decode("latin-1").split("\r\n")
-            headers = {
-                name.lower(): value.strip()
-                for name, _, value in (line.partition(":") for line in head[1:] if line)
-            }
-            body = await self.reader.readexactly(int(headers.get("content-length", 0)))
-        return int(head[0].split()[1]), headers, body
 
 
 @pytest.fixture
@@ -50,24 +15,6 @@ async def wire(base_url: str) -> AsyncGenerator[Wire]:
     """A connection to the node."""
     async with Wire.open(base_url) as opened:
         yield opened
-
-
-def order(scene: BarScene, *, body: bytes | None = None, **extra: str) -> bytes:
-    if body is None:
-        body = json.dumps(
-            {"lines": [{"product_id": scene.bar.gin_and_tonic, "quantity": 1}]}
-        ).encode()
-    headers = {
-        "Host": "bar",
-        "Authorization": f"Bearer {scene.customer.token}",
-        "Content-Type": "application/json",
-        "Content-Length": str(len(body)),
-        "Idempotency-Key": uuid.uuid4().hex,
-        **{name.replace("_", "-"): value for name, value in extra.items()},
-    }
-    lines = [f"POST /api/v1/bars/{scene.bar.slug}/orders HTTP/1.1"]
-    lines += [f"{name}: {value}" for name, value in headers.items()]
-    return "\r\n".join(lines).encode() + b"\r\n\r\n" + body
 
 
 async def test_an_order_may_arrive_byte_by_byte(scene: BarScene, wire: Wire) -> None:
@@ -133,3 +80,39 @@ async def test_a_client_that_leaves_before_its_answer_harms_nobody(
             leaving.writer.transport.abort()
     wire.writer.write(order(scene))
     assert (await wire.response())[0] == 201
+
+
+async def test_a_placed_order_is_answered_alike_on_both_ways(scene: BarScene, wire: Wire) -> None:
+    request = order(scene).replace(b"Authorization: Bearer ", b"Cookie: bitebyte_session=")
+    wire.writer.write(request)
+    status, headers, body = await wire.response()
+    wire.writer.write(request.replace(b"/orders", b"/orders?way=long", 1))
+    long_status, long_headers, long_body = await wire.response()
+    assert (status, body) == (long_status, long_body)
+    assert long_headers.pop("idempotent-replayed") == "true"
+    assert headers.keys() == long_headers.keys()
+    differing = {name for name in headers if headers[name] != long_headers[name]}
+    assert differing <= {"x-request-id", "date", "bitebyte-index", "set-cookie"}
+
+
+@pytest.mark.parametrize("framing", ["Content-Length", "chunked"])
+async def test_a_body_that_looks_like_an_order_places_none(
+    framing: str, scene: BarScene, wire: Wire
+) -> None:
+    """The refusal of the request comes before its body, which then arrives in one piece."""
+    inner = order(scene, Idempotency_Key=f"inside-{framing}")
+    head = b"POST /api/v1/nothing HTTP/1.1\r\nHost: bar\r\n"
+    if framing == "chunked":
+        head, end = head + b"Transfer-Encoding: chunked\r\n\r\n%x\r\n", b"\r\n0\r\n\r\n"
+    else:
+        head, end = head + b"Content-Length: %d\r\n\r\n", b""
+    wire.writer.write(head % len(inner))
+    assert (await wire.response())[0] == 404
+    for piece in (inner, end):
+        wire.writer.write(piece)
+        await scene.customer.get("/me")  # so the node has read it
+    wire.writer.write(order(scene))
+    assert (await wire.response())[0] == 201
+    wire.writer.write(inner)
+    status, headers, _ = await wire.response()
+    assert (status, headers.get("idempotent-replayed")) == (201, None)

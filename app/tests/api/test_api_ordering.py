@@ -8,7 +8,7 @@ import pytest
 import structlog
 from api_scene import BarScene, Http, new_number, open_bar, order, set_up_table, sign_up, sit_down
 
-from bitebyte.api.hot_orders import HotOrders, decode_lines
+from bitebyte.api.hot_orders import AskedOrder, HotOrders, decode_lines
 from bitebyte.api.http.refusal_log import RefusalLog
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.main import OpenMember
@@ -228,7 +228,7 @@ async def test_an_ordinary_order_does_not_go_the_long_way(
         ]
         recognised = hot_orders.recognise(f"/api/v1/bars/{scene.bar.slug}/orders", headers)
         assert recognised is not None, "went the long way"
-        status, _, _ = await hot_orders.answer(recognised, lines, "r")
+        status, _, _ = await hot_orders.answer(AskedOrder(recognised, lines, "r"))
         assert status == 201
 
 

@@ -6,11 +6,13 @@ from uuid import UUID
 
 from msgspec.structs import replace
 
+from bitebyte.api.placed_answers import PlacedAnswers
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.menu.product import Product, RecipeLine
-from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.domain.people.accounts import Account
 from bitebyte.domain.people.bar import Bar
@@ -20,9 +22,11 @@ from bitebyte.node.event_feed import EventFeed
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.seen_keys import SeenKeys
+from bitebyte.node.types import Proposed
 from bitebyte.raft.types import Entry
 from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.types import FlushBatch
+from bitebyte.service.kernel.backend import Done
 
 OWN_ID = 7
 AT_MS = 1_800_000_000_000
@@ -65,6 +69,12 @@ def order(number: int, **changes: object) -> PlaceOrder:
     return replace(command, **changes)
 
 
+def told(placed: PackedEntry | Done[Order], counted: PackedEntry | Order) -> object:
+    """To the guest, byte by byte, and to the metrics."""
+    answer = PlacedAnswers(cluster_id=1, is_secure=False).of(placed, has_cookie=False)
+    return answer, counted.total_minor, counted.currency
+
+
 class Member:
     """An applier on rows in a dictionary. Remembers all that it told anybody."""
 
@@ -80,6 +90,7 @@ class Member:
             log_time_ms=0,
             hash_history=(),
             on_applied=self._note_result,
+            on_placed=self._note_placed,
             on_progress=lambda: None,
             on_events=lambda events: self.feed.publish(events, flushed_index=0),
             on_fatal=self._note_failure,
@@ -87,13 +98,21 @@ class Member:
             meter=NodeMeter(),
         )
         if is_compiled:
-            self.applier.plain_orders = PlainOrders.load(OWN_ID)
+            self.applier.plain_orders = PlainOrders.load()
             assert self.applier.plain_orders, "`make setup` builds app/native, with Rust 1.85"
         self.applier.start()
 
     def _note_result(self, entry: Entry, origin: int, sequence: int, result: object) -> None:
         if origin == OWN_ID:
-            self.results[entry.index] = (sequence, result)
+            is_order = isinstance(result, Accepted) and isinstance(result.answer, Order)
+            done = Done(result.answer, entry.index, result.is_replay) if is_order else None
+            self.results[entry.index] = (sequence, result, done and told(done, done.value))
+
+    def _note_placed(self, entries: Sequence[PackedEntry], _: int) -> None:
+        for entry in entries:
+            if entry.origin == OWN_ID:
+                result = Proposed.of(entry).result
+                self.results[entry.index] = (entry.sequence, result, told(entry, entry))
 
     def _note_failure(self, error: BaseException) -> None:
         self.failures.append(error)

@@ -18,7 +18,6 @@ from plain_order_scene import (
     GIN,
     LIME,
     NEAT,
-    OWN_ID,
     ROWS,
     Member,
     id_of,
@@ -39,7 +38,7 @@ from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.orders.placing import PlaceChosenOrder
 from bitebyte.domain.people.guests import Guest
 from bitebyte.domain.tabs.settings import TabSettings, Terms
-from bitebyte.node import plain_orders
+from bitebyte.node import native
 from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.types import NodeStopped
@@ -241,12 +240,12 @@ async def test_a_panic_of_the_compiled_code_ends_the_member() -> None:
 def test_code_that_is_missing_or_of_another_version_is_done_without(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    assert PlainOrders.load(OWN_ID) is not None
+    assert PlainOrders.load() is not None
     with monkeypatch.context() as newer:
-        newer.setattr(plain_orders, "INTERFACE", plain_orders.INTERFACE + 1)
-        assert PlainOrders.load(OWN_ID) is None
-    monkeypatch.setitem(sys.modules, plain_orders.NATIVE_MODULE, None)
-    assert PlainOrders.load(OWN_ID) is None
+        newer.setattr(native, "INTERFACE", native.INTERFACE + 1)
+        assert PlainOrders.load() is None
+    monkeypatch.setitem(sys.modules, native.NATIVE_MODULE, None)
+    assert PlainOrders.load() is None
 
 
 async def stored_by(dsn: str, log: Log, *, is_compiled: bool) -> dict[str, object]:

@@ -11,9 +11,17 @@ from bitebyte.node.envelope import open_envelope
 from bitebyte.node.membership_changes import MembershipChanges
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.proposals import PROPOSALS_OPEN_MAX, Proposals
-from bitebyte.node.types import MembershipRefused, NodeStopped, NoLeader, OutcomeUnknown, Overloaded
+from bitebyte.node.types import (
+    MembershipRefused,
+    NodeStopped,
+    NoLeader,
+    OutcomeUnknown,
+    Overloaded,
+    Proposed,
+)
 from bitebyte.raft.messages import MsgVoteResp
 from bitebyte.raft.types import ChangeKind, SingleChange
+from bitebyte.repository.packed import PackedEntry
 
 COMMAND = EndSession(id="018f0000-0000-7000-8000-000000000001", at_ms=1, token_hash="00")
 
@@ -149,5 +157,59 @@ def test_a_stopping_node_tells_the_two_kinds_apart() -> None:
             await queued
         with pytest.raises(NodeStopped):
             p.add(COMMAND, deadline_s=10)
+
+    asyncio.run(scenario())
+
+
+def test_of_a_group_that_a_new_leader_keeps_in_part_only_the_rest_is_proposed_again() -> None:
+    async def scenario() -> None:
+        p = proposals()
+        group = p.begin_group([COMMAND] * 3, deadline_s=10)
+        p.mark_handed_on(p.next_batch(), term=3)
+        p.resolve(100, 20, None)
+        p.requeue_lost(applied_term=4)
+        assert open_envelope_sequences(p) == [101, 102]
+        p.mark_handed_on(p.next_batch(), term=4)
+        p.resolve(102, 23, None)
+        assert not group.future.done()
+        p.resolve(101, 24, None)
+        assert [one.index for one in await group.future] == [20, 24, 23]
+
+    asyncio.run(scenario())
+
+
+def test_each_of_a_group_is_told_what_is_known_of_its_own_command() -> None:
+    async def scenario() -> None:
+        p = proposals()
+        group = p.begin_group([COMMAND] * 3, deadline_s=10)
+        p.mark_handed_on(p.next_batch()[:2], term=3)
+        p.resolve(100, 20, None)
+        p.expire(10)
+        assert [type(one) for one in await group.future] == [Proposed, OutcomeUnknown, NoLeader]
+
+    asyncio.run(scenario())
+
+
+def test_a_group_that_does_not_fit_is_not_queued_in_part() -> None:
+    async def scenario() -> None:
+        p = proposals()
+        p.begin_group([COMMAND] * (PROPOSALS_OPEN_MAX - 1), deadline_s=10)
+        with pytest.raises(Overloaded):
+            p.begin_group([COMMAND] * 2, deadline_s=10)
+        assert p.open_count == p.queued_count == PROPOSALS_OPEN_MAX - 1
+
+    asyncio.run(scenario())
+
+
+def test_a_plain_order_of_another_member_answers_nobody_here() -> None:
+    async def scenario() -> None:
+        p = proposals()
+        group = p.begin_group([COMMAND], deadline_s=10)
+        foreign, own = (
+            PackedEntry(20, b"", b"", 1, origin, 100, ("",), ("", ""), "", b"", 0, "EUR")
+            for origin in (8, 7)
+        )
+        p.resolve_placed([foreign, own])
+        assert await group.future == [own]
 
     asyncio.run(scenario())

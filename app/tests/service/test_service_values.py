@@ -12,7 +12,7 @@ from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.people.business_days import BusinessDays
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.menu.menu import build_sections
-from bitebyte.service.orders.ordering import request_hash
+from bitebyte.service.orders.placing import request_hash
 from bitebyte.service.people.business_days import business_day
 
 NOON_UTC_MS = 1_800_014_400_000  # 2027-01-15 12:00

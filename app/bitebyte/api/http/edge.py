@@ -13,7 +13,7 @@ from urllib.parse import unquote_to_bytes
 import structlog
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
-from bitebyte.api.http.answers import answer_of
+from bitebyte.api.http.answers import RawAnswer, answer_of
 from bitebyte.api.http.errors import Problem, problem_of_denied, problem_of_unforeseen
 from bitebyte.api.http.headers import Header
 from bitebyte.api.http.request_meter import IS_STREAM, RequestMeter, route_of
@@ -126,14 +126,18 @@ class Edge:
             finished += self._missing_in_api(headers)
         return finished
 
-    def api_head(self, headers: list[Header], request_id: str, *, is_last: bool) -> bytes:
-        """The same for an answer of the API, as it is sent between status line and body. No value
-        is looked at, so none may be a client's word."""
-        own = headers + self._missing_in_api(headers)
-        if is_last:
-            own.append(_CLOSE)
-        lines = (_lines_of(own), self._common_lines, request_id.encode())
-        return b"%b\r\n%b\r\nx-request-id: %b\r\n\r\n" % lines
+    def api_head(
+        self, server: list[Header], own: list[Header] | bytes, request_id: str, *, is_last: bool
+    ) -> bytes:
+        """The same for a `RawAnswer` of the API, after the server's headers: what is sent between
+        status line and body. No value is looked at, so none may be a client's word."""
+        lines = [
+            *map(b": ".join, (*server, _CLOSE) if is_last else server),
+            own if isinstance(own, bytes) else _lines_of(own + self._missing_in_api(own)),
+            self._common_lines,
+            b"x-request-id: %b\r\n\r\n" % request_id.encode(),
+        ]
+        return b"\r\n".join(lines)
 
     def _missing_in_api(self, headers: list[Header]) -> list[Header]:
         named = dict(headers)
@@ -187,6 +191,12 @@ class _Answer:
                 status=self.status,
                 request_id=self.request_id,
             )
+
+
+def answer_unforeseen(error: Exception, method: str, request_id: str) -> RawAnswer:
+    """The short way's 500, and the line in the log that tells all."""
+    log.error("http.internal_error", request_id=request_id, method=method, exc_info=error)
+    return answer_of(problem_of_unforeseen(request_id))
 
 
 async def send_problem(send: Send, sent: Problem) -> None:

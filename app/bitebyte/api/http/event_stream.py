@@ -173,7 +173,7 @@ class OpenStreams:
             events.note_sent(frame.index, count)
             if frame.applied_s:
                 for kind in frame.kinds:
-                    self._deliveries.at(kind).observe_many(now_s - frame.applied_s, count)
+                    self._deliveries.at(kind).observe(now_s - frame.applied_s, count)
 
     def admit(self) -> None:
         """Raises Busy when one more is too many, or when the node is stopping."""

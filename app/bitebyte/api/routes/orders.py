@@ -29,6 +29,7 @@ from bitebyte.domain.orders.terms import LineChoices
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import At
 from bitebyte.service.orders.ordering import SeenOrder
+from bitebyte.service.orders.placing import WantedOrder
 
 router = Routes("orders")
 
@@ -211,14 +212,15 @@ async def place_order(
     `idempotency_key_reused`."""
     key = parse_idempotency_key(idempotency_key)
     found = await services.bars.find(bar, intent)
-    placed = await services.ordering.place(
-        caller,
+    wanted = WantedOrder(
+        caller.account_id,
         found.value,
         tuple(line.parsed() for line in body.lines),
-        idempotency_key=key,
-        choices=body.choices(),
+        key,
         total_minor_max=None if total_minor_max is None else int(total_minor_max),
+        choices=body.choices(),
     )
+    placed = await services.placing.place(wanted)
     return placed.to(partial(order_answer, is_staff=False))
 
 

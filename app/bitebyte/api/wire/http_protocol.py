@@ -208,6 +208,15 @@ class BoundedProtocol(HttpToolsProtocol):
         """Whether nothing is being answered."""
         return not self.cycle or self.cycle.response_complete
 
+    def _is_between_requests(self) -> bool:
+        """Whether the last request is answered, and the parser has seen nothing of a next one."""
+        return (
+            not (self._is_in_head or self._is_in_body)
+            and self._deadline is None
+            and self._is_free()
+            and not self.transport.is_closing()
+        )
+
     def _await_rest(self) -> None:
         if self._deadline is None:
             self._deadline = self._new_deadline()

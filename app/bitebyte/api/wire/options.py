@@ -10,6 +10,7 @@ from bitebyte.api.hot_orders import HotOrders
 from bitebyte.api.hot_reads import HotReads
 from bitebyte.api.http.edge import Edge
 from bitebyte.api.wire.idle_connections import IDLE_S_MAX, IdleConnections
+from bitebyte.api.wire.order_groups import OrderGroups
 from bitebyte.api.wire.refusal_pace import RefusalPace
 
 UVICORN_KNOWN: Final = "0.54.0"
@@ -42,6 +43,7 @@ def protocol_options(
             edge=edge,
             orders=orders,
             reads=reads,
+            groups=OrderGroups(orders, edge.meter),
             pace=RefusalPace(),
             idle=IdleConnections(),
             connections_max=connections_max,

@@ -6,34 +6,35 @@ give the same answers, and tests compare them.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Coroutine
 from functools import partial
 from http import HTTPStatus
 from typing import Any, Final, cast
 
-import structlog
-
 from bitebyte.api.hot_orders import (
     BODY_BYTES_MAX,
     ORDERS_ROUTE,
+    AskedOrder,
     HotOrders,
     Recognised,
     decode_lines,
 )
 from bitebyte.api.hot_reads import HotReads, Read
 from bitebyte.api.http.answers import RawAnswer, answer_of
-from bitebyte.api.http.edge import Edge
-from bitebyte.api.http.errors import problem_of_denied, problem_of_unforeseen
+from bitebyte.api.http.edge import Edge, answer_unforeseen
+from bitebyte.api.http.errors import problem_of_denied
+from bitebyte.api.http.headers import Header
 from bitebyte.api.http.route import BODY_TIMEOUT_S
 from bitebyte.api.wire.http_protocol import BoundedProtocol
+from bitebyte.api.wire.order_groups import OrderGroups, WaitingOrder
 from bitebyte.api.wire.refusal_pace import RefusalPace
+from bitebyte.api.wire.whole_request import read_whole
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.telemetry.tracing import Span
 
 _STATUS_LINES: Final = {
     status.value: f"HTTP/1.1 {status.value} {status.phrase}\r\n".encode() for status in HTTPStatus
 }
-
-log = structlog.get_logger()
 
 
 class _Exchange:
@@ -70,6 +71,7 @@ class ShortWayProtocol(BoundedProtocol):
         edge: Edge,
         orders: HotOrders,
         reads: HotReads,
+        groups: OrderGroups,
         pace: RefusalPace,
         **kwargs: Any,
     ) -> None:
@@ -77,13 +79,15 @@ class ShortWayProtocol(BoundedProtocol):
         self._edge = edge
         self._orders = orders
         self._reads = reads
+        self._groups = groups
         self._arriving: _Exchange | None = None
         """From the end of its head to the end of its body."""
         self._pace = pace
         self._unwanted: _Exchange | None = None
 
     def data_received(self, data: bytes) -> None:
-        super().data_received(data)
+        if not self._take_whole(data):
+            super().data_received(data)
         # After the parser, so that what is pipelined behind it waits like any other request.
         if self._unwanted is not None:
             exchange, self._unwanted = self._unwanted, None
@@ -93,31 +97,41 @@ class ShortWayProtocol(BoundedProtocol):
             else:
                 self._finish(exchange, refusal)
 
+    def _take_whole(self, data: bytes) -> bool:
+        """Whether it is one ordinary request, of which the parser then never hears."""
+        whole = read_whole(data) if self._is_between_requests() else None
+        exchange = whole and self._recognise(whole.method, whole.target, whole.headers)
+        if whole is None or exchange is None:
+            return False
+        exchange.body = whole.body
+        if not self._take(exchange, whole.target, whole.headers):
+            return False
+        self._idle.remove(self)
+        return True
+
     def _begin_request(self) -> None:
-        self._arriving = self._recognise()
+        parser: Any = self.parser
+        if (
+            self._is_free()
+            and not self.expect_100_continue
+            and self.url.isascii()
+            and parser.get_http_version() == "1.1"
+            and parser.should_keep_alive()
+            and not parser.should_upgrade()
+        ):
+            self._arriving = self._recognise(parser.get_method(), self.url.decode(), self.headers)
         if self._arriving is None:
             super()._begin_request()
 
-    def _recognise(self) -> _Exchange | None:
-        parser: Any = self.parser
-        if (
-            not self._is_free()
-            or self._is_astray
-            or self.flow.write_paused
-            or self.expect_100_continue
-            or not self.url.isascii()
-            or parser.get_http_version() != "1.1"
-            or not parser.should_keep_alive()
-            or parser.should_upgrade()
-        ):
+    def _recognise(self, method: bytes, target: str, headers: list[Header]) -> _Exchange | None:
+        if self._is_astray or self.flow.write_paused:
             return None
-        method, target = parser.get_method(), self.url.decode()
         if method == b"POST":
             if self._orders.has_no_room_for(target):
                 return _Exchange("POST", ORDERS_ROUTE, None, self._edge)
-            if order := self._orders.recognise(target, self.headers):
+            if order := self._orders.recognise(target, headers):
                 return _Exchange("POST", ORDERS_ROUTE, order, self._edge)
-        elif method == b"GET" and (read := self._reads.recognise(target, self.headers)):
+        elif method == b"GET" and (read := self._reads.recognise(target, headers)):
             return _Exchange("GET", read.route.path, read, self._edge)
         return None
 
@@ -135,40 +149,51 @@ class ShortWayProtocol(BoundedProtocol):
         exchange, self._arriving = self._arriving, None
         if exchange is None:
             super()._end_request()
-        elif exchange.asked is None:
-            self.cycle = cast("Any", exchange)
-            self._unwanted = exchange
-        elif isinstance(exchange.asked, Read):
-            self._start(exchange, partial(self._reads.answer, exchange.asked, self.headers))
-        elif lines := decode_lines(exchange.body):
-            self._start(exchange, partial(self._orders.answer, exchange.asked, lines))
-        else:
+        elif not self._take(exchange, self.url.decode(), self.headers):
             super()._begin_request()
             super().on_body(exchange.body)
             super()._end_request()
 
-    def _start(self, exchange: _Exchange, answer: Callable[[str], Awaitable[RawAnswer]]) -> None:
+    def _take(self, exchange: _Exchange, target: str, headers: list[Header]) -> bool:
+        """Has the complete request answered; False if its body is out of the ordinary."""
+        asked, request_id = exchange.asked, exchange.request_id
+        if asked is None:
+            self._unwanted = exchange
+        elif isinstance(asked, Read):
+            answer = partial(self._reads.answer, asked, headers, request_id)
+            self._start(self._serve(exchange, answer, self._begin_span(exchange, target, headers)))
+        elif lines := decode_lines(exchange.body):
+            order = AskedOrder(asked, lines, request_id)
+            if span := self._begin_span(exchange, target, headers):
+                # A trace follows a task, so the order has its own.
+                self._start(self._serve(exchange, partial(self._orders.answer, order), span))
+            else:
+                self._groups.add(WaitingOrder(order, partial(self._finish, exchange)), self._start)
+        else:
+            return False
         self.cycle = cast("Any", exchange)
-        task = self.loop.create_task(self._serve(exchange, answer, self.url, self.headers))
+        return True
+
+    def _begin_span(self, exchange: _Exchange, target: str, headers: list[Header]) -> Span | None:
+        traces = self._edge.traces
+        return traces and traces.begin(exchange.method, target.partition("?")[0], headers)
+
+    def _start(self, serving: Coroutine[Any, Any, None]) -> None:
+        task = self.loop.create_task(serving)
         self.tasks.add(task)
         task.add_done_callback(self.tasks.discard)
 
     async def _serve(
-        self,
-        exchange: _Exchange,
-        answer: Callable[[str], Awaitable[RawAnswer]],
-        target: bytes,
-        headers: list[tuple[bytes, bytes]],
+        self, exchange: _Exchange, answer: Callable[[], Awaitable[RawAnswer]], span: Span | None
     ) -> None:
         meter, traces, request_id = self._edge.meter, self._edge.traces, exchange.request_id
-        span = traces and traces.begin(exchange.method, target.decode().partition("?")[0], headers)
         if traces and span:
             traces.serve(span)
         meter.active_count += 1
         try:
-            answered = await answer(request_id)
+            answered = await answer()
         except Exception as error:  # noqa: BLE001  one request must not end another
-            answered = _fail(exchange, error)
+            answered = answer_unforeseen(error, exchange.method, request_id)
         finally:
             meter.active_count -= 1
         # The answers of one turn leave together: each write may hand the core to whoever reads it.
@@ -185,7 +210,7 @@ class ShortWayProtocol(BoundedProtocol):
         status, headers, body = answer
         is_last = self._edge.is_leaving() or not exchange.keep_alive
         head = self._edge.api_head(
-            self.server_state.default_headers + headers, exchange.request_id, is_last=is_last
+            self.server_state.default_headers, headers, exchange.request_id, is_last=is_last
         )
         self._writes.write_now(b"".join((_STATUS_LINES[status], head, body)))
         self._edge.meter.note_answer(exchange.method, exchange.route, status, exchange.began_s)
@@ -208,9 +233,3 @@ class ShortWayProtocol(BoundedProtocol):
             super().shutdown()
         else:
             self._is_last_call = True
-
-
-def _fail(exchange: _Exchange, error: Exception) -> RawAnswer:
-    request_id = exchange.request_id
-    log.error("http.internal_error", request_id=request_id, method=exchange.method, exc_info=error)
-    return answer_of(problem_of_unforeseen(request_id))

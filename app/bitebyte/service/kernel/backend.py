@@ -1,6 +1,7 @@
 """What every use case works with."""
 
 import asyncio
+from collections.abc import Sequence
 from typing import Any, Final, TypeVar
 
 import msgspec
@@ -9,10 +10,12 @@ from bitebyte.domain.codec import decode_command, encode_command
 from bitebyte.domain.commands import HANDLINGS
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Refused
+from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.node.node import Node
 from bitebyte.node.peer_clocks import AHEAD_MS_MAX
-from bitebyte.node.types import CannotJudge, NoLeader
+from bitebyte.node.types import CannotJudge, NoLeader, Proposed
+from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.clock import Clock
@@ -39,6 +42,17 @@ class Done(At[R], frozen=True):
 
     is_replay: bool = False
     """It was done before, under the same idempotency key."""
+
+
+OrderOutcome = PackedEntry | Done[Order] | Exception
+"""What became of one order of a group: placed and still packed, answered, or refused."""
+
+
+def _done_or_denied(proposed: Proposed) -> Done[Any] | Denied:
+    result = proposed.result
+    if isinstance(result, Refused):
+        return Denied.from_refused(result, proposed.index)
+    return Done(result.answer, proposed.index, result.is_replay)
 
 
 class Backend(Reader):
@@ -72,9 +86,7 @@ class Backend(Reader):
         Raises Denied if the domain refused it; NoLeader, Overloaded, NodeStopped, NotYetSupported
         (nothing was written) or OutcomeUnknown.
         """
-        # The lost row may be the key of this very order. An owner can still sign in and export.
-        if self.node.has_lost_rows and HANDLINGS[type(command)].area != "session":
-            raise CannotJudge("this member has lost rows")
+        self._check_can_judge(command)
         at_ms = command.at_ms or self.now_ms()
         complete = msgspec.structs.replace(
             command,
@@ -86,19 +98,33 @@ class Backend(Reader):
         # Orders are built of checked fields, and too many for it.
         if not isinstance(complete, PlaceOrder):
             decode_command(encode_command(complete))
-        timeout_s = PROPOSE_TIMEOUT_S
-        if at_ms > self.node.applied_at_ms + LEAP_MS_MAX:
-            timeout_s -= await self._confirm_leap(at_ms)
-        proposed = await self.node.propose(complete, timeout_s=timeout_s)
-        result: Any = proposed.result
-        if isinstance(result, Refused):
-            raise Denied.from_refused(result, proposed.index)
-        return Done(result.answer, proposed.index, result.is_replay)
+        timeout_s = PROPOSE_TIMEOUT_S - await self._confirm_leap(at_ms)
+        done = _done_or_denied(await self.node.propose(complete, timeout_s=timeout_s))
+        if isinstance(done, Denied):
+            raise done
+        return done
+
+    async def propose_orders(self, commands: Sequence[PlaceOrder]) -> list[OrderOutcome]:
+        """The same for one or more orders of one moment, which say their id, time and actor: what
+        became of each, in their order. Where it raises, nothing was written."""
+        self._check_can_judge(commands[0])
+        timeout_s = PROPOSE_TIMEOUT_S - await self._confirm_leap(commands[0].at_ms)
+        return [
+            _done_or_denied(outcome) if isinstance(outcome, Proposed) else outcome
+            for outcome in await self.node.propose_orders(commands, timeout_s=timeout_s)
+        ]
+
+    def _check_can_judge(self, command: Command[Any]) -> None:
+        # The lost row may be the key of this very order. An owner can still sign in and export.
+        if self.node.has_lost_rows and HANDLINGS[type(command)].area != "session":
+            raise CannotJudge("this member has lost rows")
 
     async def _confirm_leap(self, at_ms: int) -> float:
-        """Waits until another member has told its time, and returns how many seconds that took.
-        Raises NoLeader if none does, or if `at_ms` is ahead of it."""
+        """If `at_ms` is far ahead of the log, waits until another member has told its time. Returns
+        how many seconds that took. Raises NoLeader if none does, or if `at_ms` is ahead of it."""
         waited_s = 0.0
+        if at_ms <= self.node.applied_at_ms + LEAP_MS_MAX:
+            return waited_s
         while not self.node.clocks.has_heard:
             if waited_s >= HEARING_S_MAX:
                 raise NoLeader("no other member was heard in time")

@@ -21,23 +21,29 @@ class Admission:
 
     def __init__(self, now_s: Callable[[], float] = time.monotonic) -> None:
         self._now_s = now_s
-        self._entered_s = OrderedDict[object, float]()
+        self._waiting = OrderedDict[object, tuple[float, int]]()
+        """Since when, and how many."""
+        self._count = 0
+
+    @property
+    def room_count(self) -> int:
+        """How many more may wait: the one after them would wait too long."""
+        oldest = next(iter(self._waiting.values()), None)
+        is_slow = oldest is not None and self._now_s() - oldest[0] > WAIT_S_MAX
+        return max(0, (WAITING_MIN if is_slow else WAITING_MAX) - self._count)
 
     @property
     def is_full(self) -> bool:
         """Whether the next one would wait too long."""
-        count = len(self._entered_s)
-        return count >= WAITING_MAX or (
-            count >= WAITING_MIN
-            and self._now_s() - next(iter(self._entered_s.values())) > WAIT_S_MAX
-        )
+        return self._count >= min(WAITING_MIN, WAITING_MAX) and not self.room_count
 
-    def enter(self) -> object:
-        """One more waits, until it leaves with this ticket."""
+    def enter(self, count: int = 1) -> object:
+        """So many more wait, until they leave with this ticket."""
         ticket = object()
-        self._entered_s[ticket] = self._now_s()
+        self._waiting[ticket] = self._now_s(), count
+        self._count += count
         return ticket
 
     def leave(self, ticket: object) -> None:
         """With whatever outcome."""
-        del self._entered_s[ticket]
+        self._count -= self._waiting.pop(ticket)[1]

@@ -1,12 +1,14 @@
 """Counts orders where their clients are answered: once, whatever becomes of the entry elsewhere."""
 
 import time
-from collections import deque
+from collections import defaultdict, deque
+from collections.abc import Iterable
 from typing import Final
 
 from bitebyte.domain.orders.order import Order
 from bitebyte.node.types import OutcomeUnknown
-from bitebyte.service.kernel.backend import Done
+from bitebyte.repository.packed import PackedEntry
+from bitebyte.service.kernel.backend import Done, OrderOutcome
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.telemetry.catalogue.orders import ORDER_OUTCOMES, OrderMetrics
 
@@ -39,10 +41,27 @@ class OrderMeter:
         """The guest is told this instead, or has left."""
         self._count(_outcome_of(error), began_s)
 
-    def _count(self, outcome: str, began_s: float) -> None:
-        count, duration = self._series[outcome]
-        count.inc()
-        duration.observe(self.now_s() - began_s)
+    def note_group(self, outcomes: Iterable[OrderOutcome], began_s: float) -> None:
+        """The guests are told these now."""
+        packed_count, totals_minor = 0, defaultdict[str, int](int)
+        for outcome in outcomes:
+            if isinstance(outcome, PackedEntry):
+                packed_count += 1
+                totals_minor[outcome.currency] += outcome.total_minor
+                self._confirmed.append((outcome.index, outcome.order_parts[0]))
+            elif isinstance(outcome, Exception):
+                self.note_not_placed(outcome, began_s)
+            else:
+                self.note_placed(outcome, began_s)
+        if packed_count:
+            self._count("accepted", began_s, packed_count)
+        for currency, total_minor in totals_minor.items():
+            self._metrics.order_value.at(currency).inc(total_minor)
+
+    def _count(self, outcome: str, began_s: float, count: int = 1) -> None:
+        orders, duration = self._series[outcome]
+        orders.inc(count)
+        duration.observe(self.now_s() - began_s, count)
 
     def take_confirmed(self, *, through_index: int) -> list[str]:
         """The ids of orders that guests were told are placed, at that index of the log or before.

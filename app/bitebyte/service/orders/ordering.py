@@ -1,32 +1,24 @@
-"""Orders: placing, following, moving on."""
+"""Orders that are placed: following them, and moving them on."""
 
-import hashlib
 from collections.abc import Awaitable, Callable, Iterable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import partial
 from typing import Final
 
 import msgspec
 
-from bitebyte.domain.commands import level_of
 from bitebyte.domain.orders.moving import TransitionOrder
-from bitebyte.domain.orders.order import Order, OrderLineInput
-from bitebyte.domain.orders.placing import PlaceChosenOrder, PlaceOrder
+from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.recalling import RecallOrder
 from bitebyte.domain.orders.status import RECALLS, StockEffect, recall_effect
-from bitebyte.domain.orders.terms import LineChoices
 from bitebyte.domain.people.accounts import Account
-from bitebyte.domain.people.bar import Bar
-from bitebyte.node.types import Overloaded
 from bitebyte.repository.types import Page
-from bitebyte.service.kernel.backend import Backend, Done
+from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.kernel.reading import At, Consistency, ReadIntent
-from bitebyte.service.orders.admission import Admission
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.people.bars import Bars
-from bitebyte.service.people.business_days import business_day, minute_of_week
 
 TRANSITION_ATTEMPTS_MAX: Final = 5
 """For whoever moves an order on from whatever it has become: others move it, too."""
@@ -47,69 +39,6 @@ class Ordering:
     _backend: Backend
     _bars: Bars
     _meter: OrderMeter
-    admission: Admission = field(default_factory=Admission)
-
-    async def place(
-        self,
-        caller: Caller,
-        bar: Bar,
-        lines: tuple[OrderLineInput, ...],
-        *,
-        idempotency_key: str,
-        choices: LineChoices = (),
-        total_minor_max: int | None = None,
-    ) -> Done[Order]:
-        """Reserves all that the lines need, or nothing. Prices are the menu's.
-
-        Raises Denied `product_not_available`, `choice_not_available`, `insufficient_stock`,
-        `invalid_order`, `idempotency_key_reused`, or `price_changed` above `total_minor_max`;
-        Overloaded if too many wait already.
-        """
-        if self.admission.is_full:
-            raise self.turn_away()
-        began_s, ticket = self._meter.now_s(), self.admission.enter()
-        try:
-            days = await self._bars.business_days(bar.id)
-            now_ms = self._backend.now_ms()
-            command = PlaceOrder(
-                at_ms=now_ms,
-                bar_id=bar.id,
-                lines=lines,
-                idempotency_key=idempotency_key,
-                request_hash=request_hash(caller.account_id, bar.id, lines, choices),
-                business_day=business_day(now_ms, bar.timezone, days).isoformat(),
-                minute_of_week=minute_of_week(now_ms, bar.timezone),
-            )
-            if total_minor_max is None and not any(choices):
-                placed = await self._backend.propose(caller, command)
-            else:
-                placed = await self._place_chosen(caller, command, choices, total_minor_max)
-        except BaseException as error:
-            self._meter.note_not_placed(error, began_s)
-            raise
-        finally:
-            self.admission.leave(ticket)
-        self._meter.note_placed(placed, began_s)
-        return placed
-
-    async def _place_chosen(
-        self, caller: Caller, plain: PlaceOrder, choices: LineChoices, total_minor_max: int | None
-    ) -> Done[Order]:
-        chosen = PlaceChosenOrder(
-            **msgspec.structs.asdict(plain), choices=choices, total_minor_max=total_minor_max
-        )
-        # Not by trying: while a member is away, each order would wait seconds for the level.
-        if any(choices) or level_of(chosen) <= self._backend.node.cluster.cluster_version:
-            return await self._backend.propose(caller, chosen)
-        # An upgrade is under way, and guests go on ordering as before it: no bar has rules yet.
-        return await self._backend.propose(caller, plain)
-
-    def turn_away(self) -> Overloaded:
-        """Counts an order for which there is no room, and says so."""
-        error = Overloaded("too many orders are waiting already")
-        self._meter.note_not_placed(error, self._meter.now_s())
-        self._backend.node.meter.note_no_answer(PlaceOrder, error)
-        return error
 
     async def one(self, caller: Caller, order_id: str, intent: ReadIntent) -> At[SeenOrder]:
         """An order of the caller, or of a bar where the caller works. Raises Denied
@@ -289,11 +218,3 @@ class Ordering:
 def order_not_found() -> Denied:
     """No such order, or none that the caller may know of."""
     return Denied("order_not_found", "This order does not exist.")
-
-
-def request_hash(
-    account_id: str, bar_id: str, lines: tuple[OrderLineInput, ...], choices: LineChoices = ()
-) -> str:
-    """Names the request: whitespace and the order of keys in its JSON make no difference."""
-    asked = (account_id, bar_id, lines, choices) if any(choices) else (account_id, bar_id, lines)
-    return hashlib.sha256(msgspec.json.encode(asked)).hexdigest()

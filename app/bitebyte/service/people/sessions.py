@@ -7,6 +7,7 @@ it remembers: it asks first.
 
 import asyncio
 import contextlib
+from collections.abc import Sequence
 from typing import Final
 
 import msgspec
@@ -322,15 +323,23 @@ class Sessions:
         session = self._live_at_once(token_hash(token)) if is_token(token) else None
         return None if session is None else _caller(session)
 
+    def accounts_at_once(self, tokens: Sequence[str]) -> list[str | None]:
+        """The same for many that have the form of a token: the id of each one's account."""
+        if not self.is_in_touch():
+            return [None] * len(tokens)
+        now_ms = self._backend.now_ms()
+        found = [self._live_in_memory(token_hash(token), now_ms) for token in tokens]
+        return [None if session is None else session.account_id for session in found]
+
     def check_at_once(self, caller: Caller) -> bool:
         """Whether `check` would pass, if that can be said without waiting; False says nothing."""
         return self._live_at_once(caller.token_hash) is not None
 
     def _live_at_once(self, hashed: str) -> Session | None:
-        if not self.is_in_touch():
-            return None
+        return self._live_in_memory(hashed, self._backend.now_ms()) if self.is_in_touch() else None
+
+    def _live_in_memory(self, hashed: str, now_ms: int) -> Session | None:
         session = self._backend.node.row_in_memory(Key(Session.KIND, (hashed,)))
-        now_ms = self._backend.now_ms()
         if (
             not isinstance(session, Session)
             or not session.is_live(now_ms)

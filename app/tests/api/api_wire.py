@@ -1,0 +1,60 @@
+"""Requests and answers as the bytes of a connection."""
+
+import asyncio
+import contextlib
+import json
+import uuid
+from collections.abc import AsyncGenerator
+from urllib.parse import urlsplit
+
+from api_scene import BarScene
+
+Response = tuple[int, dict[str, str], bytes]
+
+
+class Wire:
+    """A raw connection."""
+
+    def __init__(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        self.reader = reader
+        self.writer = writer
+
+    @classmethod
+    @contextlib.asynccontextmanager
+    async def open(cls, base_url: str) -> AsyncGenerator["Wire"]:
+        url = urlsplit(base_url)
+        wire = cls(*await asyncio.open_connection(url.hostname, url.port))
+        try:
+            yield wire
+        finally:
+            wire.writer.close()
+            with contextlib.suppress(ConnectionError):
+                await wire.writer.wait_closed()
+
+    async def response(self) -> Response:
+        async with asyncio.timeout(10):
+            head = (await self.reader.readuntil(b"\r\n\r\n")).decode("latin-1").split("\r\n")
+            headers = {
+                name.lower(): value.strip()
+                for name, _, value in (line.partition(":") for line in head[1:] if line)
+            }
+            body = await self.reader.readexactly(int(headers.get("content-length", 0)))
+        return int(head[0].split()[1]), headers, body
+
+
+def order(scene: BarScene, *, body: bytes | None = None, **extra: str) -> bytes:
+    if body is None:
+        body = json.dumps(
+            {"lines": [{"product_id": scene.bar.gin_and_tonic, "quantity": 1}]}
+        ).encode()
+    headers = {
+        "Host": "bar",
+        "Authorization": f"Bearer {scene.customer.token}",
+        "Content-Type": "application/json",
+        "Content-Length": str(len(body)),
+        "Idempotency-Key": uuid.uuid4().hex,
+        **{name.replace("_", "-"): value for name, value in extra.items()},
+    }
+    lines = [f"POST /api/v1/bars/{scene.bar.slug}/orders HTTP/1.1"]
+    lines += [f"{name}: {value}" for name, value in headers.items()]
+    return "\r\n".join(lines).encode() + b"\r\n\r\n" + body

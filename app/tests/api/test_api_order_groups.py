@@ -1,0 +1,121 @@
+"""Orders that arrive together are placed as a group, and each guest gets their own answer."""
+
+import json
+from collections.abc import AsyncGenerator, Awaitable, Callable
+from contextlib import AsyncExitStack
+from dataclasses import replace
+
+import pytest
+from api_scene import BarScene, Http, open_bar, sign_up
+from api_wire import Response, Wire, order
+
+from bitebyte.api.placed_answers import PlacedAnswers
+from bitebyte.api.wire.order_groups import GROUP_ORDERS_MAX
+from bitebyte.main import OpenMember
+from bitebyte.service.orders import admission
+
+pytestmark = pytest.mark.anyio
+
+Together = Callable[..., Awaitable[list[Response]]]
+
+
+@pytest.fixture
+async def together(base_url: str, scene: BarScene) -> AsyncGenerator[Together]:
+    """Sends requests in one turn of the loop, which is the node's, too."""
+    async with AsyncExitStack() as stack:
+
+        async def send(*requests: bytes) -> list[Response]:
+            wires = [await stack.enter_async_context(Wire.open(base_url)) for _ in requests]
+            for wire in wires:
+                wire.writer.write(b"GET /livez HTTP/1.1\r\nHost: bar\r\n\r\n")
+                await wire.response()  # so the node has accepted it
+            for wire, request in zip(wires, requests, strict=True):
+                wire.writer.write(request)
+            return [await wire.response() for wire in wires]
+
+        await send(order(scene))  # brings session and bar into memory
+        yield send
+
+
+@pytest.fixture
+def sizes(together: Together, member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> list[int]:
+    """Of the groups that are proposed from now on."""
+    found, propose = [], member.node.propose_orders
+
+    def noting(commands: list, **more: float) -> object:
+        found.append(len(commands))
+        return propose(commands, **more)
+
+    monkeypatch.setattr(member.node, "propose_orders", noting)
+    return found
+
+
+def noted(scene: BarScene, note: str, quantity: int = 1, **extra: str) -> bytes:
+    line = {"product_id": scene.bar.gin_and_tonic, "quantity": quantity, "note": note}
+    return order(scene, body=json.dumps({"lines": [line]}).encode(), **extra)
+
+
+def codes(answers: list[Response]) -> list[object]:
+    return [json.loads(body).get("code", status) for status, _, body in answers]
+
+
+async def test_every_guest_is_told_of_their_own_order(
+    scene: BarScene, http: Http, together: Together, sizes: list[int]
+) -> None:
+    elsewhere = replace(
+        scene, bar=await open_bar(scene.merchant), customer=await sign_up(http, "customer")
+    )
+    scenes = [(scene, elsewhere)[number % 2] for number in range(GROUP_ORDERS_MAX + 3)]
+    answers = await together(*(noted(one, f"no. {at}") for at, one in enumerate(scenes)))
+    assert sizes == [GROUP_ORDERS_MAX, 3]
+    for at, (one, (status, headers, body)) in enumerate(zip(scenes, answers, strict=True)):
+        told = json.loads(body)
+        assert (status, told["lines"][0]["note"]) == (201, f"no. {at}")
+        assert told == await one.customer.get(headers["location"].removeprefix("/api/v1"))
+    assert len({headers["x-request-id"] for _, headers, _ in answers}) == len(answers)
+
+
+async def test_what_becomes_of_one_order_is_no_matter_for_the_others(
+    scene: BarScene, together: Together, sizes: list[int]
+) -> None:
+    scarce = replace(scene, bar=await open_bar(scene.merchant, gin_ml=60))
+    twice = noted(scene, "twice")
+    answers = await together(
+        noted(scarce, "the last"),
+        noted(scene, "a stranger's", Authorization="Bearer " + "a" * 43),
+        twice,
+        noted(scarce, "too late"),
+        twice,
+        noted(scene, "too dear", BiteByte_Total_Minor_Max="1"),
+        order(scene).replace(scene.bar.slug.encode(), b"no-such-bar", 1),
+    )
+    assert sizes == [5]
+    assert codes(answers[:2]) == [201, "not_authenticated"]
+    assert codes(answers[3:]) == ["insufficient_stock", 201, "price_changed", "bar_not_found"]
+    (_, first_headers, first), (_, headers, again) = answers[2], answers[4]
+    assert again == first
+    assert headers.keys() - first_headers.keys() == {"idempotent-replayed"}
+
+
+async def test_those_for_whom_there_is_no_room_are_refused_and_the_rest_is_placed(
+    scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(admission, "WAITING_MAX", 2)
+    for _ in range(2):
+        answers = await together(*(order(scene) for _ in range(3)))
+        assert codes(answers) == [201, 201, "overloaded"]
+
+
+async def test_a_bug_in_one_answer_does_not_cost_the_others_theirs(
+    scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    answer = PlacedAnswers.of
+
+    def failing_for_browsers(answers: PlacedAnswers, placed: object, *, has_cookie: bool) -> object:
+        assert not has_cookie
+        return answer(answers, placed, has_cookie=has_cookie)
+
+    monkeypatch.setattr(PlacedAnswers, "of", failing_for_browsers)
+    from_browser = order(scene).replace(b"Authorization: Bearer ", b"Cookie: bitebyte_session=")
+    answers = await together(order(scene), from_browser, order(scene))
+    assert [status for status, _, _ in answers] == [201, 500, 201]
