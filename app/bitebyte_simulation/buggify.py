@@ -8,7 +8,7 @@ import contextlib
 from collections.abc import Generator, Mapping
 from types import ModuleType
 
-from bitebyte.node import applier, apply_queue, barrier, loop, snapshots
+from bitebyte.node import applier, apply_queue, barrier, loop, pace, snapshots
 from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.raft.log import RaftLog
@@ -41,6 +41,9 @@ FILTER_IS_FULL = "FILTER_IS_FULL"
 IS_COMPILED = "IS_COMPILED"
 """1: members place plain orders by compiled code; the oracle goes by the rules in Python."""
 
+IS_RUSH = "IS_RUSH"
+"""1: a single entry makes a rush, and orders are proposed in groups."""
+
 
 @contextlib.contextmanager
 def small_bounds(bounds: Mapping[str, int]) -> Generator[None]:
@@ -51,6 +54,8 @@ def small_bounds(bounds: Mapping[str, int]) -> Generator[None]:
                 _replace(stack, _BOUNDS[name], name, value)
             elif name in _TIMES_MS:
                 _replace(stack, _TIMES_MS[name], f"{name}_S", value / 1000)
+        if bounds.get(IS_RUSH):
+            _replace(stack, pace, "RUSH_ENTRIES_MIN", 1)
         yield
 
 

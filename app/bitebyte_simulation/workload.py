@@ -29,11 +29,13 @@ from bitebyte.domain.people.bars import OpenBar
 from bitebyte.domain.people.day_begins import SetDayBegin
 from bitebyte.node.node import Node
 from bitebyte.node.types import NodeError, OutcomeUnknown
+from bitebyte_simulation.buggify import IS_RUSH
 from bitebyte_simulation.choices import as_doubles, offering
 from bitebyte_simulation.client_history import SERVING_BASE, Call, ClientHistory
 from bitebyte_simulation.loop import SimulatedLoop
 from bitebyte_simulation.member_calls import MemberCalls, NotAsked, NotKnown
 from bitebyte_simulation.plan import Operation
+from bitebyte_simulation.proposing import Proposing
 from bitebyte_simulation.world import Member, World
 
 T = TypeVar("T")
@@ -90,6 +92,7 @@ class Workload:
         self._ingredient_of: dict[str, str] = {}
         self._probe_count = 0
         self._tasks: list[asyncio.Task[None]] = []
+        self._proposing = Proposing(in_groups=bool(world.plan.bounds.get(IS_RUSH)))
         self._calls = MemberCalls(self._loop, self._random)
 
     # The start -------------------------------------------------------------------------------
@@ -463,7 +466,7 @@ class Workload:
     ) -> tuple[Result, int]:
         async def propose(node: Node) -> tuple[Result, int]:
             try:
-                proposed = await node.propose(command, timeout_s=timeout_s)
+                proposed = await self._proposing.propose(node, command, timeout_s=timeout_s)
             except OutcomeUnknown:
                 raise
             except NodeError:

@@ -10,8 +10,9 @@ from bitebyte.raft.types import Entry
 APPLY_DELAY_S = 0.004
 """How long a follower may leave committed entries unapplied while nobody there waits for them."""
 
-APPLY_ENTRIES_MAX = 64
-"""So many unapplied entries are applied at once, whoever waits: a few milliseconds of work."""
+APPLY_ENTRIES_MAX = 96
+"""So many unapplied entries are applied at once, whoever waits: a few milliseconds of work. More
+than a batch of a rush: its commitment comes with the next one, whose answer must not wait."""
 
 
 class ApplyQueue:
@@ -35,23 +36,23 @@ class ApplyQueue:
         """Whether entries wait for the end of the delay."""
         return self._timer is not None
 
-    @property
-    def is_full(self) -> bool:
-        """Whether so much waits that it is worth applying."""
-        return sum(map(len, self._waiting)) >= APPLY_ENTRIES_MAX
-
     def add(self, entries: Sequence[Entry]) -> None:
         """More entries are committed."""
         self._waiting.append(entries)
 
-    def apply_later(self) -> None:
-        """Nobody waits: many entries applied together cost a third of each alone."""
-        if self._timer is None:
-            self._timer = self._loop.call_later(self._pace.stretch(APPLY_DELAY_S), self.apply)
-
-    def apply_soon(self) -> None:
-        """After what the loop has to do first."""
-        self._loop.call_soon(self.apply)
+    def plan(self, *, is_awaited: bool, is_writing: bool) -> None:
+        """Has what waits applied in due time. `is_writing`: the log, at this moment."""
+        if not is_awaited and sum(map(len, self._waiting)) < APPLY_ENTRIES_MAX:
+            # Many entries applied together cost a third of each alone.
+            if self._timer is None:
+                self._timer = self._loop.call_later(self._pace.stretch(APPLY_DELAY_S), self.apply)
+        elif is_writing:
+            # Applying takes as long as all the rest, so what others wait for goes first: the write
+            # is on its way to the database when the loop comes to this callback. Applying then
+            # fills the time that disk and peers need.
+            self._loop.call_soon(self.apply)
+        else:
+            self.apply()
 
     def apply(self) -> None:
         """Gives everything to the applier now."""

@@ -23,6 +23,7 @@ from bitebyte.node.configuration import refuse_retired
 from bitebyte.node.ending import stop_in_turn
 from bitebyte.node.entry_traces import EntryTraces
 from bitebyte.node.event_feed import EventArchive, EventFeed
+from bitebyte.node.gathering import Gathering
 from bitebyte.node.leadership import Leadership
 from bitebyte.node.link_events import NodeLinkEvents
 from bitebyte.node.log_fetches import LogFetches
@@ -140,6 +141,7 @@ class NodeLoop:
             meter=meter,
         )
         self._apply_queue = ApplyQueue(self.applier.submit, self.applier.pace)
+        self._gathering = Gathering(self.proposals, self.applier.pace, self.schedule_turn)
         self.progress = Progress(self.applier, self._apply_queue)
         self._fetches = LogFetches(
             log_storage, own_id=own_id, on_read=self._deliver, on_fatal=self._on_fatal
@@ -222,6 +224,7 @@ class NodeLoop:
             if timer is not None:
                 timer.cancel()
         self._apply_queue.stop()
+        self._gathering.stop()
         self.proposals.stop()
         self.keeper.stop()
         self.barriers.stop()
@@ -302,7 +305,9 @@ class NodeLoop:
         # While the leader's own log is being written, new commands gather and become the next
         # batch: one entry of the log per command, but one write, one message and one round of
         # acknowledgements for all of them.
-        if raw.role != Role.LEADER or not self._log_writer.is_busy:
+        if raw.role != Role.LEADER or not (
+            self._log_writer.is_busy or (not self._held and self._gathering.holds_back())
+        ):
             self._hand_on_proposals()
         if self.barriers.has_gathering:
             self.barriers.ask(self._loop.time())
@@ -367,29 +372,18 @@ class NodeLoop:
                 self.meter.note_committed(ready.apply.entries)
                 self._apply_queue.add(ready.apply.entries)
         self._send_all()
-        # Applying takes as long as all the rest, so what others wait for goes first: messages
-        # are sent, and the write that was submitted is on its way to the database when the loop
-        # comes to this callback. Applying then fills the time that disk and peers need.
-        if self._apply_queue.is_empty:
-            pass
-        elif self._may_apply_later():
-            self._apply_queue.apply_later()
-        elif self._log_writer.is_busy:
-            self._apply_queue.apply_soon()
-        else:
-            self._apply_queue.apply()
+        if not self._apply_queue.is_empty:
+            is_awaited, is_writing = self._is_applying_awaited(), self._log_writer.is_busy
+            self._apply_queue.plan(is_awaited=is_awaited, is_writing=is_writing)
         if self._notice is None and raw.role == Role.LEADER and raw.has_untold:
             delay_s = self.applier.pace.stretch(COMMIT_NOTICE_S)
             self._notice = self._loop.call_later(delay_s, self._tell_followers)
 
-    def _may_apply_later(self) -> bool:
-        """Whether nobody here waits for anything to be applied: then many entries are applied
-        together, which costs a third of applying each alone."""
+    def _is_applying_awaited(self) -> bool:
         return (
-            self.raw.role != Role.LEADER
-            and not self.proposals.has_open
-            and not self.applier.applied.has_waiters
-            and not self._apply_queue.is_full
+            self.raw.role == Role.LEADER
+            or self.proposals.has_open
+            or self.applier.applied.has_waiters
         )
 
     def _tell_followers(self) -> None:
@@ -463,7 +457,8 @@ class NodeLoop:
         )
         # The core has nothing to do on this news alone, unless it holds entries back until the
         # state machine has room for them; otherwise it can wait for the next turn.
-        if self.raw.commit_index > self.applier.applied_index:
+        # Commands may have gathered behind these.
+        if self.raw.commit_index > self.applier.applied_index or self.proposals.has_queued:
             self.schedule_turn()
 
     def _deliver(self, message: PeerMessage | LocalMessage) -> None:

@@ -29,6 +29,11 @@ class Pace:
         if self._entry_count >= RUSH_ENTRIES_MIN:
             self._rush_ends_s = self._window_ends_s + WINDOW_S
 
+    @property
+    def is_rush(self) -> bool:
+        """Whether there is one now, or was in the last window."""
+        return self._now_s() < self._rush_ends_s
+
     def stretch(self, delay_s: float) -> float:
         """The delay for now; `delay_s` is that of a quiet bar."""
-        return delay_s * RUSH_FACTOR if self._now_s() < self._rush_ends_s else delay_s
+        return delay_s * RUSH_FACTOR if self.is_rush else delay_s

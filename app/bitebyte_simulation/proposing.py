@@ -1,0 +1,39 @@
+"""How commands are proposed at a member: alone, or orders in groups, as the API does."""
+
+import asyncio
+
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.orders.placing import PlaceOrder
+from bitebyte.node.node import Node
+from bitebyte.node.types import NodeError, Outcome, Proposed
+
+GATHERING_S = 0.2
+"""Long, since the few clients of a run would hardly ever meet in one turn of a loop."""
+
+
+class Proposing:
+    """For all members of one run."""
+
+    def __init__(self, *, in_groups: bool) -> None:
+        self._in_groups = in_groups
+        self._gathering: dict[Node, tuple[list[PlaceOrder], asyncio.Task[list[Outcome]]]] = {}
+
+    async def propose(self, node: Node, command: AnyCommand, *, timeout_s: float) -> Proposed:
+        """As `node.propose`, on the loop of that node."""
+        if not (self._in_groups and isinstance(command, PlaceOrder)):
+            return await node.propose(command, timeout_s=timeout_s)
+        if node not in self._gathering:
+            placing = asyncio.get_running_loop().create_task(self._place(node, timeout_s))
+            self._gathering[node] = [], placing
+        commands, placing = self._gathering[node]
+        position = len(commands)
+        commands.append(command)
+        outcome = (await placing)[position]
+        if isinstance(outcome, NodeError):
+            raise outcome
+        return Proposed.of(outcome)
+
+    async def _place(self, node: Node, timeout_s: float) -> list[Outcome]:
+        await asyncio.sleep(GATHERING_S)
+        commands, _ = self._gathering.pop(node)
+        return await node.propose_orders(commands, timeout_s=timeout_s)

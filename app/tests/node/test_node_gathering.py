@@ -1,0 +1,75 @@
+"""In a rush a leader writes one batch at a time, and waits a moment for those it just answered."""
+
+import asyncio
+
+import pytest
+from node_commands import register
+
+from bitebyte.node.gathering import BATCH_COMMANDS_MIN, LINGER_STEPS_MAX, Gathering
+from bitebyte.node.meter import NodeMeter
+from bitebyte.node.pace import RUSH_ENTRIES_MIN, Pace
+from bitebyte.node.proposals import Proposals
+
+pytestmark = pytest.mark.anyio
+
+
+class Leader:
+    def __init__(self, *, is_rush: bool = True) -> None:
+        self.proposals = Proposals(member_id=1, sequence_base=0, meter=NodeMeter())
+        self.turns = asyncio.Queue()
+        pace = Pace(lambda: 0.0)
+        pace.note_applied(RUSH_ENTRIES_MIN if is_rush else 1)
+        self._gathering = Gathering(self.proposals, pace, lambda: self.turns.put_nowait(None))
+        self._under_way = []
+
+    def writes_after(self, arriving_count: int) -> int:
+        """One turn: how many commands it hands on."""
+        for _ in range(arriving_count):
+            self.proposals.add(register("a@b.org"), deadline_s=1)
+        batch = () if self._gathering.holds_back() else self.proposals.next_batch()
+        self.proposals.mark_handed_on(batch, term=1)
+        self._under_way += batch
+        return len(batch)
+
+    def answer(self) -> None:
+        while self._under_way:
+            self.proposals.resolve(self._under_way.pop().sequence, 1, None)
+
+
+async def test_in_a_quiet_bar_nothing_waits() -> None:
+    leader = Leader(is_rush=False)
+    assert [leader.writes_after(count) for count in (3, 2)] == [3, 2]
+    leader.answer()
+    assert leader.writes_after(1) == 1
+
+
+async def test_one_caller_never_waits_however_fast_it_asks() -> None:
+    leader = Leader()
+    for _ in range(3):
+        assert leader.writes_after(1) == 1
+        leader.answer()
+
+
+async def test_two_batches_that_take_turns_become_one() -> None:
+    leader = Leader()
+    assert [leader.writes_after(count) for count in (5, 3)] == [5, 0]
+    leader.answer()
+    assert [leader.writes_after(count) for count in (0, 4, 1)] == [0, 0, 8]
+
+
+async def test_who_does_not_come_back_is_waited_for_some_milliseconds_and_only_once() -> None:
+    leader = Leader()
+    assert [leader.writes_after(count) for count in (5, 3)] == [5, 0]
+    leader.answer()
+    for _ in range(LINGER_STEPS_MAX):
+        assert leader.writes_after(0) == 0
+        await asyncio.wait_for(leader.turns.get(), 10)
+    assert leader.writes_after(0) == 3
+    leader.answer()
+    assert leader.writes_after(3) == 3
+
+
+async def test_a_full_batch_does_not_wait_for_the_one_before() -> None:
+    leader = Leader()
+    arriving = (1, BATCH_COMMANDS_MIN - 1, 1)
+    assert [leader.writes_after(count) for count in arriving] == [1, 0, BATCH_COMMANDS_MIN]

@@ -1,0 +1,31 @@
+"""Leaders that let commands gather, and orders that are proposed in groups, under all faults."""
+
+import pytest
+from msgspec.structs import replace
+
+from bitebyte.node.gathering import Gathering
+from bitebyte.node.proposals import Proposals
+from bitebyte_simulation.buggify import IS_COMPILED, IS_RUSH
+from bitebyte_simulation.expansion import RunOptions, expand
+from bitebyte_simulation.run import run_plan
+
+
+def test_a_rush_breaks_no_invariant_and_stops_no_progress(monkeypatch: pytest.MonkeyPatch) -> None:
+    held, sizes, holds_back, begin_group = [], [], Gathering.holds_back, Proposals.begin_group
+
+    def noting_held(gathering: Gathering) -> bool:
+        held.append(holds_back(gathering))
+        return held[-1]
+
+    def noting_size(proposals: Proposals, commands: list, **more: float) -> object:
+        sizes.append(len(commands))
+        return begin_group(proposals, commands, **more)
+
+    monkeypatch.setattr(Gathering, "holds_back", noting_held)
+    monkeypatch.setattr(Proposals, "begin_group", noting_size)
+    for seed in range(12):
+        plan = expand(seed, RunOptions(voter_count=3, operation_count=150))
+        bounds = {**plan.bounds, IS_RUSH: 1, IS_COMPILED: seed % 2}
+        assert run_plan(replace(plan, bounds=bounds)).violation is None, seed
+    assert sum(held) > 20
+    assert sum(size > 1 for size in sizes) > 20
