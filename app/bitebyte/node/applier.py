@@ -8,6 +8,7 @@ log, which is durable, is applied again from the flushed index on.
 """
 
 import asyncio
+import math
 from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from itertools import islice
@@ -55,6 +56,9 @@ FLUSH_TIMEOUT_S = 30.0
 ENTRIES_PER_TURN_MAX = 32
 """Entries applied before the loop may turn: with their answers some ten milliseconds, so that
 heartbeats and refusals stay on time under any load."""
+
+PLAIN_ORDERS_PER_ENTRY = 4
+"""So many count as one of those. Each run makes its ingredients anew, so long ones cost less."""
 
 SHORT_QUEUE_TURNS_MAX = 3
 """A queue of so many turns is no backlog, and is applied in one."""
@@ -360,9 +364,9 @@ class Applier:
             self._has_failed = True
             self._on_fatal(error)
 
-    def _place_plain(self, count_max: int, events: _Events) -> int:
-        """Applies the plain orders that the queue begins with, and returns how many."""
-        plain, queue = self.plain_orders, self._queue
+    def _place_plain(self, budget: int, events: _Events) -> int:
+        """Applies the plain orders that the queue begins with; returns what they count as."""
+        plain, queue, count_max = self.plain_orders, self._queue, budget * PLAIN_ORDERS_PER_ENTRY
         placed = plain and plain.place(
             islice(queue, count_max), self.rows, self.state_hash, self.log_time_ms
         )
@@ -380,7 +384,7 @@ class Applier:
         self.applied_index, self.state_hash = last.index, last.state_hash
         self.log_time_ms = last.at_ms
         self._on_placed(packed, term)
-        return len(packed)
+        return math.ceil(len(packed) / PLAIN_ORDERS_PER_ENTRY)
 
     def _apply_one(self, events: _Events) -> int:
         """Applies the first of the queue by the rules in Python. Raises NotLoaded."""

@@ -17,7 +17,7 @@ from bitebyte.service.kernel.backend import OrderOutcome
 from bitebyte.service.orders.placing import WantedOrder
 
 GROUP_ORDERS_MAX: Final = 64
-"""A group is answered when its last order is applied: in a backlog, two turns after its first."""
+"""A group is answered when its last order is applied: in a backlog, a turn after its first."""
 
 Start = Callable[[Coroutine[Any, Any, None]], None]
 """Runs it as a task that the server waits for when it stops."""
