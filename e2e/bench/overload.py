@@ -20,7 +20,7 @@ from urllib.parse import urlsplit
 
 import httpx
 
-from bench import ours
+from bench import cpu, ours
 from bench.load import LoadFailed, Target, allow_many_connections, run_wrk
 from bench.waterfall import Version, print_table, running_version
 from bitebyte.service.orders.admission import WAITING_MAX
@@ -56,7 +56,8 @@ def probe(target: Target, duration_s: int) -> list[tuple[str, float]]:
 
 def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -> dict[str, float]:
     """Figures of a crowd in which whoever is refused pauses so long on average."""
-    before = _stored(version)
+    before, leader = _stored(version), version.cluster.wait_leader().name
+    used_before = cpu.used_us(version.cluster, leader)
     with ThreadPoolExecutor(PROBES) as pool:
         probes = [pool.submit(probe, target, duration_s) for _ in range(PROBES)]
         counted = run_wrk(
@@ -67,7 +68,7 @@ def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -
             duration_s=duration_s,
         )
         seen = [one for done in probes for one in done.result()]
-    ended_s = time.monotonic()
+    ended_s, used = time.monotonic(), cpu.used_us(version.cluster, leader) - used_before
     ours.settled_leader_url(version.cluster)
     settled_ms = (time.monotonic() - ended_s) * 1000
     outcomes = Counter(outcome for outcome, _ in seen)
@@ -78,12 +79,22 @@ def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -
         raise LoadFailed(f"{confirmed} orders were confirmed, and {stored} stored")
     seconds = counted["duration_us"] / 1e6
     figures = {"asked/s": counted["requests"] / seconds, "confirmed/s": confirmed / seconds}
+    figures["cluster's µs an order"] = used.total() / confirmed
     for outcome in ("overloaded", "confirmed"):
         times_ms = sorted(ms for one, ms in seen if one == outcome) or [float("nan")]
         figures[f"{outcome}: answers timed"] = outcomes.pop(outcome, 0)
         figures[f"{outcome}: p50 ms"] = statistics.median(times_ms)
         figures[f"{outcome}: p99 ms"] = times_ms[len(times_ms) * 99 // 100]
     return figures | {"other answers timed": outcomes.total(), "all caught up, ms": settled_ms}
+
+
+def peak(version: Version, duration_s: int) -> tuple[float, float]:
+    """Orders a second, and the cluster's microseconds of CPU for each, without a crowd."""
+    leader = version.cluster.wait_leader().name
+    before = cpu.used_us(version.cluster, leader)
+    measured = version.load(leader, PEAK_CONNECTIONS, duration_s)
+    used = cpu.used_us(version.cluster, leader) - before
+    return measured.orders_per_s, used.total() / measured.orders
 
 
 def _stored(version: Version) -> int:
@@ -115,14 +126,20 @@ def measure(version: Version, options: argparse.Namespace) -> None:
     target = Target(ours.thaw(version.cluster), version.load_file)
     leader = version.cluster.wait_leader()
     version.load(leader.name, PEAK_CONNECTIONS, 1)
-    before = version.load(leader.name, PEAK_CONNECTIONS, options.peak_seconds).orders_per_s
-    flood_pause_ms = round(1000 * (CROWD - WAITING_MAX) / (FACTOR * before))
+    before = peak(version, options.peak_seconds)
+    flood_pause_ms = round(1000 * (CROWD - WAITING_MAX) / (FACTOR * before[0]))
     columns = dict[str, dict[str, float]]()
     for name, pause_ms in {"heed Retry-After": RETRY_AFTER_MS, "do not": flood_pause_ms}.items():
         figures = crowd(version, target, pause_ms=pause_ms, duration_s=options.seconds)
-        after = version.load(leader.name, PEAK_CONNECTIONS, options.peak_seconds).orders_per_s
-        share = 100 * figures["confirmed/s"] / statistics.mean((before, after))
-        columns[name] = figures | {"peak before": before, "peak after": after, "% of peak": share}
+        after = peak(version, options.peak_seconds)
+        peak_per_s, peak_us = map(statistics.mean, zip(before, after, strict=True))
+        columns[name] = figures | {
+            "peak before": before[0],
+            "peak after": after[0],
+            "% of peak": 100 * figures["confirmed/s"] / peak_per_s,
+            # A crowd costs wrk several times the CPU that the peak does, on the same cores.
+            "% of peak, for the same CPU": 100 * peak_us / figures["cluster's µs an order"],
+        }
         before = after
         columns[name]["elections so far"] = version.cluster.wait_leader().term - leader.term
     print_table(f"{CROWD} clients who", columns)
