@@ -174,7 +174,8 @@ clean: ## Remove what was installed and built; the demo's data stays
 .venv/.native: .venv/.installed $(wildcard app/native/*.toml app/native/Cargo.lock app/native/NOTICE app/native/src/*.rs)
 	@rm -rf app/native/dist && $(BIN)/uv pip uninstall --quiet --python $(BIN)/python bitebyte-native
 	@if command -v cargo > /dev/null && echo "Compiling the way of plain orders ..." \
-		&& (cd app/native && PATH="$(CURDIR)/$(BIN):$$PATH" SOURCE_DATE_EPOCH=315532800 maturin build --quiet --release --out dist); then \
+		&& (cd app/native && mkdir -p target && PATH="$(CURDIR)/$(BIN):$$PATH" SOURCE_DATE_EPOCH=315532800 maturin build --quiet --release --out dist 2> target/build.log \
+			|| { cat target/build.log >&2; false; }); then \
 		$(BIN)/uv pip install --quiet --no-deps --python $(BIN)/python app/native/dist/*.whl && touch $@; \
 	else \
 		echo "Going on without compiled code, which needs Rust 1.85 or newer: orders take more CPU." >&2; \
