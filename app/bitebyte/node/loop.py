@@ -83,8 +83,9 @@ class NodeLoop:
     traces: EntryTraces | None = None
     """Of sampled commands; None: nothing is traced."""
 
+    _links: Links | None = None
     _context: contextvars.Context | None = None
-    """That of the start, for all turns."""
+    """Both from the start on. The context is that of all turns."""
 
     def __init__(
         self,
@@ -113,7 +114,6 @@ class NodeLoop:
         self.identity = identity
         self.options = options
         self.raw = raw
-        self._links: Links | None = None
         own_id = identity.member_id
         self.meter = meter = meter or NodeMeter()
         self.proposals = Proposals(member_id=own_id, sequence_base=random_base, meter=meter)
@@ -155,11 +155,10 @@ class NodeLoop:
         self._inbox: list[PeerMessage | LocalMessage] = []
         self._held: list[MsgProp] = []
         self._outgoing: dict[int, list[PeerMessage]] = {}
-        self._applied_term = 0
+        self._applied_term = self._tick_count = 0
         self._is_turn_scheduled = self._is_tick_due = self.is_stopping = False
         self._ticker: asyncio.TimerHandle | None = None
         self._notice: asyncio.TimerHandle | None = None
-        self._tick_count = 0
         self.failed: asyncio.Future[BaseException] = self._loop.create_future()
 
     def _build_log_writer(self, log_storage: Log, stored: StoredLog) -> LogWriter:

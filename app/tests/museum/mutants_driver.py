@@ -92,15 +92,15 @@ MUTANTS = (
         "answers are matched by position and not by sequence",
         "old-raft-rs #115; openraft PR #2096",
         Edit(
-            Proposals.resolve,
+            Proposals._resolve,
             "self._open.pop(sequence, None)",
-            "self._open.pop(next(iter(self._open), sequence), None)",
+            "self._open.pop(sequence := next(iter(self._open), sequence), None)",
         ),
     ),
     mutant(
         "an unknown outcome is told as nothing written",
         "openraft PR #2096; thesis §6.3",
-        Edit(Proposals.expire, "if proposal.term is None:", "if True:"),
+        Edit(Proposals.expire, "if proposal.term is not None:", "if False:"),
     ),
     # It may still arrive.
     mutant(
