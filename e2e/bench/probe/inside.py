@@ -54,9 +54,11 @@ class _Probe:
     def write(self) -> None:
         path = Path(sys.argv[sys.argv.index("--data-dir") + 1], FILE_NAME)
         draft = path.with_suffix(".new")
-        draft.write_text(json.dumps({"stacks": +self._stacks, "blocks": self._blocks}))
-        draft.replace(path)
+        # First, since a sample may be taken in the middle of this.
+        stacks, blocks = self._stacks, self._blocks
         self._stacks, self._blocks, self._began_s = Counter(), [], None
+        draft.write_text(json.dumps({"stacks": +stacks, "blocks": blocks}))
+        draft.replace(path)
 
     def note_applied(self, index: int) -> None:
         """The next block may begin."""
