@@ -57,8 +57,8 @@ ENTRIES_PER_TURN_MAX = 32
 """Entries applied before the loop may turn: with their answers some ten milliseconds, so that
 heartbeats and refusals stay on time under any load."""
 
-PLAIN_ORDERS_PER_ENTRY = 4
-"""So many count as one of those. Each run makes its ingredients anew, so long ones cost less."""
+PLAIN_ORDERS_PER_ENTRY = 2
+"""So many count as one of those. Longer runs cost less an order, but make refusals wait."""
 
 SHORT_QUEUE_TURNS_MAX = 3
 """A queue of so many turns is no backlog, and is applied in one."""
