@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte.home.certificates import Authority, ensure_certificates, write_authority
+from bitebyte_cluster.commands import run
 from bitebyte_e2e.node_process import NodeSpec
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_nemesis.network import Network
@@ -57,7 +58,12 @@ class Machine:
         self.volume = Volume(folder / "volume")
         dials = folder / "dials"
         self.dials = make_dials(dials)
-        launcher = ("nsenter", f"--net={self._namespace}")
+        # PostgreSQL names its shared memory by the inode of its folder, which is the same on every
+        # new volume. Members that start together would take each other for a server still running.
+        ipc = folder / "ipc"
+        ipc.touch()
+        run("unshare", f"--ipc={ipc}", "true")
+        launcher = ("nsenter", f"--net={self._namespace}", f"--ipc={ipc}")
         if bad_hardware is not None:
             launcher += ("env", f"LD_PRELOAD={bad_hardware}", f"NEMESIS_DIALS={dials}")
         if authority is not None:
