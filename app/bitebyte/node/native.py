@@ -10,9 +10,13 @@ INTERFACE: Final = 3
 """Of what passes between Python and it. One that was built for another is not used."""
 
 
+class OtherVersion(ImportError):
+    """It is installed, but was built for another interface."""
+
+
 def import_native() -> ModuleType:
-    """Raises ImportError where it is not installed, or is of another version."""
+    """Raises ImportError where it is not installed, or OtherVersion."""
     native = importlib.import_module(NATIVE_MODULE)
     if native.INTERFACE != INTERFACE:
-        raise ImportError(f"{NATIVE_MODULE} is of another version")
+        raise OtherVersion(f"{NATIVE_MODULE} is of another version")
     return native

@@ -8,7 +8,7 @@ import structlog
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.orders import plain
 from bitebyte.node.identity_map import IdentityMap
-from bitebyte.node.native import import_native
+from bitebyte.node.native import OtherVersion, import_native
 from bitebyte.raft.types import Entry
 from bitebyte.repository.packed import CopyRows, PackedEntry
 
@@ -37,9 +37,11 @@ class PlainOrders:
         """None where the compiled code is not installed, or is of another version."""
         try:
             return cls(import_native().Placer(plain, PackedEntry))
+        except OtherVersion as error:
+            log.warning("node.not_compiled", reason=str(error))
         except ImportError as error:
             log.info("node.not_compiled", reason=str(error))
-            return None
+        return None
 
     def place(
         self, entries: Iterable[Entry], rows: IdentityMap, state_hash: bytes, log_time_ms: int

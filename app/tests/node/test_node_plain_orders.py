@@ -23,6 +23,7 @@ from plain_order_scene import (
     id_of,
     order,
 )
+from structlog.testing import capture_logs
 
 from bitebyte.domain.apply import apply
 from bitebyte.domain.commands import AnyCommand
@@ -241,9 +242,10 @@ def test_code_that_is_missing_or_of_another_version_is_done_without(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     assert PlainOrders.load() is not None
-    with monkeypatch.context() as newer:
+    with monkeypatch.context() as newer, capture_logs() as lines:
         newer.setattr(native, "INTERFACE", native.INTERFACE + 1)
         assert PlainOrders.load() is None
+    assert [line["log_level"] for line in lines] == ["warning"]
     monkeypatch.setitem(sys.modules, native.NATIVE_MODULE, None)
     assert PlainOrders.load() is None
 
