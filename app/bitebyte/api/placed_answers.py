@@ -5,7 +5,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.api.http.answers import RawAnswer
+from bitebyte.api.http.answers import RawAnswer, etag_of_version
 from bitebyte.api.http.cookies import index_cookie
 from bitebyte.api.routes.orders import order_answer
 from bitebyte.api.schemas.quantities import time_answer
@@ -21,7 +21,7 @@ _HEADER_LINES: Final = (
     b"bitebyte-index: %d\r\n"
     b"cache-control: no-store\r\n"
     b"location: /api/v1/orders/%b\r\n"
-    b'etag: "%d"'
+    b"etag: %b"
 )
 
 
@@ -44,7 +44,8 @@ class PlacedAnswers:
             order, is_replay = placed.value, placed.is_replay
             body = msgspec.json.encode(order_answer(order, is_staff=False))
             order_id, version = order.id, order.version
-        lines = _HEADER_LINES % (len(body), placed.index, order_id.encode(), version)
+        etag = etag_of_version(version).encode()
+        lines = _HEADER_LINES % (len(body), placed.index, order_id.encode(), etag)
         if is_replay:
             lines += b"\r\nidempotent-replayed: true"
         if has_cookie:

@@ -375,12 +375,13 @@ class Applier:
         packed, copy_rows = placed
         self._unflushed += packed
         self._copy_rows.append(copy_rows)
+        last, term = packed[-1], queue[len(packed) - 1].term
         for index, one in enumerate(packed, self.applied_index + 1):
             assert one.index == index, "entries are applied in order, once"
             self._hashes.append((index, one.state_hash))
             self._decoded.pop(index, None)
             events.append(PackedEvents(index, one.events, self._pumped_s, one.at_ms))
-        last, term = packed[-1], [queue.popleft() for _ in packed][-1].term
+            queue.popleft()
         self.applied_index, self.state_hash = last.index, last.state_hash
         self.log_time_ms = last.at_ms
         self._on_placed(packed, term)

@@ -1,7 +1,7 @@
 """Orders that arrive in one turn of the loop are placed as a group (decision 0048).
 
 They share a task, a wait, and all that is the same for them. None waits for a group to fill, nor
-for a look into the database that another one needs.
+for another one's session or bar to be looked up.
 """
 
 from collections.abc import Callable, Coroutine, Sequence

@@ -35,7 +35,7 @@ class Admission:
     @property
     def is_full(self) -> bool:
         """Whether the next one would wait too long."""
-        return self._count >= min(WAITING_MIN, WAITING_MAX) and not self.room_count
+        return not self.room_count
 
     def enter(self, count: int = 1) -> object:
         """So many more wait, until they leave with this ticket."""
