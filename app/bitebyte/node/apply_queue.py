@@ -8,7 +8,8 @@ from bitebyte.node.pace import Pace
 from bitebyte.raft.types import Entry
 
 APPLY_DELAY_S = 0.004
-"""How long a follower may leave committed entries unapplied while nobody there waits for them."""
+"""How long a follower leaves committed entries unapplied while nobody there waits for them. What a
+rush adds counts from the last applying: what the leader has gathered is not held back again."""
 
 APPLY_ENTRIES_MAX = 96
 """So many unapplied entries are applied at once, whoever waits: a few milliseconds of work. More
@@ -24,6 +25,7 @@ class ApplyQueue:
         self._pace = pace
         self._waiting: list[Sequence[Entry]] = []
         self._timer: asyncio.TimerHandle | None = None
+        self._applied_s = self._loop.time()
         self._is_stopped = False
 
     @property
@@ -45,7 +47,8 @@ class ApplyQueue:
         if not is_awaited and sum(map(len, self._waiting)) < APPLY_ENTRIES_MAX:
             # Many entries applied together cost a third of each alone.
             if self._timer is None:
-                self._timer = self._loop.call_later(self._pace.stretch(APPLY_DELAY_S), self.apply)
+                rest_s = self._applied_s + self._pace.stretch(APPLY_DELAY_S) - self._loop.time()
+                self._timer = self._loop.call_later(max(APPLY_DELAY_S, rest_s), self.apply)
         elif is_writing:
             # Applying takes as long as all the rest, so what others wait for goes first: the write
             # is on its way to the database when the loop comes to this callback. Applying then
@@ -63,6 +66,7 @@ class ApplyQueue:
             return
         waiting, self._waiting = self._waiting, []
         if waiting:
+            self._applied_s = self._loop.time()
             self._submit([entry for entries in waiting for entry in entries])
 
     def clear(self) -> None:

@@ -232,6 +232,16 @@ class Node:
             await self.progress.wait_applied(index, timeout_s=left_s)
         return index
 
+    async def wait_applied(self, index: int, *, timeout_s: float) -> None:
+        """Waits until `rows` reflects an index that a client has seen anywhere. Raises TooFarBehind
+        or NodeStopped."""
+        loop = self._loop
+        if index > loop.raw.commit_index and loop.applier.pace.is_rush:
+            # Not for the answer: a leader tells at once whoever has asked (decision 0036).
+            loop.barriers.join(deadline_s=loop.now_s() + timeout_s).cancel()
+            loop.schedule_turn()
+        await self.progress.wait_applied(index, timeout_s=timeout_s)
+
     async def rows(self, keys: Collection[Key]) -> dict[Key, Entity]:
         """The rows as of `applied_index`, from memory or the database; absent ones left out."""
         return await self._loop.applier.load_rows(keys)

@@ -7,8 +7,8 @@ WINDOW_S: Final = 0.5
 RUSH_ENTRIES_MIN: Final = 50
 """So many in one window are a rush: below 100 a second, waiting longer gathers next to nothing."""
 
-RUSH_FACTOR: Final = 4
-"""With it, who watches at a follower is still told within 40 ms."""
+RUSH_FACTOR: Final = 10
+"""With it, who watches at a follower is still told within 100 ms."""
 
 
 class Pace:

@@ -1,8 +1,18 @@
 """Work that nobody waits for gathers longer in a rush, and only then."""
 
-import pytest
+import asyncio
+from pathlib import Path
+from types import SimpleNamespace
 
+import pytest
+from node_cluster import Cluster, run_cluster
+from node_commands import register
+
+from bitebyte.node import loop
+from bitebyte.node.apply_queue import ApplyQueue
 from bitebyte.node.pace import Pace
+from bitebyte.raft.types import Entry
+from bitebyte.service.kernel.reading import Reader, ReadIntent
 
 
 class Evening:
@@ -20,8 +30,8 @@ class Evening:
         return delays
 
 
-@pytest.mark.parametrize(("entries_per_s", "delay"), [(1, 1), (90, 1), (110, 4), (5000, 4)])
-def test_delays_are_four_times_as_long_from_a_hundred_entries_a_second(
+@pytest.mark.parametrize(("entries_per_s", "delay"), [(1, 1), (90, 1), (110, 10), (5000, 10)])
+def test_delays_are_ten_times_as_long_from_a_hundred_entries_a_second(
     entries_per_s: int, delay: int
 ) -> None:
     evening = Evening()
@@ -34,3 +44,35 @@ def test_a_second_after_a_rush_nothing_is_left_of_it() -> None:
     evening.second_of(5000)
     evening.now_s += 1
     assert evening.pace.stretch(1) == 1
+
+
+@pytest.mark.anyio
+async def test_in_a_rush_a_follower_holds_back_only_what_comes_soon_after_it_has_applied(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(Pace, "is_rush", True)
+    clock, delays_ms = SimpleNamespace(now_s=0.0), []
+    clock.time = lambda: clock.now_s
+    clock.call_later = lambda delay_s, _: delays_ms.append(round(1000 * delay_s))
+    with monkeypatch.context() as faked:
+        faked.setattr(asyncio, "get_running_loop", lambda: clock)
+        queue = ApplyQueue(lambda _: None, Pace(clock.time))
+    for after_s in (0.05, 0.01, 0.039):
+        clock.now_s += after_s
+        queue.add([Entry(1, 1, b"")])
+        queue.plan(is_awaited=False, is_writing=False)
+        queue.apply()
+    assert delays_ms == [4, 30, 4]
+
+
+def test_in_a_rush_nobody_who_reads_their_own_write_waits_for_the_notice(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def scenario(cluster: Cluster) -> None:
+        monkeypatch.setattr(Pace, "is_rush", True)
+        monkeypatch.setattr(loop, "COMMIT_NOTICE_S", 3600)
+        for number, node in enumerate(2 * cluster.nodes):
+            written = await cluster.leader.propose(register(f"{number}@a.org"), timeout_s=20)
+            assert await Reader(node).settle(ReadIntent(min_index=written.index)) >= written.index
+
+    run_cluster(tmp_path, 3, scenario)

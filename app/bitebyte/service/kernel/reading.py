@@ -73,17 +73,13 @@ class Reader:
         if intent.consistency is Consistency.LINEARIZABLE:
             await self._node.read_barrier(timeout_s=BARRIER_TIMEOUT_S)
         if intent.min_index > self._node.applied_index:
-            await self._node.progress.wait_applied(intent.min_index, timeout_s=CATCH_UP_TIMEOUT_S)
+            await self._node.wait_applied(intent.min_index, timeout_s=CATCH_UP_TIMEOUT_S)
         return self._node.applied_index
 
     async def settle_flushed(self, intent: ReadIntent) -> int:
         """The same for queries to the database."""
-        wanted = intent.min_index
-        if intent.consistency is Consistency.LINEARIZABLE:
-            barrier = await self._node.read_barrier(timeout_s=BARRIER_TIMEOUT_S)
-            wanted = max(wanted, barrier)
-        elif intent.consistency is Consistency.SESSION:
-            wanted = max(wanted, self._node.applied_index)
+        applied_index = await self.settle(intent)
+        wanted = intent.min_index if intent.consistency is Consistency.STALE else applied_index
         if wanted > self._node.progress.flushed_index:
             await self._node.progress.wait_flushed(wanted, timeout_s=CATCH_UP_TIMEOUT_S)
         return self._node.progress.flushed_index
