@@ -84,8 +84,10 @@ class ExactSeenKeys(SeenKeys):
         self._keys: set[tuple[str, ...]] = set()
         self._is_full = is_full
 
-    def add(self, parts: tuple[str, ...]) -> None:
+    def add(self, parts: tuple[str, ...]) -> bool:
+        was_held = self.may_hold(parts)
         self._keys.add(parts)
+        return was_held
 
     def may_hold(self, parts: tuple[str, ...]) -> bool:
         return self._is_full or parts in self._keys

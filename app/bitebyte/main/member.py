@@ -20,9 +20,9 @@ from bitebyte.config import NodeConfig
 from bitebyte.main.certificates import Certificates
 from bitebyte.main.listeners import streams_max
 from bitebyte.main.witnessing import witnessing
-from bitebyte.node.applier import HASH_HISTORY_ENTRIES
 from bitebyte.node.configuration import ids_of
 from bitebyte.node.envelope import is_garbled
+from bitebyte.node.hash_history import HASH_HISTORY_ENTRIES
 from bitebyte.node.loop import NodeLoop
 from bitebyte.node.membership import MembershipView
 from bitebyte.node.meter import NodeMeter

@@ -25,13 +25,14 @@ from bitebyte.domain.kernel.results import Accepted, Applied, Result
 from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.node.configuration import apply_conf_change
 from bitebyte.node.envelope import open_envelope
+from bitebyte.node.hash_history import HashHistory
 from bitebyte.node.identity_map import IdentityMap, LoadTicket
 from bitebyte.node.index_waiters import IndexWaiters
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.pace import Pace
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.seen_keys import SeenKeys
-from bitebyte.node.types import NodeStopped, PackedEvents, PositionedEvents
+from bitebyte.node.types import NodeStopped, PositionedEvents
 from bitebyte.raft.types import ConfState, Entry, EntryKind
 from bitebyte.repository.packed import CopyRows, PackedEntry
 from bitebyte.repository.types import AppliedEntry, FlushBatch, SnapshotMeta
@@ -66,9 +67,6 @@ SHORT_QUEUE_TURNS_MAX = 3
 ENTRIES_READ_AHEAD_MAX = 256
 """Queued entries whose rows one read brings."""
 
-HASH_HISTORY_ENTRIES = 10_000
-"""State hashes kept for comparison between nodes."""
-
 NO_EFFECT = Applied(Accepted(None))
 """What the no-op of a new term does; it still moves the chained hash."""
 
@@ -77,7 +75,7 @@ NO_MEMBERS = ConfState(voters=())
 """The configuration of a member that was not told anything yet."""
 
 
-_Events = list[PositionedEvents | PackedEvents]
+_Events = list[PositionedEvents | PackedEntry]
 
 
 class StateStorage(Protocol):
@@ -149,7 +147,7 @@ class Applier:
         self._flush_lock = asyncio.Lock()
         self._queue: deque[Entry] = deque()
         self._decoded: dict[int, tuple[int, int, int, AnyCommand]] = {}
-        self._hashes: deque[tuple[int, bytes]] = deque(hash_history, maxlen=HASH_HISTORY_ENTRIES)
+        self._hashes = HashHistory(hash_history, applied_index=applied_index)
         self._unflushed: list[AppliedEntry | PackedEntry] = []
         self._copy_rows: list[CopyRows] = []
         self._loads: dict[LoadTicket, asyncio.Task[None]] = {}
@@ -181,13 +179,7 @@ class Applier:
 
     def hash_at(self, index: int) -> bytes | None:
         """The state hash after `index`; None outside the history."""
-        if index == self.applied_index:
-            return self.state_hash
-        if not self._hashes or not self._hashes[0][0] <= index <= self._hashes[-1][0]:
-            return None
-        found = self._hashes[index - self._hashes[0][0]]
-        assert found[0] == index, "the history has no gaps"
-        return found[1]
+        return self.state_hash if index == self.applied_index else self._hashes.at(index)
 
     # Reading rows ---------------------------------------------------------------------------
 
@@ -368,7 +360,7 @@ class Applier:
         """Applies the plain orders that the queue begins with; returns what they count as."""
         plain, queue, count_max = self.plain_orders, self._queue, budget * PLAIN_ORDERS_PER_ENTRY
         placed = plain and plain.place(
-            islice(queue, count_max), self.rows, self.state_hash, self.log_time_ms
+            islice(queue, count_max), self.rows, self.state_hash, self.log_time_ms, self._pumped_s
         )
         if not placed:
             return 0
@@ -376,12 +368,12 @@ class Applier:
         self._unflushed += packed
         self._copy_rows.append(copy_rows)
         last, term = packed[-1], queue[len(packed) - 1].term
-        for index, one in enumerate(packed, self.applied_index + 1):
-            assert one.index == index, "entries are applied in order, once"
-            self._hashes.append((index, one.state_hash))
+        for index in range(self.applied_index + 1, self.applied_index + 1 + len(packed)):
+            entry = queue.popleft()
+            assert entry.index == index, "entries are applied in order, once"
             self._decoded.pop(index, None)
-            events.append(PackedEvents(index, one.events, self._pumped_s, one.at_ms))
-            queue.popleft()
+        self._hashes.extend([one.state_hash for one in packed])
+        events += packed
         self.applied_index, self.state_hash = last.index, last.state_hash
         self.log_time_ms = last.at_ms
         self._on_placed(packed, term)
@@ -411,7 +403,7 @@ class Applier:
             self.rows.put_changes(applied.changes)
         self.state_hash = next_state_hash(self.state_hash, entry.index, applied)
         self.applied_index = entry.index
-        self._hashes.append((entry.index, self.state_hash))
+        self._hashes.extend((self.state_hash,))
         at_ms = self.log_time_ms
         self._unflushed.append(AppliedEntry(entry.index, self.state_hash, applied.events, at_ms))
         if applied.events:
@@ -439,7 +431,7 @@ class Applier:
         assert self._is_quiesced, "a snapshot replaces the state while nobody uses it"
         self.rows = IdentityMap(seen_keys=seen_keys)
         self._unflushed, self._copy_rows = [], []
-        self._hashes.clear()
+        self._hashes = HashHistory((), applied_index=meta.index)
         self.state_hash = meta.state_hash
         self.log_time_ms = meta.log_time_ms
         self.conf_state = self._flushed_conf_state = meta.conf_state

@@ -28,11 +28,12 @@ from bitebyte.domain.kernel.results import Event
 from bitebyte.node.envelope import Envelope, TraceNote, open_traced
 from bitebyte.node.member_traces import MemberTraces
 from bitebyte.node.proposal_traces import ProposalTraces, forward_context
-from bitebyte.node.types import PackedEvents, PositionedEvents
+from bitebyte.node.types import PositionedEvents
 from bitebyte.raft.messages import LocalMessage, MsgApp, MsgAppResp, PeerMessage, StorageAppend
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.ready import Ready
 from bitebyte.raft.types import Entry, Role
+from bitebyte.repository.packed import PackedEntry
 from bitebyte.telemetry.tracing import Attributes, Kind, Span, SpanContext, Tracer
 
 ENTRIES_TRACED_MAX: Final = 1024
@@ -345,13 +346,13 @@ class EntryTraces:
 
     # What people are told -----------------------------------------------------------------------
 
-    def note_events(self, entries: Sequence[PositionedEvents | PackedEvents]) -> None:
+    def note_events(self, entries: Sequence[PositionedEvents | PackedEntry]) -> None:
         """These events were just applied."""
         if not self._applied or self._raw.role != Role.LEADER:
             return
         for entry in entries:
             applied = self._applied.get(entry.index)
-            if applied is None or isinstance(entry, PackedEvents):  # A plain order opens no alert.
+            if applied is None or isinstance(entry, PackedEntry):  # A plain order opens no alert.
                 continue
             for event in entry.events:
                 if event.kind == LOW_STOCK:

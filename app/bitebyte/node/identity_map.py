@@ -6,7 +6,7 @@ flushed. That makes every answer from here equal to what a query after the flush
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import filterfalse, islice
 
 from bitebyte.domain.kernel.entity import Entity, Key
@@ -101,11 +101,16 @@ class IdentityMap:
         return (rows is not None and key.parts in rows) or self._is_certainly_new(key)
 
     def _is_certainly_new(self, key: Key) -> bool:
-        return key.kind == IDEMPOTENCY and not self.may_be_used(key.parts)
+        seen_keys = self._seen_keys
+        return (
+            key.kind == IDEMPOTENCY and seen_keys is not None and not seen_keys.may_hold(key.parts)
+        )
 
-    def may_be_used(self, parts: tuple[str, ...]) -> bool:
-        """False: there is certainly no idempotency record with these key parts."""
-        return self._seen_keys is None or self._seen_keys.may_hold(parts)
+    @property
+    def use_key(self) -> Callable[[tuple[str, ...]], bool]:
+        """Counts the key parts of an idempotency record as used; False: they certainly were not
+        before. One that is not used after all is only looked up in vain."""
+        return (lambda _: True) if self._seen_keys is None else self._seen_keys.add
 
     @property
     def by_kind(self) -> Mapping[str, Mapping[tuple[str, ...], object]]:
@@ -136,13 +141,21 @@ class IdentityMap:
             if key.kind == IDEMPOTENCY and self._seen_keys is not None:
                 self._seen_keys.add(key.parts)
 
+    def put_renewed(self, renewed: Mapping[Key, Entity]) -> None:
+        """Takes over new versions of rows that are here."""
+        by_kind = self._rows
+        for key, row in renewed.items():
+            rows, parts = by_kind[key.kind], key.parts
+            del rows[parts]
+            rows[parts] = row
+        self._dirty.update(renewed)
+
     def put_packed(self, entries: Sequence[PackedEntry]) -> None:
-        """Takes over the orders and idempotency records that these entries made."""
-        orders, records, seen_keys = self._rows[ORDER], self._rows[IDEMPOTENCY], self._seen_keys
+        """Takes over the orders and idempotency records that these entries made, whose keys
+        `use_key` has had."""
+        orders, records = self._rows[ORDER], self._rows[IDEMPOTENCY]
         for entry in entries:
             orders[entry.order_parts] = records[entry.record_parts] = entry
-            if seen_keys is not None:
-                seen_keys.add(entry.record_parts)
         self._packed += entries
 
     def begin_load(self, keys: frozenset[Key]) -> LoadTicket:

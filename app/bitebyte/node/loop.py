@@ -36,7 +36,7 @@ from bitebyte.node.progress import Progress
 from bitebyte.node.proposals import Proposals
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.snapshot_traffic import SnapshotTraffic
-from bitebyte.node.types import NodeOptions, PackedEvents, PositionedEvents
+from bitebyte.node.types import NodeOptions, PositionedEvents
 from bitebyte.raft.errors import ProposalDropped
 from bitebyte.raft.messages import (
     LocalMessage,
@@ -443,7 +443,7 @@ class NodeLoop:
     def _hash_at(self, index: int) -> str | None:
         return self.progress.hash_at(index)
 
-    def _on_events(self, entries: Sequence[PositionedEvents | PackedEvents]) -> None:
+    def _on_events(self, entries: Sequence[PositionedEvents | PackedEntry]) -> None:
         self.feed.publish(entries, flushed_index=self.progress.flushed_index)
         if self.traces is not None:
             self.traces.note_events(entries)

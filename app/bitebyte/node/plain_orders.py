@@ -5,7 +5,7 @@ from typing import Protocol
 
 import structlog
 
-from bitebyte.domain.kernel.entity import Entity
+from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.orders import plain
 from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.native import OtherVersion, import_native
@@ -20,10 +20,11 @@ class _Placer(Protocol):
         self,
         entries: Iterable[Entry],
         rows: Mapping[str, Mapping[tuple[str, ...], object]],
-        may_be_used: Callable[[tuple[str, ...]], bool],
+        use_key: Callable[[tuple[str, ...]], bool],
         state_hash: bytes,
         log_time_ms: int,
-    ) -> tuple[list[PackedEntry], list[Entity], list[bytes]] | None: ...
+        applied_s: float,
+    ) -> tuple[list[PackedEntry], dict[Key, Entity], list[bytes]] | None: ...
 
 
 class PlainOrders:
@@ -44,16 +45,21 @@ class PlainOrders:
         return None
 
     def place(
-        self, entries: Iterable[Entry], rows: IdentityMap, state_hash: bytes, log_time_ms: int
+        self,
+        entries: Iterable[Entry],
+        rows: IdentityMap,
+        state_hash: bytes,
+        log_time_ms: int,
+        applied_s: float,
     ) -> tuple[list[PackedEntry], CopyRows] | None:
         """Applies `entries` to `rows` up to the first that is no plain order, or needs a row that
         is not in memory. None if that is the very first: nothing has changed then."""
         placed = self._placer.place(
-            entries, rows.by_kind, rows.may_be_used, state_hash, log_time_ms
+            entries, rows.by_kind, rows.use_key, state_hash, log_time_ms, applied_s
         )
         if placed is None:
             return None
-        packed, changes, copied = placed
-        rows.put_changes(changes)
+        packed, renewed, copied = placed
+        rows.put_renewed(renewed)
         rows.put_packed(packed)
         return packed, CopyRows(*copied)

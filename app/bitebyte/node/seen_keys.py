@@ -25,10 +25,12 @@ class SeenKeys:
     def __init__(self) -> None:
         self._words = array("Q", (0,)) * FILTER_WORDS
 
-    def add(self, parts: tuple[str, ...]) -> None:
-        """From now on `may_hold` says yes to these key parts."""
+    def add(self, parts: tuple[str, ...]) -> bool:
+        """From now on `may_hold` says yes to these key parts. Returns what it said until now."""
         word, bits = _place_of(parts)
-        self._words[word] |= bits
+        before = self._words[word]
+        self._words[word] = before | bits
+        return before & bits == bits
 
     def may_hold(self, parts: tuple[str, ...]) -> bool:
         """False: certainly never added."""

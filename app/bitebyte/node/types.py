@@ -160,15 +160,6 @@ class PositionedEvents(msgspec.Struct, frozen=True, gc=False):
     """When they happened, by the log, so the same on every member; 0: nobody has kept it."""
 
 
-class PackedEvents(msgspec.Struct, frozen=True, gc=False):
-    """The same for a plain order, as they are stored, until somebody follows them."""
-
-    index: int
-    events: bytes
-    applied_s: float
-    at_ms: int
-
-
 class EventsExpired(NodeError):
     """Events from that position on are no longer kept: fetch the state anew."""
 

@@ -30,6 +30,8 @@ class PackedEntry(msgspec.Struct, frozen=True, gc=False):
     total_minor: int
     currency: str
     """Of the order, for metrics."""
+    applied_s: float = 0.0
+    """By `time.perf_counter`, for the same."""
 
     def order(self) -> Order:
         """As it was placed."""

@@ -13,10 +13,11 @@ mod rows;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use pyo3::IntoPyObjectExt;
 use pyo3::exceptions::PyAssertionError;
 use pyo3::intern;
 use pyo3::prelude::*;
-use pyo3::types::{PyBytes, PyDict};
+use pyo3::types::{PyBytes, PyDict, PyTuple};
 
 use command::Limits;
 use packing::Packer;
@@ -24,7 +25,7 @@ use placing::{Run, Shelves};
 use rows::Shelf;
 
 /// `INTERFACE` of `node/native.py`. Whoever changes what passes between the two raises both.
-const INTERFACE: u32 = 3;
+const INTERFACE: u32 = 4;
 
 /// `EntryKind.NORMAL`.
 const NORMAL: u8 = 0;
@@ -40,7 +41,7 @@ struct Placer {
 }
 
 type Objects<'py> = Vec<Bound<'py, PyAny>>;
-type Outcome<'py> = (Objects<'py>, Objects<'py>, [Bound<'py, PyBytes>; 2]);
+type Outcome<'py> = (Objects<'py>, Bound<'py, PyDict>, [Bound<'py, PyBytes>; 2]);
 
 #[pymethods]
 impl Placer {
@@ -65,20 +66,22 @@ impl Placer {
     }
 
     /// Places `entries` up to the first that is no plain order; None if that is the very first.
-    /// Returns them packed, the bars and ingredients as they are now, and the rows for COPY.
+    /// Returns them packed, the bars and ingredients as they are now by their keys, and the rows
+    /// for COPY.
     fn place<'py>(
         &mut self,
         entries: &Bound<'py, PyAny>,
         rows: &Bound<'py, PyAny>,
-        may_be_used: Bound<'py, PyAny>,
+        use_key: Bound<'py, PyAny>,
         state_hash: &[u8],
         log_time_ms: i64,
+        applied_s: &Bound<'py, PyAny>,
     ) -> PyResult<Option<Outcome<'py>>> {
-        let run = Run::new(rows, may_be_used)?;
+        let run = Run::new(rows, use_key)?;
         self.packer.begin(state_hash.try_into()?);
         // PyO3 makes a BaseException of a panic, which would pass whatever stops a member at a bug.
         catch_unwind(AssertUnwindSafe(|| {
-            self.place_all(run, entries, log_time_ms)
+            self.place_all(run, entries, log_time_ms, applied_s)
         }))
         .unwrap_or_else(|_| Err(PyAssertionError::new_err("bitebyte_native has panicked")))
     }
@@ -90,6 +93,7 @@ impl Placer {
         mut run: Run<'py>,
         entries: &Bound<'py, PyAny>,
         mut log_time_ms: i64,
+        applied_s: &Bound<'py, PyAny>,
     ) -> PyResult<Option<Outcome<'py>>> {
         let py = entries.py();
         let Self {
@@ -117,21 +121,23 @@ impl Placer {
                 break;
             };
             log_time_ms = command.at_ms;
-            let bytes = |value: &[u8]| PyBytes::new(py, value);
-            packed.push(self.new_entry.bind(py).call1((
+            let bytes = |value: &[u8]| PyBytes::new(py, value).into_any();
+            let fields = [
                 index,
                 bytes(&packer.state_hash),
                 bytes(&packer.events),
-                log_time_ms,
-                envelope.origin,
-                envelope.sequence,
-                made.keys.order,
-                made.keys.record,
-                command.request_hash,
+                log_time_ms.into_bound_py_any(py)?,
+                envelope.origin.into_bound_py_any(py)?,
+                envelope.sequence.into_bound_py_any(py)?,
+                made.keys.order.into_any(),
+                made.keys.record.into_any(),
+                command.request_hash.into_bound_py_any(py)?,
                 bytes(&packer.answer),
-                made.total_minor,
+                made.total_minor.into_bound_py_any(py)?,
                 made.currency,
-            ))?);
+                applied_s.clone(),
+            ];
+            packed.push(self.new_entry.bind(py).call1(PyTuple::new(py, fields)?)?);
         }
         if packed.is_empty() {
             return Ok(None);
@@ -141,10 +147,10 @@ impl Placer {
         Ok(Some((packed, self.changed_rows(py)?, copied)))
     }
 
-    fn changed_rows<'py>(&mut self, py: Python<'py>) -> PyResult<Objects<'py>> {
+    fn changed_rows<'py>(&mut self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let (replace, fields) = (self.replace.bind(py), PyDict::new(py));
-        let mut rows = Vec::new();
-        self.shelves.bars.renew_changed(&mut rows, |row, bar| {
+        let rows = PyDict::new(py);
+        self.shelves.bars.renew_changed(&rows, |row, bar| {
             fields.set_item(intern!(py, "order_day"), &bar.order_day)?;
             fields.set_item(intern!(py, "order_number_last"), bar.order_number_last)?;
             replace.call((row,), Some(&fields))
@@ -152,7 +158,7 @@ impl Placer {
         fields.clear();
         self.shelves
             .ingredients
-            .renew_changed(&mut rows, |row, ingredient| {
+            .renew_changed(&rows, |row, ingredient| {
                 fields.set_item(intern!(py, "reserved"), ingredient.reserved)?;
                 replace.call((row,), Some(&fields))
             })?;

@@ -46,8 +46,8 @@ pub struct Run<'py> {
     product_choices: Kind<'py>,
     products: Kind<'py>,
     tab_settings: Kind<'py>,
-    may_be_used: Bound<'py, PyAny>,
-    used_keys: HashSet<(String, String)>,
+    use_key: Bound<'py, PyAny>,
+    absent_keys_used: HashSet<(String, String)>,
     used_ids: HashSet<Uuid>,
 }
 
@@ -74,7 +74,7 @@ struct Draft<'a> {
 }
 
 impl<'py> Run<'py> {
-    pub fn new(rows: &Bound<'py, PyAny>, may_be_used: Bound<'py, PyAny>) -> PyResult<Self> {
+    pub fn new(rows: &Bound<'py, PyAny>, use_key: Bound<'py, PyAny>) -> PyResult<Self> {
         let py = rows.py();
         let kind = |name: &Bound<'py, PyString>| Kind::of(rows, name);
         Ok(Self {
@@ -87,8 +87,8 @@ impl<'py> Run<'py> {
             product_choices: kind(intern!(py, "product_choices"))?,
             products: kind(intern!(py, "product"))?,
             tab_settings: kind(intern!(py, "tab_settings"))?,
-            may_be_used,
-            used_keys: HashSet::new(),
+            use_key,
+            absent_keys_used: HashSet::new(),
             used_ids: HashSet::new(),
         })
     }
@@ -104,8 +104,8 @@ impl<'py> Run<'py> {
         let ids = or_leave!(Ids::of(command));
         let bar = or_leave!(self.plain_bar(shelves, command)?);
         let products = or_leave!(self.plain_products(shelves, command)?);
-        let keys = or_leave!(self.new_keys(shelves, command, &ids)?);
         let draft = or_leave!(self.draft(shelves, command, &products)?);
+        let keys = or_leave!(self.new_keys(shelves, command, &ids)?);
 
         let bar = shelves.bars.change(bar);
         if command.business_day > bar.order_day.as_str() {
@@ -158,15 +158,15 @@ impl<'py> Run<'py> {
         Ok(Some(products))
     }
 
-    /// If the customer is plain, and both keys are new. They count as used even if the order is
-    /// left to Python: that ends the run.
+    /// If the customer is plain, and both keys are new. They count as used from here on, so this is
+    /// the last doubt: Python would have to look the idempotency key up.
     fn new_keys(
         &mut self,
         shelves: &Shelves,
         command: &Command,
         ids: &Ids,
     ) -> PyResult<Option<NewKeys<'py>>> {
-        let py = self.may_be_used.py();
+        let py = self.use_key.py();
         let actor_id = PyString::new(py, command.actor_id);
         let Found::Row(account) = self.accounts.find(&PyTuple::new(py, [&actor_id])?)? else {
             return Ok(None);
@@ -175,23 +175,24 @@ impl<'py> Run<'py> {
             order: PyTuple::new(py, [command.id])?,
             record: PyTuple::new(py, [actor_id, PyString::new(py, command.idempotency_key)])?,
         };
-        let is_new_record = match self.idempotency_records.find(&keys.record)? {
-            Found::Row(_) => false,
-            Found::Absent => true,
-            Found::NotLoaded => !self.may_be_used.call1((&keys.record,))?.is_truthy()?,
-        };
-        let is_plain = is_new_record
+        let is_plain_account = shelves.is_plain_account.bind(py);
+        let is_plain = is_plain_account.call1((account,))?.is_truthy()?
             && !matches!(self.orders.find(&keys.order)?, Found::Row(_))
-            && self
-                .used_keys
-                .insert((command.actor_id.into(), command.idempotency_key.into()))
             && self.used_ids.insert(ids.order)
-            && shelves
-                .is_plain_account
-                .bind(py)
-                .call1((account,))?
-                .is_truthy()?;
+            && self.is_new_record(&keys.record, command)?;
         Ok(is_plain.then_some(keys))
+    }
+
+    fn is_new_record(&mut self, parts: &Bound<'py, PyTuple>, command: &Command) -> PyResult<bool> {
+        let may_have_been_used = self.use_key.call1((parts,))?.is_truthy()?;
+        Ok(match self.idempotency_records.find(parts)? {
+            Found::Row(_) => false,
+            Found::NotLoaded => !may_have_been_used,
+            // As of the beginning of the run.
+            Found::Absent => self
+                .absent_keys_used
+                .insert((command.actor_id.into(), command.idempotency_key.into())),
+        })
     }
 
     /// `draft_order`, if there is plenty of everything and the price is what the guest saw.

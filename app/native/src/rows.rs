@@ -6,6 +6,7 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use pyo3::intern;
 use pyo3::prelude::*;
 use pyo3::pybacked::{PyBackedBytes, PyBackedStr};
 use pyo3::types::{PyDict, PyTuple};
@@ -75,6 +76,7 @@ impl<'py> Kind<'py> {
 /// A row, with what orders have made of it since.
 pub struct Known<T> {
     parts: Py<PyTuple>,
+    key: Py<PyAny>,
     row: Py<PyAny>,
     /// None: no plain order has to do with such a row.
     plain: Option<T>,
@@ -154,6 +156,7 @@ impl<T> Shelf<T> {
                 let plain = self.describe.bind(py).call1((&row,))?.extract::<D>().ok();
                 let known = Known {
                     parts: parts.unbind(),
+                    key: row.getattr(intern!(py, "key"))?.unbind(),
                     row: row.unbind(),
                     plain: plain.map(Into::into),
                     is_changed: false,
@@ -200,17 +203,17 @@ impl<T> Shelf<T> {
         known.plain.as_mut().expect("only plain rows are found")
     }
 
-    /// Adds the rows that the run has changed, each made by `renew` of the one before.
+    /// Adds the rows that the run has changed by their keys, each made by `renew` of the one before.
     pub fn renew_changed<'py>(
         &mut self,
-        rows: &mut Vec<Bound<'py, PyAny>>,
+        rows: &Bound<'py, PyDict>,
         renew: impl Fn(&Py<PyAny>, &T) -> PyResult<Bound<'py, PyAny>>,
     ) -> PyResult<()> {
         for &slot in &self.changed {
             let row = renew(&self.known[slot].row, self.get(slot))?;
             self.known[slot].row = row.clone().unbind();
             self.known[slot].is_changed = false;
-            rows.push(row);
+            rows.set_item(&self.known[slot].key, row)?;
         }
         self.changed.clear();
         Ok(())

@@ -78,7 +78,9 @@ def told(placed: PackedEntry | Done[Order], counted: PackedEntry | Order) -> obj
 class Member:
     """An applier on rows in a dictionary. Remembers all that it told anybody."""
 
-    def __init__(self, rows: Sequence[Entity], *, is_compiled: bool) -> None:
+    def __init__(
+        self, rows: Sequence[Entity], *, is_compiled: bool, has_filter: bool = True
+    ) -> None:
         self.stored = {row.key: row for row in rows}
         self.batches = list[FlushBatch]()
         self.results, self.failures = {}, []
@@ -94,7 +96,7 @@ class Member:
             on_progress=lambda: None,
             on_events=lambda events: self.feed.publish(events, flushed_index=0),
             on_fatal=self._note_failure,
-            seen_keys=SeenKeys(),
+            seen_keys=SeenKeys() if has_filter else None,
             meter=NodeMeter(),
         )
         if is_compiled:

@@ -53,11 +53,13 @@ Log = Sequence[Sequence[AnyCommand]]
 """Batch by batch."""
 
 
-async def apply_both_ways(rows: Sequence[Entity], log: Log, flush_each: int = 2) -> list[int]:
+async def apply_both_ways(
+    rows: Sequence[Entity], log: Log, flush_each: int = 2, **options: bool
+) -> list[int]:
     """Fails if anything differs. Returns the indexes of what the compiled code has applied."""
     known = []
     for is_compiled in (False, True):
-        member = Member(rows, is_compiled=is_compiled)
+        member = Member(rows, is_compiled=is_compiled, **options)
         for number, batch in enumerate(log, 1):
             await member.apply(batch)
             if number % flush_each == 0:
@@ -154,6 +156,23 @@ async def test_a_plain_order_is_placed_by_the_compiled_code_as_the_rules_would(c
 @pytest.mark.parametrize("case", NOT_PLAIN)
 async def test_any_other_order_is_left_to_the_rules(case: str) -> None:
     assert not await is_compiled(*NOT_PLAIN[case])
+
+
+@pytest.mark.parametrize("has_filter", [True, False], ids=["new by the filter", "looked up"])
+async def test_a_key_that_comes_twice_in_one_run_makes_one_order(has_filter: bool) -> None:
+    log = [[order(0)], [order(1), order(2), order(2, id=id_of(77)), order(3)]]
+    packed = await apply_both_ways(ROWS, log, has_filter=has_filter)
+    assert [index for index in packed if index > 1] == [2, 3, 5]
+
+
+async def test_an_order_that_is_left_to_the_rules_has_not_used_up_its_key() -> None:
+    """They would ask the database for it."""
+    member = Member((*ROWS, replace(GIN, on_hand=80_000)), is_compiled=True)
+    await member.apply([order(0)])
+    member.load = None
+    await member.apply([order(1)])
+    await member.applier.stop()
+    assert (member.packed_indexes, member.failures) == ([1], [])
 
 
 NUMBERS = st.one_of(st.integers(0, 300), st.integers(0, 70_000), st.integers(0, 2**40))

@@ -1,0 +1,15 @@
+"""The state hashes of the newest entries are found by their index, and no others."""
+
+from bitebyte.node.hash_history import HASH_HISTORY_ENTRIES, HashHistory
+
+
+def test_it_goes_on_from_what_was_stored() -> None:
+    history = HashHistory([(6, b"6"), (7, b"7")], applied_index=7)
+    history.extend([b"8", b"9"])
+    assert [history.at(index) for index in range(5, 11)] == [None, b"6", b"7", b"8", b"9", None]
+
+
+def test_the_oldest_are_forgotten() -> None:
+    history = HashHistory([], applied_index=100)
+    history.extend([b"%d" % index for index in range(101, 102 + HASH_HISTORY_ENTRIES)])
+    assert (history.at(101), history.at(102)) == (None, b"102")
