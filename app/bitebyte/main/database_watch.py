@@ -3,15 +3,13 @@
 import asyncio
 import contextlib
 import time
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Awaitable, Callable
 from typing import Final
 
 import structlog
 
 from bitebyte.main.member import OpenMember
 from bitebyte.repository.statistics import (
-    BarStatistics,
-    Counts,
     DatabaseStatistics,
     Open,
     Statistics,
@@ -24,11 +22,17 @@ INTERVAL_S: Final = 5.0
 """Less than Prometheus usually takes between two scrapes."""
 
 LOOKS_PER_COUNT: Final = 12
-"""What has to look at every row is asked once a minute."""
+"""What has to look at every row is asked once a minute at most."""
 
 ROWS_PER_LOOK: Final = 10_000
-"""Open orders and ingredients that take some milliseconds to read. For each so many, one look
-leaves the bars out; they are looked at once a minute at least."""
+"""Open orders or ingredients that take 20 milliseconds to read. For each so many, one look leaves
+them out: so they cost less than a two-hundredth of a core, however many they are."""
+
+COUNTED_ROWS_PER_LOOK: Final = 25_000
+"""The same for rows that are only counted."""
+
+LOOKS_LEFT_OUT_MAX: Final = 119
+"""Everything is looked at every ten minutes at least."""
 
 UNITS: Final = {"ul": "ml", "mg": "g", "mpc": "piece"}
 """People's units; a thousand base units each."""
@@ -48,6 +52,26 @@ async def watching_database(dsn: str, member: OpenMember, metrics: Metrics) -> A
         await asyncio.gather(task, return_exceptions=True)
 
 
+class _Costly:
+    """A part of a look that takes longer the more is stored. `read` returns how many of the next
+    looks shall leave it out."""
+
+    def __init__(self, read: Callable[[], Awaitable[int]]) -> None:
+        self._read = read
+        self._left_out_count = self._looks_until_due = 0
+
+    async def read_if_due(self) -> None:
+        if self._looks_until_due:
+            self._looks_until_due -= 1
+            return
+        # If it fails, perhaps for taking too long, it is tried less and less often.
+        left_out_count = 2 * self._left_out_count + 1
+        try:
+            left_out_count = await self._read()
+        finally:
+            self._left_out_count = self._looks_until_due = min(left_out_count, LOOKS_LEFT_OUT_MAX)
+
+
 class _Watch:
     def __init__(
         self, statistics: DatabaseStatistics, member: OpenMember, metrics: Metrics
@@ -56,26 +80,23 @@ class _Watch:
         self._member = member
         self._metrics = metrics
         self._is_up = True
-        self._looks_without_bars = 0
+        self._costly = tuple(map(_Costly, (self._read_stock, self._read_orders, self._count)))
 
     async def run(self) -> None:
-        looks = 0
         try:
             while True:
-                await self._look(counts=looks % LOOKS_PER_COUNT == 0)
-                looks += 1
+                await self._look()
                 await asyncio.sleep(INTERVAL_S)
         finally:
             self._statistics.close()
 
-    async def _look(self, *, counts: bool) -> None:
+    async def _look(self) -> None:
         database = self._metrics.database
         began_s = time.perf_counter()
         try:
             self._tell_database(await self._statistics.look())
-            await self._look_at_bars()
-            if counts:
-                self._tell_counts(await self._statistics.count())
+            for part in self._costly:
+                await part.read_if_due()
             await self._look_for_confirmed_orders()
         except Exception as error:  # noqa: BLE001  whatever it is, the next look may do better
             database.up.set(0)
@@ -90,17 +111,6 @@ class _Watch:
         database.up.set(1)
         database.collection_duration.set(time.perf_counter() - began_s)
         database.last_collection.set(time.time())
-
-    async def _look_at_bars(self) -> None:
-        if self._looks_without_bars:
-            self._looks_without_bars -= 1
-            return
-        found = await self._statistics.look_at_bars(
-            open_statuses=OPEN_STATUSES, ingredients_max=INGREDIENTS_MAX
-        )
-        self._tell_bars(found)
-        rows = found.stock.all_of_them + sum(one.count for one in found.orders.values())
-        self._looks_without_bars = min(rows // ROWS_PER_LOOK, LOOKS_PER_COUNT - 1)
 
     async def _look_for_confirmed_orders(self) -> None:
         """What guests were told is placed must be in the state, as soon as that is flushed."""
@@ -139,12 +149,17 @@ class _Watch:
         database.table_size.replace({(t.name,): t.size_bytes for t in found.tables})
         database.dead_rows.replace({(t.name,): t.dead_rows for t in found.tables})
 
-    def _tell_bars(self, found: BarStatistics) -> None:
-        orders, stock, levels = self._metrics.orders, self._metrics.stock, found.stock
+    async def _read_orders(self) -> int:
+        orders, found = self._metrics.orders, await self._statistics.look_at_orders(OPEN_STATUSES)
         for status in OPEN_STATUSES:
-            one = found.orders.get(status)
+            one = found.get(status)
             orders.open_orders.set(one.count if one else 0, status)
             orders.oldest_order_age.set(_age_s(one), status)
+        return sum(one.count for one in found.values()) // ROWS_PER_LOOK
+
+    async def _read_stock(self) -> int:
+        found = await self._statistics.look_at_stock(ingredients_max=INGREDIENTS_MAX)
+        stock, levels = self._metrics.stock, found.stock
         for state in ("open", "acknowledged"):
             one = found.alerts.get(state)
             stock.alerts.set(one.count if one else 0, state)
@@ -164,10 +179,13 @@ class _Watch:
                 if i.threshold_base is not None
             }
         )
+        return levels.all_of_them // ROWS_PER_LOOK
 
-    def _tell_counts(self, counts: Counts) -> None:
+    async def _count(self) -> int:
+        counts = await self._statistics.count()
         self._metrics.orders.stored_orders.set(counts.orders)
         self._metrics.requests.sessions.set(counts.sessions)
+        return max(LOOKS_PER_COUNT - 1, (counts.orders + counts.sessions) // COUNTED_ROWS_PER_LOOK)
 
 
 def _age_s(oldest: Open | None) -> float:

@@ -167,10 +167,9 @@ class Statistics(msgspec.Struct, frozen=True):
     tables: tuple[TableSize, ...]
 
 
-class BarStatistics(msgspec.Struct, frozen=True):
-    """One look at all bars, which reads every open order and every ingredient."""
+class StockStatistics(msgspec.Struct, frozen=True):
+    """One look at all bars, which reads every ingredient."""
 
-    orders: dict[str, Open]
     stock: StockLevels
     ingredients: tuple[IngredientLevel, ...]
     alerts: dict[str, Open]
@@ -192,19 +191,20 @@ class DatabaseStatistics:
             tables=await self._rows(TableSize, _TABLES),
         )
 
-    async def look_at_bars(
-        self, *, open_statuses: tuple[str, ...], ingredients_max: int
-    ) -> BarStatistics:
-        """How the bars are."""
-        return BarStatistics(
-            orders=await self._open(_ORDERS, list(open_statuses)),
+    async def look_at_orders(self, open_statuses: tuple[str, ...]) -> dict[str, Open]:
+        """By status. Reads every order that has one of these."""
+        return await self._open(_ORDERS, list(open_statuses))
+
+    async def look_at_stock(self, *, ingredients_max: int) -> StockStatistics:
+        """Of all bars."""
+        return StockStatistics(
             stock=(await self._rows(StockLevels, _STOCK))[0],
             ingredients=await self._rows(IngredientLevel, _INGREDIENTS, ingredients_max),
             alerts=await self._open(_ALERTS),
         )
 
     async def count(self) -> Counts:
-        """Looks at every row: some tens of milliseconds for a million orders."""
+        """Looks at every row: a quarter of a second for a million orders."""
         return (await self._rows(Counts, _COUNTS, int(time.time() * 1000)))[0]
 
     async def missing_orders(self, ids: list[str]) -> tuple[str, ...]:

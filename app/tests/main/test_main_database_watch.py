@@ -1,20 +1,24 @@
 """The metrics of the database say what is wrong with it, for as long as it is."""
 
+from itertools import pairwise
 from types import SimpleNamespace
 from typing import Any, cast
+from unittest.mock import Mock
 
 import pytest
 from member_waiting import until
 
 from bitebyte.main import database_watch
 from bitebyte.main.database_watch import watching_database
+from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.repository.statistics import (
     Activity,
-    BarStatistics,
+    Counts,
     DatabaseStatistics,
     Open,
     Statistics,
     StockLevels,
+    StockStatistics,
     Totals,
 )
 from bitebyte.telemetry.metrics import Metrics
@@ -32,14 +36,11 @@ async def test_whatever_the_database_says_it_is_asked_again(
         await until(lambda: metrics.database.collection_errors.value > 1, "a second look")
 
 
-@pytest.mark.parametrize(
-    ("orders", "ingredients", "every"), [(9_000, 999, 1), (10_000, 10_000, 3), (10**6, 0, 12)]
-)
-async def test_the_more_rows_the_bars_have_the_less_often_they_are_read(
-    postgres_dsn: str, monkeypatch: pytest.MonkeyPatch, orders: int, ingredients: int, every: int
-) -> None:
-    found = BarStatistics({"placed": Open(orders, 0)}, StockLevels(0, 0, 0, 0, ingredients), (), {})
-    read_at = list[int]()
+async def looks_between(
+    monkeypatch: pytest.MonkeyPatch, *, opened: int | None, ingredients: int, stored: int
+) -> dict[str, list[int]]:
+    """The first four reads of each kind. Without `opened`, open orders are too many to read."""
+    read_at = {"orders": [], "stock": [], "counts": []}
 
     class Crowded(DatabaseStatistics):
         looks = 0
@@ -48,12 +49,48 @@ async def test_the_more_rows_the_bars_have_the_less_often_they_are_read(
             self.looks += 1
             return Statistics(Activity(*[0] * 7), Totals(*[0] * 12), ())
 
-        async def look_at_bars(self, **_: object) -> BarStatistics:
-            read_at.append(self.looks)
-            return found
+        async def look_at_orders(self, _: object) -> dict[str, Open]:
+            read_at["orders"].append(self.looks)
+            if opened is None:
+                raise DatabaseUnavailable("canceling statement due to statement timeout")
+            return {"placed": Open(opened, 0)}
 
-    monkeypatch.setattr(database_watch, "INTERVAL_S", 0.001)
+        async def look_at_stock(self, **_: object) -> StockStatistics:
+            read_at["stock"].append(self.looks)
+            return StockStatistics(StockLevels(0, 0, 0, 0, ingredients), (), {})
+
+        async def count(self) -> Counts:
+            read_at["counts"].append(self.looks)
+            return Counts(stored, 0)
+
+    monkeypatch.setattr(database_watch, "INTERVAL_S", 0)
     monkeypatch.setattr(database_watch, "DatabaseStatistics", Crowded)
-    async with watching_database(postgres_dsn, cast("Any", SimpleNamespace()), Metrics()):
-        await until(lambda: len(read_at) > 2, "a third look at the bars")
-    assert read_at[:3] == [1, 1 + every, 1 + 2 * every]
+    async with watching_database("", Mock(**{"app.order_meter.take_confirmed": _none}), Metrics()):
+        await until(lambda: min(map(len, read_at.values())) >= 4, "four reads of each kind")
+    return {kind: [b - a for a, b in pairwise(at[:4])] for kind, at in read_at.items()}
+
+
+def _none(**_: int) -> list[str]:
+    return []
+
+
+@pytest.mark.parametrize(
+    ("opened", "ingredients", "stored", "every"),
+    [
+        (9_999, 9_999, 299_999, {"orders": 1, "stock": 1, "counts": 12}),
+        (20_000, 10_000, 10**6, {"orders": 3, "stock": 2, "counts": 41}),
+        (10**7, 100, 10**7, {"orders": 120, "stock": 1, "counts": 120}),
+    ],
+)
+async def test_the_more_rows_of_a_kind_there_are_the_less_often_they_are_read(
+    monkeypatch: pytest.MonkeyPatch, opened: int, ingredients: int, stored: int, every: dict
+) -> None:
+    found = await looks_between(monkeypatch, opened=opened, ingredients=ingredients, stored=stored)
+    assert found == {kind: [looks] * 3 for kind, looks in every.items()}
+
+
+async def test_what_takes_too_long_is_tried_less_and_less_often(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    found = await looks_between(monkeypatch, opened=None, ingredients=100, stored=100)
+    assert (found["orders"], found["stock"]) == ([2, 4, 8], [1, 1, 1])

@@ -75,7 +75,8 @@ class OrderMetrics:
         )
         self.stored_orders = registry.gauge(
             "bitebyte_stored_orders",
-            "All orders that PostgreSQL holds here, counted every minute.",
+            "All orders that PostgreSQL holds here, counted every minute; from 300,000 on less"
+            " often, and every ten minutes at least.",
             scope=Scope.REPLICATED,
         )
         self.acknowledged_checked = registry.counter(

@@ -52,5 +52,5 @@ class RequestMetrics:
             Label("outcome", ("signed_in", "refused", "code_needed", "throttled", "failed")),
         )
         self.sessions = registry.gauge(
-            "bitebyte_sessions", "Sessions that are not over, counted every minute."
+            "bitebyte_sessions", "Sessions that are not over, counted as often as stored orders."
         )
