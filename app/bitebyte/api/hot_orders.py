@@ -117,8 +117,13 @@ class HotOrders:
         """Whether a POST to it is an order that would be refused as one too many, whoever asks."""
         return self._services.placing.admission.is_full and _PATH.fullmatch(path) is not None
 
+    @property
+    def room_count(self) -> int:
+        """How many more orders would be taken now."""
+        return self._services.placing.admission.room_count
+
     def turn_away(self, request_id: str) -> RawAnswer:
-        """The answer to such an order."""
+        """The answer to an order for which there is no room."""
         return answer_of(problem_of_node_error(self._services.placing.turn_away(), request_id))
 
     def recognise(self, path: str, raw_headers: Sequence[Header]) -> Recognised | None:

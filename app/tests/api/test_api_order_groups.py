@@ -1,5 +1,6 @@
 """Orders that arrive together are placed as a group, and each guest gets their own answer."""
 
+import asyncio
 import json
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import AsyncExitStack
@@ -13,6 +14,7 @@ from bitebyte.api.placed_answers import PlacedAnswers
 from bitebyte.api.wire.order_groups import GROUP_ORDERS_MAX
 from bitebyte.main import OpenMember
 from bitebyte.service.orders import admission
+from bitebyte.service.people.bars import Bars
 
 pytestmark = pytest.mark.anyio
 
@@ -31,7 +33,7 @@ async def together(base_url: str, scene: BarScene) -> AsyncGenerator[Together]:
                 await wire.response()  # so the node has accepted it
             for wire, request in zip(wires, requests, strict=True):
                 wire.writer.write(request)
-            return [await wire.response() for wire in wires]
+            return await asyncio.gather(*(wire.response() for wire in wires))
 
         await send(order(scene))  # brings session and bar into memory
         yield send
@@ -104,6 +106,35 @@ async def test_those_for_whom_there_is_no_room_are_refused_and_the_rest_is_place
     for _ in range(2):
         answers = await together(*(order(scene) for _ in range(3)))
         assert codes(answers) == [201, 201, "overloaded"]
+
+
+async def test_a_refusal_does_not_wait_for_those_that_had_room(
+    scene: BarScene, together: Together, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    refused, propose, respond = asyncio.Event(), member.node.propose_orders, Wire.response
+
+    async def propose_after_the_refusal(commands: list, **more: float) -> object:
+        await asyncio.wait_for(refused.wait(), 5)
+        return await propose(commands, **more)
+
+    async def noting(wire: Wire) -> Response:
+        response = await respond(wire)
+        if response[0] == 503:
+            refused.set()
+        return response
+
+    monkeypatch.setattr(admission, "WAITING_MAX", 2)
+    monkeypatch.setattr(member.node, "propose_orders", propose_after_the_refusal)
+    monkeypatch.setattr(Wire, "response", noting)
+    assert codes(await together(*(order(scene) for _ in range(3)))) == [201, 201, "overloaded"]
+
+
+async def test_a_bug_in_looking_up_a_group_leaves_nobody_without_an_answer(
+    scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(Bars, "find_at_once", None)
+    answers = await together(order(scene), order(scene))
+    assert [status for status, _, _ in answers] == [500, 500]
 
 
 async def test_a_bug_in_one_answer_does_not_cost_the_others_theirs(

@@ -1,7 +1,7 @@
 """Orders that arrive in one turn of the loop are placed as a group (decision 0048).
 
 They share a task, a wait, and all that is the same for them. None waits for a group to fill, nor
-for another one's session or bar to be looked up.
+for another one's session or bar to be looked up, and no refusal waits for those that had room.
 """
 
 from collections.abc import Callable, Coroutine, Sequence
@@ -49,13 +49,21 @@ class OrderGroups:
         if self._gathering is gathered:
             self._gathering = None
         group, wanted = list[WaitingOrder](), list[WantedOrder]()
-        found = self._orders.find_at_once([order.asked for order in gathered])
+        try:
+            found = self._orders.find_at_once([order.asked for order in gathered])
+        except Exception:  # noqa: BLE001  alone, each meets what concerns it, and is told
+            found = [None] * len(gathered)
+        room_count = self._orders.room_count
         for order, known in zip(gathered, found, strict=True):
             if known is None:
                 start(self._serve_alone(order))
-            else:
+            elif len(group) < room_count:
                 group.append(order)
                 wanted.append(known)
+            else:
+                order.finish(self._orders.turn_away(order.asked.request_id))
+        if not group:
+            return
         self._meter.active_count += len(group)
         try:
             outcomes = await self._orders.place_group(wanted)

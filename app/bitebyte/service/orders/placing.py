@@ -61,13 +61,8 @@ class Placing:
         return placed
 
     async def place_group(self, group: Sequence[WantedOrder]) -> list[OrderOutcome]:
-        """For each, in their order, what `place` would return or raise. Not traced."""
-        room_count = self.admission.room_count
-        turned_away = [self.turn_away() for _ in group[room_count:]]
-        admitted = group[:room_count]
-        return [*(await self._place_admitted(admitted) if admitted else ()), *turned_away]
-
-    async def _place_admitted(self, group: Sequence[WantedOrder]) -> list[OrderOutcome]:
+        """For each, in their order, what `place` would return or raise. Not traced. They are one
+        at least, and no more than `admission` has room for: the caller has turned away the rest."""
         began_s, ticket = self._meter.now_s(), self.admission.enter(len(group))
         try:
             outcomes = await self._backend.propose_orders(await self._commands_for(group))
