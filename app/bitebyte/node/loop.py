@@ -348,8 +348,9 @@ class NodeLoop:
         )
 
     def _carry_out(self) -> None:
-        raw = self.raw
-        while raw.has_ready():
+        raw, has_more = self.raw, True
+        # Asking whether there is work costs as much as taking it.
+        while has_more:
             ready = raw.ready()
             if self.traces is not None:
                 self.traces.note_ready(ready)
@@ -370,6 +371,7 @@ class NodeLoop:
             if ready.apply is not None:
                 self.meter.note_committed(ready.apply.entries)
                 self._apply_queue.add(ready.apply.entries)
+            has_more = ready.apply is not None and raw.has_appliable
         self._send_all()
         if not self._apply_queue.is_empty:
             is_awaited, is_writing = self._is_applying_awaited(), self._log_writer.is_busy

@@ -3,7 +3,7 @@ for the metrics reads it then."""
 
 import contextlib
 import time
-from collections import Counter, deque
+from collections import deque
 from collections.abc import Generator, Sequence
 from typing import Final
 
@@ -147,11 +147,12 @@ class NodeMeter:
         self, command: AnyCommand, times: ProposalTimes, outcomes: Sequence[Outcome]
     ) -> None:
         """The same for a group of commands of one area. All count with the times of the last."""
-        counts = Counter(map(_outcome_of, outcomes))
-        for outcome, count in counts.items():
-            self.metrics.proposals.at(HANDLINGS[type(command)].area, outcome).inc(count)
+        names = list(map(_outcome_of, outcomes))
+        distinct = set(names)
+        for name in distinct:
+            self.metrics.proposals.at(HANDLINGS[type(command)].area, name).inc(names.count(name))
         # Where the last has failed, nobody noted how far it had come.
-        if counts.keys() <= {"accepted", "refused"}:
+        if distinct <= {"accepted", "refused"}:
             self._note_stages(times, len(outcomes))
 
     def _note_stages(self, times: ProposalTimes, count: int) -> None:

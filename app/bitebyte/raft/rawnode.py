@@ -193,19 +193,20 @@ class RawNode:
             or core.fetches
             or core.snapshot_requests
             or self._has_append()
-            or self._has_appliable()
+            or self.has_appliable
             or self._soft_state() != self._offered_soft_state
         )
 
     def ready(self) -> Ready:
         """Hands over all work there is. The caller owes it all; there is nothing to confirm but
-        through the responses that the work itself carries."""
+        through the responses that the work itself carries. It may be none. Until the next input
+        there is no more, unless `has_appliable`."""
         core = self.core
         if core.role is Role.LEADER:
             leader.flush(core)
         append = self._take_append()
         apply = None
-        if self._has_appliable():
+        if self.has_appliable:
             apply = StorageApply(core.log.start_apply(core.config.apply_size_bytes_max))
         soft_state = self._soft_state()
         ready = Ready(
@@ -224,6 +225,15 @@ class RawNode:
         core.snapshot_requests.clear()
         core.check_invariants()
         return ready
+
+    @property
+    def has_appliable(self) -> bool:
+        """Whether `ready` would hand out entries to apply, of which it gives a batch at a time. Not
+        while a snapshot waits for the state machine to come to rest."""
+        core = self.core
+        return core.waiting_snapshot is None and core.log.has_appliable(
+            core.config.apply_size_bytes_max
+        )
 
     # What people and drivers look at.
 
@@ -319,13 +329,6 @@ class RawNode:
 
     def _soft_state(self) -> SoftState:
         return SoftState(leader_id=self.core.leader_id, role=self.core.role)
-
-    def _has_appliable(self) -> bool:
-        """Not while a snapshot waits for the state machine to come to rest."""
-        core = self.core
-        return core.waiting_snapshot is None and core.log.has_appliable(
-            core.config.apply_size_bytes_max
-        )
 
     def _has_append(self) -> bool:
         """Not beside the installation of a snapshot: everything that waits for the disk waits for

@@ -126,7 +126,7 @@ class LogStore:
             return
         if tail and tail[0].index <= self._last_index:
             assert tail[0].index > self._commit, "a committed entry is never replaced"
-        with self.guard.writing():
+        with self.guard:
             if tail and tail[0].index <= self._last_index:
                 async with self._connection.transaction():
                     await self._connection.execute(_TRUNCATE, tail[0].index)

@@ -128,7 +128,7 @@ class PostgresSnapshots:
         assert stage.is_finished, "what is not complete is not installed"
         assert stage.meta == meta, "the stage holds another snapshot"
         assert meta.index > 0, "a snapshot of nothing helps nobody"
-        with self._log.guard.writing(), self._state.guard.writing():
+        with self._log.guard, self._state.guard:
             await self.log_writer.execute("BEGIN")
             await self._lock_tables()
             await self._swap_tables()

@@ -157,7 +157,7 @@ class StateStore:
         for index, entry in enumerate(batch.applied, self._applied_index + 1):
             assert entry.index == index, "applied entries follow each other"
         assert batch.applied[-1].index == batch.applied_index, "the index is the last entry's"
-        with self.guard.writing():
+        with self.guard:
             if not await self._copy(batch):
                 await self._write(batch, batch.all_rows())
             self._applied_index = batch.applied_index

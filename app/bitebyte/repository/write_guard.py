@@ -1,8 +1,5 @@
 """What makes a writer refuse everything after its first failure."""
 
-import contextlib
-from collections.abc import Generator
-
 import asyncpg
 
 from bitebyte.repository.availability import CONNECTION_LOST
@@ -15,6 +12,9 @@ class WriteGuard:
     A failed fsync can't be repeated: the kernel may have dropped the pages and will report
     success the next time. A cancelled or broken commit may or may not be on disk. In all of
     these only a restart finds out what is there.
+
+    As a context around each write, it raises WriteFailed for whatever the database or the
+    connection to it reports, and at once if an earlier write failed.
     """
 
     def __init__(self, what: str) -> None:
@@ -22,23 +22,19 @@ class WriteGuard:
         self._failure: BaseException | None = None
         self._is_writing = False
 
-    @contextlib.contextmanager
-    def writing(self) -> Generator[None]:
-        """Around each write. Raises WriteFailed for whatever the database or the connection to
-        it reports, and at once if an earlier write failed."""
+    def __enter__(self) -> None:
         if self._failure is not None:
             raise WriteFailed(f"{self._what} failed before") from self._failure
         assert not self._is_writing, "one write at a time"
         self._is_writing = True
-        try:
-            yield
-        except BaseException as error:
-            self._failure = error
-            if isinstance(error, asyncpg.PostgresError):
-                vars(error)["detail"] = None  # it repeats whole rows, and this ends up in logs
-            if isinstance(error, (asyncpg.PostgresError, *CONNECTION_LOST)):
-                reason = str(error) or type(error).__name__
-                raise WriteFailed(f"{self._what} failed: {reason}") from error
-            raise
-        finally:
-            self._is_writing = False
+
+    def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> None:
+        self._is_writing = False
+        if error is None:
+            return
+        self._failure = error
+        if isinstance(error, asyncpg.PostgresError):
+            vars(error)["detail"] = None  # it repeats whole rows, and this ends up in logs
+        if isinstance(error, (asyncpg.PostgresError, *CONNECTION_LOST)):
+            reason = str(error) or type(error).__name__
+            raise WriteFailed(f"{self._what} failed: {reason}") from error

@@ -248,7 +248,7 @@ async def test_no_server_is_unavailable_and_says_why(dsn: str) -> None:
 def test_a_lost_connection_is_one_thing_whatever_the_driver_calls_it(words: Exception) -> None:
     with pytest.raises(DatabaseUnavailable), reaching_the_database():
         raise words
-    with pytest.raises(WriteFailed), WriteGuard("the log").writing():
+    with pytest.raises(WriteFailed), WriteGuard("the log"):
         raise words
 
 

@@ -47,6 +47,22 @@ def _send_chunk(flow: FlowControl, writes: JoinedWrites, data: bytes) -> bool:
 class BoundedProtocol(HttpToolsProtocol):
     """One connection, closed at once if `connections_max` others are in use."""
 
+    # Beyond 30 attributes Python keeps a table of names for each connection, and looks in it.
+    __slots__ = (
+        "_connections_max",
+        "_deadline",
+        "_header_bytes",
+        "_idle",
+        "_idle_timer",
+        "_is_astray",
+        "_is_in_body",
+        "_is_in_head",
+        "_is_last_call",
+        "_loose_bytes",
+        "_served",
+        "_writes",
+    )
+
     _writes: JoinedWrites
 
     def __init__(

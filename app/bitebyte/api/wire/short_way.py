@@ -65,6 +65,8 @@ class _Exchange:
 class ShortWayProtocol(BoundedProtocol):
     """One connection of a node."""
 
+    __slots__ = ("_arriving", "_edge", "_groups", "_orders", "_pace", "_reads", "_unwanted")
+
     def __init__(
         self,
         *args: Any,
