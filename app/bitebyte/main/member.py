@@ -29,6 +29,7 @@ from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.seen_keys import SeenKeys
+from bitebyte.node.stored_keys import read_stored_keys
 from bitebyte.node.types import NodeOptions
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.types import ConfState
@@ -328,11 +329,7 @@ async def build_node(
     """The member of that database, not started yet. `members`: where others may be."""
 
     async def load_seen_keys() -> SeenKeys:
-        seen_keys = SeenKeys()
-        async for page in database.state.idempotency_keys():
-            for parts in page:
-                seen_keys.add(parts)
-        return seen_keys
+        return await read_stored_keys(database.state.idempotency_keys())
 
     source = random.SystemRandom()
     raw = RawNode(

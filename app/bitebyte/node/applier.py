@@ -176,6 +176,7 @@ class Applier:
         for task in list(self._loads.values()):
             task.cancel()
         await asyncio.gather(*self._loads.values(), return_exceptions=True)
+        await self.rows.let_go_of_database()
 
     def hash_at(self, index: int) -> bytes | None:
         """The state hash after `index`; None outside the history."""
@@ -419,6 +420,7 @@ class Applier:
         self._is_quiesced = True
         self._queue.clear()
         self._decoded.clear()
+        await self.rows.let_go_of_database()
         await self._flush_lock.acquire()
         if self._pump_task is not None and not self._pump_task.done():
             self._pump_task.cancel()

@@ -112,6 +112,12 @@ class IdentityMap:
         before. One that is not used after all is only looked up in vain."""
         return (lambda _: True) if self._seen_keys is None else self._seen_keys.add
 
+    async def let_go_of_database(self) -> None:
+        """Ends the reading of idempotency keys, which would hold up whoever replaces or closes
+        the database."""
+        if self._seen_keys is not None:
+            await self._seen_keys.stop_filling()
+
     @property
     def by_kind(self) -> Mapping[str, Mapping[tuple[str, ...], object]]:
         """All that is here, by kind and parts, for compiled code to read. Has every kind."""

@@ -22,20 +22,25 @@ class SeenKeys:
     costs more than all the rest. Keys are only added: a restart begins anew with those that the
     database still keeps."""
 
-    def __init__(self) -> None:
+    def __init__(self, *, is_complete: bool = True) -> None:
+        """Unless it `is_complete`, it may hold any key."""
         self._words = array("Q", (0,)) * FILTER_WORDS
+        self._is_complete = is_complete
+
+    async def stop_filling(self) -> None:
+        """If it is still being filled from the database, lets go of that and stays incomplete."""
 
     def add(self, parts: tuple[str, ...]) -> bool:
         """From now on `may_hold` says yes to these key parts. Returns what it said until now."""
         word, bits = _place_of(parts)
         before = self._words[word]
         self._words[word] = before | bits
-        return before & bits == bits
+        return before & bits == bits or not self._is_complete
 
     def may_hold(self, parts: tuple[str, ...]) -> bool:
         """False: certainly never added."""
         word, bits = _place_of(parts)
-        return self._words[word] & bits == bits
+        return self._words[word] & bits == bits or not self._is_complete
 
 
 def _place_of(parts: tuple[str, ...]) -> tuple[int, int]:

@@ -1,6 +1,14 @@
 """The replicated state as rows: loaded by key, flushed in bulk with the index that it reflects."""
 
-from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Mapping, Sequence
+from collections.abc import (
+    AsyncGenerator,
+    AsyncIterator,
+    Awaitable,
+    Callable,
+    Collection,
+    Mapping,
+    Sequence,
+)
 from typing import Final
 
 import asyncpg
@@ -54,13 +62,15 @@ DELETE FROM name_claims WHERE scope = 'email' AND name = ANY (${}::text[])
 _IDEMPOTENCY_KEYS: Final = """
 SELECT account_id::text, idempotency_key FROM idempotency_records
 """
+_MAY_SCAN: Final = "SET LOCAL enable_seqscan = on"
+"""By the index, each row that no vacuum has seen yet is fetched by itself: ten times as long."""
 _PRUNE: Final = """
 DELETE FROM {table} WHERE ctid = ANY (ARRAY(
     SELECT ctid FROM {table} WHERE created_at_ms < $1 ORDER BY created_at_ms LIMIT {rows_max}
 ))
 """
 _ALL_ROWS_PREFETCH: Final = 500
-_KEYS_PAGE_ROWS: Final = 4000
+_KEYS_PAGE_ROWS: Final = 2000
 """Some milliseconds of work, between which the loop turns."""
 
 
@@ -238,10 +248,12 @@ class StateStore:
         it when done; it has a connection of its own. Raises DatabaseUnavailable."""
         return await StateDigest.open(self._connect)
 
-    async def idempotency_keys(self) -> AsyncIterator[list[tuple[str, ...]]]:
-        """The key parts of every idempotency record that is kept, page by page, in no order. For
-        the start, before anything is flushed. Iterate to the end, or close the iterator."""
+    async def idempotency_keys(self) -> AsyncGenerator[list[tuple[str, ...]]]:
+        """The key parts of every idempotency record that is kept, page by page, in no order, as
+        of the first step. Holds one of the readers' connections: iterate to the end, or close the
+        iterator."""
         async with self._readers.acquire() as connection, connection.transaction(readonly=True):
+            await connection.execute(_MAY_SCAN)
             cursor = await connection.cursor(_IDEMPOTENCY_KEYS)
             while rows := await cursor.fetch(_KEYS_PAGE_ROWS):
                 yield list(map(tuple, rows))

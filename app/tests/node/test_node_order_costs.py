@@ -36,7 +36,7 @@ def test_thirty_two_orders_cost_the_statements_and_messages_of_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
-        new_order = await _open_bar(Client(cluster))
+        new_order = await open_bar(Client(cluster))
         leader = cluster.members[cluster.number_of_leader()]
         counts = _count_at(leader, monkeypatch)
 
@@ -63,7 +63,7 @@ def test_thirty_two_orders_cost_the_statements_and_messages_of_one(
     run_cluster(tmp_path, 3, scenario, insecure_cookie=True)
 
 
-async def _open_bar(client: Client) -> Callable[[], PlaceOrder]:
+async def open_bar(client: Client) -> Callable[[], PlaceOrder]:
     """With one drink of one counted ingredient. Returns what makes an order of it."""
     _, token = await client.register(0, "olga", "merchant")
 

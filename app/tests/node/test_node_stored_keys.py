@@ -1,0 +1,93 @@
+"""A member serves before it has read all idempotency keys, and takes no used one for new."""
+
+import asyncio
+from collections.abc import AsyncGenerator
+from pathlib import Path
+
+import pytest
+from member_waiting import until
+from msgspec.structs import replace
+from node_cluster import Cluster, run_cluster
+from node_commands import register
+from structlog.testing import capture_logs
+from test_node_order_costs import open_bar
+from test_node_people import Client
+
+from bitebyte.node import stored_keys
+from bitebyte.node.stored_keys import read_stored_keys
+from bitebyte.node.types import NodeOptions
+from bitebyte.repository.errors import DatabaseUnavailable
+from bitebyte.repository.state_store import StateStore
+
+OLD, LATE, MEANWHILE, NEW = (("ada", key) for key in ("old", "late", "meanwhile", "new"))
+
+
+async def pages_of(late: asyncio.Future) -> AsyncGenerator[list]:
+    yield [OLD]
+    yield await late
+
+
+@pytest.mark.anyio
+async def test_no_key_is_certainly_new_until_the_last_one_is_read() -> None:
+    late = asyncio.Future()
+    seen_keys = await read_stored_keys(pages_of(late))
+    assert seen_keys.may_hold(NEW)
+    assert seen_keys.add(MEANWHILE)
+    late.set_result([LATE])
+    await until(lambda: not seen_keys.may_hold(NEW), "all keys to be read")
+    assert all(map(seen_keys.may_hold, (OLD, LATE, MEANWHILE)))
+
+
+@pytest.mark.anyio
+async def test_a_failure_ends_a_start_that_still_waits_and_later_leaves_all_keys_in_doubt() -> None:
+    early, late = asyncio.Future(), asyncio.Future()
+    early.set_exception(DatabaseUnavailable("gone"))
+    with pytest.raises(DatabaseUnavailable):
+        await read_stored_keys(pages_of(early))
+    seen_keys = await read_stored_keys(pages_of(late))
+    with capture_logs() as lines:
+        late.set_exception(DatabaseUnavailable("gone"))
+        await until(lambda: bool(lines), "a warning")
+    assert [line["event"] for line in lines] == ["node.keys_not_read"]
+    assert seen_keys.may_hold(NEW)
+
+
+def test_a_member_that_is_still_reading_knows_a_repeat_takes_a_snapshot_and_stops(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    read, reading = StateStore.idempotency_keys, set()
+
+    async def never_ending(store: StateStore) -> AsyncGenerator[list]:
+        """With its transaction open, as on a slow disk."""
+        pages = read(store)
+        reading.add(pages)
+        try:
+            await anext(pages)
+            yield await asyncio.Future()
+        finally:
+            await pages.aclose()
+            reading.remove(pages)
+
+    async def scenario(cluster: Cluster) -> None:
+        order = (await open_bar(Client(cluster)))()
+        first = await cluster.leader.propose(order, timeout_s=20)
+        slow = cluster.numbers_of_followers()[0]
+        await cluster.members[slow].node.progress.wait_flushed(first.index, timeout_s=20)
+        await cluster.stop(slow)
+        monkeypatch.setattr(StateStore, "idempotency_keys", never_ending)
+        monkeypatch.setattr(stored_keys, "WAIT_S_MAX", 0.01)
+        again = await (await cluster.start(slow, insecure_cookie=True)).propose(order, timeout_s=20)
+        assert (again.result.is_replay, again.result.answer) == (True, first.result.answer)
+        await cluster.stop(slow)
+        assert not reading
+
+        for number in range(150):
+            same_day = replace(register(f"{number}@example.org"), at_ms=order.at_ms)
+            await cluster.leader.propose(same_day, timeout_s=20)
+        await until(lambda: cluster.leader.status().first_index > 100, "the log to be compacted")
+        back = await cluster.start(slow, insecure_cookie=True)
+        await until(lambda: back.applied_index > 100, "the snapshot")
+        assert (await back.propose(order, timeout_s=20)).result.is_replay
+        assert len(reading) == 1
+
+    run_cluster(tmp_path, 3, scenario, NodeOptions(kept_entries_max=20), insecure_cookie=True)
