@@ -20,7 +20,7 @@ from pathlib import Path
 from bench import cpu, ours, stacks
 from bench.load import LoadFailed, Measured, Target, run_load, write_load_file
 from bench.menu import order_mix
-from bench.probe.outside import PROBED, Probed, read_probe, shares_saved
+from bench.probe.outside import ORDERS_MIN, PROBED, Probed, read_probe, shares_saved
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte_e2e.cluster import Cluster, running_cluster
 
@@ -61,11 +61,14 @@ class Version:
         }
 
     def probe(self, connections: int, duration_s: int) -> dict[str, list[Probed]]:
-        """What the probes count, by role. For a version that runs PROBED."""
+        """What the probes count, by role: for longer if too few orders are placed in that time.
+        For a version that runs PROBED."""
         with self.turn(connections) as leader:
             for node in self.cluster.nodes.values():
                 read_probe(node)
-            self.load(leader, connections, duration_s)
+            orders = self.load(leader, connections, duration_s).orders
+            if orders < ORDERS_MIN:
+                self.load(leader, connections, duration_s * min(4, ORDERS_MIN // max(orders, 1)))
             found = {name: read_probe(node) for name, node in self.cluster.nodes.items()}
         return {cpu.LEADER: [found.pop(leader)], cpu.FOLLOWERS: list(found.values())}
 

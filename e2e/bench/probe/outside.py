@@ -10,13 +10,16 @@ from typing import Final
 import msgspec
 
 from bench.load import LoadFailed
-from bench.probe.inside import FILE_NAME
+from bench.probe.inside import BLOCK_ENTRIES, FILE_NAME
 from bench.stacks import TAKEN_OUT
 from bitebyte_e2e.node_process import NodeProcess
 from bitebyte_e2e.waiting import wait_until
 
 PROBED: Final = Path(__file__).parent
 """As the program of a cluster: this checkout, with a probe in each node."""
+
+ORDERS_MIN: Final = BLOCK_ENTRIES * (len(TAKEN_OUT) + 3)
+"""A whole block of each kind, the two that are cut, and one to spare."""
 
 
 class Probed(msgspec.Struct, frozen=True):
