@@ -21,6 +21,7 @@ PAGE = REPOSITORY / "docs" / "scale.md"
     [
         "PYTHONPATH=e2e .venv/bin/python -m bench.large --no-backup",
         "PYTHONPATH=e2e .venv/bin/python -m bench.many_bars",
+        "PYTHONPATH=e2e .venv/bin/python -m bench.million",
     ],
 )
 def test_what_measures_for_minutes_begins(command: str) -> None:
