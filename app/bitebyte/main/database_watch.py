@@ -26,7 +26,7 @@ LOOKS_PER_COUNT: Final = 12
 
 ROWS_PER_LOOK: Final = 10_000
 """Open orders or ingredients that take 20 milliseconds to read. For each so many, one look leaves
-them out: so they cost less than a two-hundredth of a core, however many they are."""
+them out: so they cost less than a two-hundredth of a core, up to a million."""
 
 COUNTED_ROWS_PER_LOOK: Final = 25_000
 """The same for rows that are only counted."""
@@ -59,17 +59,19 @@ class _Costly:
     def __init__(self, read: Callable[[], Awaitable[int]]) -> None:
         self._read = read
         self._left_out_count = self._looks_until_due = 0
+        self.failure: Exception | None = None
+        """Of the last read: its metrics are out of date until one succeeds."""
 
     async def read_if_due(self) -> None:
         if self._looks_until_due:
             self._looks_until_due -= 1
             return
-        # If it fails, perhaps for taking too long, it is tried less and less often.
-        left_out_count = 2 * self._left_out_count + 1
         try:
-            left_out_count = await self._read()
-        finally:
-            self._left_out_count = self._looks_until_due = min(left_out_count, LOOKS_LEFT_OUT_MAX)
+            left_out_count, self.failure = await self._read(), None
+        except Exception as error:  # noqa: BLE001  it fails the look, after the other parts
+            # Perhaps for taking too long, so it is tried less and less often.
+            left_out_count, self.failure = 2 * self._left_out_count + 1, error
+        self._left_out_count = self._looks_until_due = min(left_out_count, LOOKS_LEFT_OUT_MAX)
 
 
 class _Watch:
@@ -98,6 +100,9 @@ class _Watch:
             for part in self._costly:
                 await part.read_if_due()
             await self._look_for_confirmed_orders()
+            for part in self._costly:
+                if part.failure is not None:
+                    raise part.failure
         except Exception as error:  # noqa: BLE001  whatever it is, the next look may do better
             database.up.set(0)
             database.collection_errors.inc()

@@ -12,10 +12,13 @@ class HashHistory:
     """Of one member, from its start or its last snapshot on."""
 
     def __init__(self, stored: Sequence[tuple[int, bytes]], *, applied_index: int) -> None:
-        """`stored`: (index, hash) of entries that follow each other up to `applied_index`."""
-        first_index = applied_index + 1 - len(stored)
-        assert not stored or stored[0][0] == first_index, "the history has no gaps"
-        self._hashes = deque((state_hash for _, state_hash in stored), HASH_HISTORY_ENTRIES)
+        """`stored`: (index, hash) of entries, oldest first. Only those count that lead up to
+        `applied_index` without a gap: a history that has lost some stops no member."""
+        self._hashes = deque[bytes](maxlen=HASH_HISTORY_ENTRIES)
+        for index, state_hash in reversed(stored[-HASH_HISTORY_ENTRIES:]):
+            if index != applied_index - len(self._hashes):
+                break
+            self._hashes.appendleft(state_hash)
         self._last_index = applied_index
 
     def extend(self, hashes: Sequence[bytes]) -> None:

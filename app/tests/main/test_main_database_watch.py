@@ -65,8 +65,12 @@ async def looks_between(
 
     monkeypatch.setattr(database_watch, "INTERVAL_S", 0)
     monkeypatch.setattr(database_watch, "DatabaseStatistics", Crowded)
-    async with watching_database("", Mock(**{"app.order_meter.take_confirmed": _none}), Metrics()):
+    metrics = Metrics()
+    metrics.database.up = Mock()
+    async with watching_database("", Mock(**{"app.order_meter.take_confirmed": _none}), metrics):
         await until(lambda: min(map(len, read_at.values())) >= 4, "four reads of each kind")
+    # Also at the looks that leave out what has failed.
+    assert {call.args for call in metrics.database.up.set.mock_calls} == {(opened is not None,)}
     return {kind: [b - a for a, b in pairwise(at[:4])] for kind, at in read_at.items()}
 
 

@@ -9,6 +9,12 @@ def test_it_goes_on_from_what_was_stored() -> None:
     assert [history.at(index) for index in range(5, 11)] == [None, b"6", b"7", b"8", b"9", None]
 
 
+def test_what_was_stored_before_a_gap_is_not_taken_for_another_index() -> None:
+    stored = [(4, b"4"), (6, b"6"), (7, b"7")]
+    assert list(map(HashHistory(stored, applied_index=7).at, (5, 6, 7))) == [None, b"6", b"7"]
+    assert list(map(HashHistory(stored[1:], applied_index=9).at, (7, 8, 9))) == [None] * 3
+
+
 def test_the_oldest_are_forgotten() -> None:
     history = HashHistory([], applied_index=100)
     history.extend([b"%d" % index for index in range(101, 102 + HASH_HISTORY_ENTRIES)])
