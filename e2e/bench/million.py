@@ -11,7 +11,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from typing import Final
 
-from bench import cpu, ours
+from bench import ours
 from bench.grown import restart
 from bench.load import LoadFailed
 from bench.report import memory_line
@@ -25,10 +25,8 @@ FILLING_TURN_S: Final = 10
 
 def cost_us(version: Version, connections: int, duration_s: int) -> float:
     """CPU an order, of all nodes and databases."""
-    leader = version.cluster.wait_leader().name
-    before = cpu.used_us(version.cluster, leader)
-    measured = version.load(leader, connections, duration_s)
-    return (cpu.used_us(version.cluster, leader) - before).total() / measured.orders
+    measured, used = version.cost(connections, duration_s)
+    return used.total() / measured.orders
 
 
 def compare(full: Version, duration_s: int) -> None:

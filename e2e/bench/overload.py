@@ -90,10 +90,7 @@ def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -
 
 def peak(version: Version, duration_s: int) -> tuple[float, float]:
     """Orders a second, and the cluster's microseconds of CPU for each, without a crowd."""
-    leader = version.cluster.wait_leader().name
-    before = cpu.used_us(version.cluster, leader)
-    measured = version.load(leader, PEAK_CONNECTIONS, duration_s)
-    used = cpu.used_us(version.cluster, leader) - before
+    measured, used = version.cost(PEAK_CONNECTIONS, duration_s)
     return measured.orders_per_s, used.total() / measured.orders
 
 

@@ -47,12 +47,17 @@ class Version:
         run_id = secrets.token_hex(4)
         return run_load(target, connections=connections, duration_s=duration_s, run_id=run_id)
 
+    def cost(self, connections: int, duration_s: int) -> tuple[Measured, Counter[str]]:
+        """`load`, and the microseconds of CPU that all of it took, by role."""
+        leader = self.cluster.wait_leader().name
+        before = cpu.used_us(self.cluster, leader)
+        measured = self.load(leader, connections, duration_s)
+        return measured, cpu.used_us(self.cluster, leader) - before
+
     def count(self, connections: int, duration_s: int) -> dict[str, float]:
         """Rate, latency, and microseconds of CPU an order."""
-        with self.turn(connections) as leader:
-            before = cpu.used_us(self.cluster, leader)
-            measured = self.load(leader, connections, duration_s)
-            used = cpu.used_us(self.cluster, leader) - before
+        with self.turn(connections):
+            measured, used = self.cost(connections, duration_s)
         return {
             "orders/s": measured.orders_per_s,
             "p99 ms": measured.p99_ms,
