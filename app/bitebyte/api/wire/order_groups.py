@@ -48,11 +48,12 @@ class OrderGroups:
     async def _serve(self, gathered: list[WaitingOrder], start: Start) -> None:
         if self._gathering is gathered:
             self._gathering = None
-        group, wanted = list[WaitingOrder](), list[WantedOrder]()
         try:
             found = self._orders.find_at_once([order.asked for order in gathered])
-        except Exception:  # noqa: BLE001  alone, each meets what concerns it, and is told
-            found = [None] * len(gathered)
+        except Exception as error:  # noqa: BLE001  it is the outcome of each
+            self._finish(gathered, [error] * len(gathered))
+            return
+        group, wanted = list[WaitingOrder](), list[WantedOrder]()
         room_count = self._orders.room_count
         for order, known in zip(gathered, found, strict=True):
             if known is None:
