@@ -1,7 +1,7 @@
 """BiteByte: ordering for home bars that no dead machine can stop.
 
     cli > main | demo > api > service > node > repository | transport > domain | raft
-        > telemetry > config
+        > telemetry > config | compiled
 
 `raft` and `domain` are pure. `repository` is PostgreSQL, `transport` the peer links. `node` is
 the loop that feeds the core, writes its log, applies what is committed and answers whoever

@@ -1,7 +1,7 @@
 """Bounds of the driver made so small that rare paths become common.
 
 The product has no switch for that: its bounds are constants of its modules, and those are
-replaced for the time of one run.
+replaced for the time of one run. So they are not `Final`: the compiler would build those in.
 """
 
 import contextlib

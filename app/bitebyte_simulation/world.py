@@ -18,6 +18,7 @@ from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.types import NodeOptions
+from bitebyte.raft.config import RaftConfig
 from bitebyte.raft.messages import PeerMessage, StorageAppend
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.types import ConfChange, ConfState, HardState, Role, Snapshot
@@ -241,8 +242,9 @@ class World:
     def _build_raw(self, member: Member) -> tuple[WatchedRawNode, Process]:
         stored = member.disk.load()
         node_class = WatchedRawNode if self._record is None else ValidatedRawNode
+        options = msgspec.structs.asdict(NodeOptions().raft_config(member.id)) | self.plan.raft
         raw = node_class(
-            msgspec.structs.replace(NodeOptions().raft_config(member.id), **self.plan.raft),
+            msgspec.convert(options, RaftConfig, strict=False),  # A plan has 1 for yes.
             hard_state=stored.hard_state,
             conf_state=stored.conf_state,
             term_runs=stored.term_runs,

@@ -5,7 +5,8 @@ from collections.abc import Mapping
 from types import FrameType
 from typing import Final
 
-LOOP: Final = "event loop and sockets"
+LOOP: Final = "Raft, links and event loop"
+"""One part, since compiled code has no frames: a sample in the core is seen in the event loop."""
 RULES: Final = "rules and state hash"
 STATE: Final = "writing the state"
 MEMORY: Final = "rows and events in memory"
@@ -18,7 +19,6 @@ PARTS: Final = {
     STATE: ("state_store.py",),
     "applying, besides": ("node/applier.py",),
     "writing the log": ("log_store.py", "log_writer.py"),
-    "Raft and links": ("node/loop.py", "bitebyte/transport/"),
     "building and proposing": ("bitebyte/service/",),
     "HTTP": ("bitebyte/api/", "uvicorn/protocols/"),
 }

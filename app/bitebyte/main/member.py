@@ -16,6 +16,7 @@ import structlog
 from bitebyte import __version__
 from bitebyte.api.app import App, create_app
 from bitebyte.api.http.settings import ApiSettings
+from bitebyte.compiled import prefer_compiled
 from bitebyte.config import NodeConfig
 from bitebyte.main.certificates import Certificates
 from bitebyte.main.listeners import streams_max
@@ -368,6 +369,8 @@ async def build_node(
     )
     loop.keeper.clocks.own_ms = SystemClock().now_ms
     loop.applier.plain_orders = PlainOrders.load()
+    if reason := prefer_compiled():
+        log.info("node.not_compiled", reason=reason)
     return Node(loop)
 
 

@@ -12,7 +12,7 @@ from bitebyte.node.types import MemberStatus, NodeStatus
 from bitebyte.telemetry.catalogue.raft import ROLES
 from bitebyte.telemetry.logs import LogLines
 from bitebyte.telemetry.metrics import Metrics
-from bitebyte.telemetry.registry import Counter
+from bitebyte.telemetry.series import Counter
 from bitebyte.transport import RenewedTls
 
 CHECKSUM_STEP_ENTRIES: Final = 256

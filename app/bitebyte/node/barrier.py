@@ -68,7 +68,7 @@ class ReadBarriers:
     def stop(self) -> None:
         """Nobody will answer any more."""
         self._is_stopped = True
-        for future, _ in chain(self._gathering, *(one for one, _ in self._asked.values())):
+        for future, _ in chain(self._gathering, *[one for one, _ in self._asked.values()]):
             if not future.done():
                 future.set_exception(NodeStopped("the node is stopping"))
         self._asked.clear()

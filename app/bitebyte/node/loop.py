@@ -402,7 +402,8 @@ class NodeLoop:
             else:
                 if type(message) is MsgHeartbeat:
                     self.meter.note_heartbeat(message.to)
-                self._outgoing.setdefault(message.to, []).append(message)  # pyright: ignore
+                assert isinstance(message, PeerMessage), "news of the own storage for a peer"
+                self._outgoing.setdefault(message.to, []).append(message)
 
     def _send_all(self) -> None:
         if self._outgoing and self._links is not None:

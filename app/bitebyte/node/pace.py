@@ -4,7 +4,7 @@ from collections.abc import Callable
 from typing import Final
 
 WINDOW_S: Final = 0.5
-RUSH_ENTRIES_MIN: Final = 50
+RUSH_ENTRIES_MIN = 50
 """So many in one window are a rush: below 100 a second, waiting longer gathers next to nothing."""
 
 RUSH_FACTOR: Final = 10

@@ -10,8 +10,7 @@ from collections.abc import Callable, Mapping
 
 from bitebyte.domain.cluster.roster import Cluster
 from bitebyte.node.configuration import ids_of
-from bitebyte.raft.progress import ProgressView
-from bitebyte.raft.types import ChangeKind, ConfState, SingleChange
+from bitebyte.raft.types import ChangeKind, ConfState, ProgressView, SingleChange
 from bitebyte.transport.frames import StatusReport
 
 LOOKS_BEHIND_MAX = 2

@@ -10,8 +10,6 @@ was lost inside a term that goes on stays unknown until its deadline.
 import asyncio
 from collections.abc import Sequence
 
-import msgspec
-
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.results import Result
 from bitebyte.node.callers import Caller, GroupCaller, SingleCaller
@@ -37,15 +35,18 @@ BATCH_BYTES_MAX = 4 * 1024 * 1024
 gathers while there is no leader may be more than that can hold."""
 
 
-class Proposal(msgspec.Struct, eq=False):
+class Proposal:
     """One command that somebody waits for."""
 
-    sequence: int
-    data: bytes
-    deadline_s: float
-    caller: Caller
-    term: int | None = None
-    """The term it was handed on in; None while it is only queued here."""
+    __slots__ = ("caller", "data", "deadline_s", "sequence", "term")
+
+    def __init__(self, sequence: int, data: bytes, deadline_s: float, caller: Caller) -> None:
+        self.sequence = sequence
+        self.data = data
+        self.deadline_s = deadline_s
+        self.caller = caller
+        self.term: int | None = None
+        """The term it was handed on in; None while it is only queued here."""
 
 
 class Proposals:
@@ -202,6 +203,7 @@ class Proposals:
         expired = [p for p in self._open.values() if p.deadline_s <= now_s]
         if not expired:
             return
+        error: NodeError
         for proposal in expired:
             if proposal.term is not None:
                 error = OutcomeUnknown("the command was handed on, but its outcome is not known")
@@ -215,6 +217,7 @@ class Proposals:
     def stop(self) -> None:
         """Ends all of them: nobody will be there to answer."""
         self._is_stopped = True
+        error: NodeError
         for proposal in tuple(self._open.values()):
             if proposal.term is None:
                 error = NodeStopped("the node is stopping")

@@ -106,7 +106,6 @@ from bitebyte.raft.errors import (
     RaftError,
     TransferRefused,
 )
-from bitebyte.raft.progress import ProgressState, ProgressView
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.ready import Ready
 from bitebyte.raft.types import (
@@ -117,6 +116,8 @@ from bitebyte.raft.types import (
     Entry,
     EntryKind,
     HardState,
+    ProgressState,
+    ProgressView,
     ReadState,
     Role,
     SingleChange,

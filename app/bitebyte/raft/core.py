@@ -19,10 +19,10 @@ from bitebyte.raft.messages import (
     SnapshotRequest,
     StorageFetch,
 )
-from bitebyte.raft.progress import Inflights, Progress, ProgressState
+from bitebyte.raft.progress import Inflights, Progress
 from bitebyte.raft.quorum import Quorum
 from bitebyte.raft.read_index import ReadRounds
-from bitebyte.raft.types import NONE_ID, ConfState, HardState, ReadState, Role
+from bitebyte.raft.types import NONE_ID, ConfState, HardState, ProgressState, ReadState, Role
 
 
 class RandomSource(Protocol):

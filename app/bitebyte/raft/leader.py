@@ -21,7 +21,7 @@ from bitebyte.raft.messages import (
     PeerMessage,
     PeerUnreachable,
 )
-from bitebyte.raft.progress import Progress, ProgressState
+from bitebyte.raft.progress import Progress
 from bitebyte.raft.read_index import ReadRequest
 from bitebyte.raft.replication import (
     choose_prompt,
@@ -31,7 +31,7 @@ from bitebyte.raft.replication import (
     send_heartbeat,
 )
 from bitebyte.raft.snapshots import give_up_if_silent, request_snapshot
-from bitebyte.raft.types import NONE_ID, ConfChange, EntryKind
+from bitebyte.raft.types import NONE_ID, ConfChange, EntryKind, ProgressState
 
 
 def step_leader(core: Core, message: PeerMessage) -> None:

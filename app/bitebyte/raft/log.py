@@ -87,7 +87,7 @@ class RaftLog:
         self._run_term = [run.term for run in term_runs]
         self._entries = list(entries)
         self._bytes_before_window = 0
-        self._bytes_through = list(accumulate(len(entry.data) for entry in entries))
+        self._bytes_through = list(accumulate([len(entry.data) for entry in entries]))
         # Writes under way: [sequence, newest index that the write leaves as it is now].
         self._writes: deque[list[int]] = deque()
         # Batches at the state machine: (last index, payload bytes).

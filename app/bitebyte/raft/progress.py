@@ -7,32 +7,9 @@
 An accepted append turns PROBE into REPLICATE, a rejected one turns REPLICATE into PROBE.
 """
 
-import enum
 from collections import deque
 
-import msgspec
-
-
-class ProgressState(enum.Enum):
-    """See the module's text."""
-
-    PROBE = "probe"
-    REPLICATE = "replicate"
-    SNAPSHOT = "snapshot"
-
-
-class ProgressView(msgspec.Struct, frozen=True, gc=False):
-    """A copy of a progress for people to look at."""
-
-    match_index: int
-    next_index: int
-    state: ProgressState
-    is_recently_active: bool
-    is_learner: bool = False
-    pending_snapshot: int = 0
-    """In SNAPSHOT, the index that the snapshot has to reach at least; else 0."""
-    has_lost_log: bool = False
-    """Its disk once forgot what it had acknowledged: replace it (see HardState)."""
+from bitebyte.raft.types import ProgressState, ProgressView
 
 
 class Inflights:

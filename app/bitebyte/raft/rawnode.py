@@ -2,6 +2,8 @@
 
 from collections.abc import Mapping, Sequence
 
+from mypy_extensions import mypyc_attr
+
 from bitebyte.raft import candidate, dispatch, follower, leader, lost_log, replication, transfer
 from bitebyte.raft.confchange import encode_change
 from bitebyte.raft.config import RaftConfig
@@ -15,7 +17,6 @@ from bitebyte.raft.messages import (
     StorageAppendResp,
     StorageApply,
 )
-from bitebyte.raft.progress import ProgressView
 from bitebyte.raft.ready import Ready
 from bitebyte.raft.types import (
     NONE_ID,
@@ -24,12 +25,14 @@ from bitebyte.raft.types import (
     Entry,
     EntryKind,
     HardState,
+    ProgressView,
     Role,
     SoftState,
     TermRun,
 )
 
 
+@mypyc_attr(allow_interpreted_subclasses=True)  # The simulator watches it through one.
 class RawNode:
     """Takes messages, ticks and requests; gives out `Ready`. See the package's text for the
     duties of the caller. Not safe for use by several threads at once."""

@@ -2,9 +2,9 @@
 
 from bitebyte.raft.core import Core
 from bitebyte.raft.messages import MsgApp, MsgHeartbeat, StorageFetch, StorageFetchResp
-from bitebyte.raft.progress import Progress, ProgressState
+from bitebyte.raft.progress import Progress
 from bitebyte.raft.snapshots import request_snapshot
-from bitebyte.raft.types import Entry
+from bitebyte.raft.types import Entry, ProgressState
 
 FETCH_ENTRIES_MAX = 8192
 """Entries asked of storage at once: bounds the answer even if they carry next to nothing."""

@@ -20,8 +20,8 @@ from bitebyte.raft.confchange import find_violation
 from bitebyte.raft.core import Core
 from bitebyte.raft.membership import switch_configuration
 from bitebyte.raft.messages import MsgAppResp, MsgSnap, SnapshotRequest, SnapshotStatus
-from bitebyte.raft.progress import Progress, ProgressState
-from bitebyte.raft.types import Snapshot
+from bitebyte.raft.progress import Progress
+from bitebyte.raft.types import ProgressState, Snapshot
 
 
 def handle_snapshot(core: Core, message: MsgSnap) -> None:

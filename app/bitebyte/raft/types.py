@@ -134,3 +134,25 @@ class TermRun(msgspec.Struct, frozen=True, array_like=True, gc=False):
 
     first_index: int
     term: int
+
+
+class ProgressState(enum.Enum):
+    """How a leader sends to a member: see `progress`."""
+
+    PROBE = "probe"
+    REPLICATE = "replicate"
+    SNAPSHOT = "snapshot"
+
+
+class ProgressView(msgspec.Struct, frozen=True, gc=False):
+    """A copy of a progress for people to look at."""
+
+    match_index: int
+    next_index: int
+    state: ProgressState
+    is_recently_active: bool
+    is_learner: bool = False
+    pending_snapshot: int = 0
+    """In SNAPSHOT, the index that the snapshot has to reach at least; else 0."""
+    has_lost_log: bool = False
+    """Its disk once forgot what it had acknowledged: replace it (see HardState)."""

@@ -12,7 +12,8 @@ from bitebyte.telemetry.catalogue.requests import RequestMetrics
 from bitebyte.telemetry.catalogue.runtime import RuntimeMetrics
 from bitebyte.telemetry.catalogue.stock import StockMetrics
 from bitebyte.telemetry.catalogue.webhooks import WebhookMetrics
-from bitebyte.telemetry.registry import ExemplarSource, Registry
+from bitebyte.telemetry.registry import Registry
+from bitebyte.telemetry.series import ExemplarSource
 
 
 class Metrics:

@@ -1,29 +1,18 @@
 """The metrics of one process: made from the catalogue, and shown to the Prometheus client.
 
-For the event loop of the node only. That is why counting is ours and not the client's: without its
-lock for each number an observation costs a quarter, every order makes a dozen of them, and a pause
-of the garbage collector can be counted wherever it happens. Names, formats and negotiation are the
-client's.
+Names, formats and negotiation are the client's; `series` says why counting is not.
 """
 
 import itertools
-import time
-from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from typing import Final, Generic, Protocol, TypeVar
 
 from prometheus_client import Metric as Exposed
 from prometheus_client.registry import Collector
-from prometheus_client.samples import Exemplar, Sample
-from prometheus_client.utils import floatToGoString
+from prometheus_client.samples import Sample
 
 from bitebyte.telemetry.definitions import OTHER, Kind, Label, Metric, Scope
-
-ExemplarSource = Callable[[], Mapping[str, str] | None]
-"""What leads from a value to its trace, as labels; None where there is none."""
-
-EXEMPLAR_CHARACTERS_MAX: Final = 128
-"""Of all names and values together (OpenMetrics 1.0); one that is longer is left out."""
+from bitebyte.telemetry.series import Counter, ExemplarSource, Histogram
 
 
 class Series(Protocol):
@@ -36,57 +25,6 @@ class Series(Protocol):
 
 SeriesT = TypeVar("SeriesT", bound=Series)
 CollectorT = TypeVar("CollectorT", bound=Collector)
-
-
-class Counter:
-    """Only goes up."""
-
-    __slots__ = ("value",)
-
-    def __init__(self) -> None:
-        self.value = 0.0
-
-    def inc(self, amount: float = 1) -> None:
-        """Counts one more, or `amount`."""
-        self.value += amount
-
-    def samples(self, name: str, labels: dict[str, str]) -> Iterator[Sample]:
-        """As they are now."""
-        yield Sample(name, labels, self.value)
-
-
-class Histogram:
-    """Counts how often which values were observed."""
-
-    __slots__ = ("_bounds", "_counts", "_exemplar", "_exemplars", "_sum")
-
-    def __init__(self, bounds: tuple[float, ...], exemplar: ExemplarSource | None) -> None:
-        self._bounds = bounds
-        self._exemplar = exemplar
-        self._counts = [0] * (len(bounds) + 1)
-        self._sum = 0.0
-        self._exemplars: dict[int, Exemplar] = {}
-
-    def observe(self, value: float, count: int = 1) -> None:
-        """Counts the value, in the unit of the metric's name, so many times."""
-        bucket = bisect_left(self._bounds, value)
-        self._counts[bucket] += count
-        self._sum += value * count
-        if self._exemplar is not None:
-            labels = self._exemplar()
-            if labels and sum(map(len, (*labels, *labels.values()))) <= EXEMPLAR_CHARACTERS_MAX:
-                self._exemplars[bucket] = Exemplar(dict(labels), value, time.time())
-
-    def samples(self, name: str, labels: dict[str, str]) -> Iterator[Sample]:
-        """As they are now."""
-        count = 0
-        for bucket, bound in enumerate((*self._bounds, float("inf"))):
-            count += self._counts[bucket]
-            within = {**labels, "le": floatToGoString(bound)}
-            exemplar = self._exemplars.get(bucket)
-            yield Sample(f"{name}_bucket", within, float(count), None, exemplar)
-        yield Sample(f"{name}_count", labels, float(count))
-        yield Sample(f"{name}_sum", labels, self._sum)
 
 
 class Family(Collector, Generic[SeriesT]):

@@ -8,7 +8,7 @@ import pytest
 from node_cluster import Cluster, run_cluster
 from node_commands import register
 
-from bitebyte.node import loop
+from bitebyte.node import loop, pace
 from bitebyte.node.apply_queue import ApplyQueue
 from bitebyte.node.pace import Pace
 from bitebyte.raft.types import Entry
@@ -50,13 +50,14 @@ def test_a_second_after_a_rush_nothing_is_left_of_it() -> None:
 async def test_in_a_rush_a_follower_holds_back_only_what_comes_soon_after_it_has_applied(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(Pace, "is_rush", True)
     clock, delays_ms = SimpleNamespace(now_s=0.0), []
     clock.time = lambda: clock.now_s
     clock.call_later = lambda delay_s, _: delays_ms.append(round(1000 * delay_s))
+    rush = Pace(clock.time)
+    rush.note_applied(pace.RUSH_ENTRIES_MIN)
     with monkeypatch.context() as faked:
         faked.setattr(asyncio, "get_running_loop", lambda: clock)
-        queue = ApplyQueue(lambda _: None, Pace(clock.time))
+        queue = ApplyQueue(lambda _: None, rush)
     for after_s in (0.05, 0.01, 0.039):
         clock.now_s += after_s
         queue.add([Entry(1, 1, b"")])
@@ -69,7 +70,7 @@ def test_in_a_rush_nobody_who_reads_their_own_write_waits_for_the_notice(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
-        monkeypatch.setattr(Pace, "is_rush", True)
+        monkeypatch.setattr(pace, "RUSH_ENTRIES_MIN", 1)
         monkeypatch.setattr(loop, "COMMIT_NOTICE_S", 3600)
         for number, node in enumerate(2 * cluster.nodes):
             written = await cluster.leader.propose(register(f"{number}@a.org"), timeout_s=20)

@@ -1,4 +1,9 @@
-"""Members that place plain orders by compiled code, under all faults, beside the rules."""
+"""Compiled code under all faults, beside the Python that it stands for."""
+
+import os
+import subprocess
+import sys
+from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
@@ -22,3 +27,29 @@ def test_compiled_members_break_no_invariant(monkeypatch: pytest.MonkeyPatch) ->
         outcome = run_plan(replace(plan, bounds={**plan.bounds, IS_COMPILED: 1}))
         assert outcome.violation is None, seed
     assert len(packed) > 100
+
+
+DIGESTS = """
+from bitebyte.raft import core
+from bitebyte_simulation.expansion import RunOptions
+from bitebyte_simulation.run import run_seed
+
+print(core.__file__.rpartition(".")[2])
+for world, seeds in (("wide", 8), ("mixed", 60)):
+    for seed in range(seeds):
+        outcome = run_seed(seed, RunOptions(world=world))
+        print(world, seed, outcome.step_count, outcome.digest, outcome.violation)
+"""
+
+
+def test_the_compiled_core_takes_the_very_steps_of_its_source() -> None:
+    required = Path(__file__).parents[2] / "compiled" / "required"
+    source, compiled = (
+        subprocess.check_output(
+            [sys.executable, "-c", DIGESTS], env=os.environ | {"PYTHONPATH": path}, text=True
+        ).splitlines()
+        for path in ("", str(required))
+    )
+    assert (source[0], compiled[0]) == ("py", "so")
+    assert compiled[1:] == source[1:]
+    assert all(line.endswith(" None") for line in compiled[1:])

@@ -12,7 +12,7 @@ from starlette.types import Scope
 
 from bitebyte.api.http.request_traces import METHODS
 from bitebyte.telemetry.catalogue.requests import RequestMetrics
-from bitebyte.telemetry.registry import Counter, Histogram
+from bitebyte.telemetry.series import Counter, Histogram
 
 UNMATCHED: Final = "unmatched"
 SITE: Final = "/{path}"

@@ -3,7 +3,8 @@
 from typing import Final
 
 from bitebyte.telemetry.definitions import REQUEST_BUCKETS_S, Label, Scope
-from bitebyte.telemetry.registry import Family, Histogram, Registry
+from bitebyte.telemetry.registry import Family, Registry
+from bitebyte.telemetry.series import Histogram
 
 ORDER_OUTCOMES: Final = (
     "accepted",

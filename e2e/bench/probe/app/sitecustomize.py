@@ -3,8 +3,11 @@
 import sys
 from pathlib import Path
 
-sys.path.append(str(Path(__file__).parents[3]))
+from bitebyte.compiled import prefer_compiled
 
-from bench.probe.inside import install
+sys.path.append(str(Path(__file__).parents[3]))
+prefer_compiled()
+
+from bench.probe.inside import install  # noqa: E402  it imports the node
 
 install()
