@@ -30,7 +30,7 @@ MAKES: Final = r"^[^#@\n]*(?:make|\$\(MAKE\)) (?:--\S+ )*([\w-]+)$"
 
 UNTYPED: Final = {
     "apt-get install chromium fonts-noto-cjk nginx": "changes the machine; `.ci/run` installs them",
-    "apt-get install cargo-web": "the same",
+    "apt-get install cargo-web python3-dev": "the same",
     "apt-get install prometheus": "the same",
     "apt-get install podman runc docker-compose": "the same, for a suite that is run by hand",
     "PYTHONPATH=e2e .venv/bin/python -m bench.traced": "measures for half an hour",
