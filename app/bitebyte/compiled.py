@@ -24,7 +24,7 @@ MODULES: Final = frozenset(
     f"bitebyte.{layer}.{name}"
     for layer, names in {
         "raft": "candidate commitment core dispatch follower leader log lost_log membership"
-        " progress quorum rawnode read_index replication snapshots transfer",
+        " progress quorum rawnode read_index replication snapshots states transfer",
         "node": "apply_queue barrier callers gathering hash_history loop membership_changes meter"
         " pace peer_clocks proposals",
         "telemetry": "series",

@@ -5,10 +5,14 @@ business of the state machine.
 """
 
 import enum
+from typing import Final
 
 import msgspec
 
-NONE_ID = 0
+from bitebyte.raft.states import ProgressState as ProgressState
+from bitebyte.raft.states import Role as Role
+
+NONE_ID: Final = 0
 """No member. Member ids are random, 63 bits wide and never zero."""
 
 
@@ -102,15 +106,6 @@ class Snapshot(msgspec.Struct, frozen=True, array_like=True, gc=False):
     conf_state: ConfState
 
 
-class Role(enum.IntEnum):
-    """Where a member stands in its term. PRE_CANDIDATE asks without raising the term."""
-
-    FOLLOWER = 0
-    PRE_CANDIDATE = 1
-    CANDIDATE = 2
-    LEADER = 3
-
-
 class SoftState(msgspec.Struct, frozen=True, gc=False):
     """Volatile state that a driver shows to people: never written to disk."""
 
@@ -134,14 +129,6 @@ class TermRun(msgspec.Struct, frozen=True, array_like=True, gc=False):
 
     first_index: int
     term: int
-
-
-class ProgressState(enum.Enum):
-    """How a leader sends to a member: see `progress`."""
-
-    PROBE = "probe"
-    REPLICATE = "replicate"
-    SNAPSHOT = "snapshot"
 
 
 class ProgressView(msgspec.Struct, frozen=True, gc=False):
