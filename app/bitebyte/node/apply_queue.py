@@ -3,6 +3,7 @@ and together."""
 
 import asyncio
 from collections.abc import Callable, Sequence
+from typing import Final
 
 from bitebyte.node.pace import Pace
 from bitebyte.raft.types import Entry
@@ -12,8 +13,14 @@ APPLY_DELAY_S = 0.004
 rush adds counts from the last applying: what the leader has gathered is not held back again."""
 
 APPLY_ENTRIES_MAX = 96
-"""So many unapplied entries are applied at once, whoever waits: a few milliseconds of work. More
-than a batch of a rush: its commitment comes with the next one, whose answer must not wait."""
+"""So many unapplied entries are applied without that delay: a few milliseconds of work."""
+
+WRITING_FACTOR: Final = 4
+"""So many times as many wait for the end of a write, whose acknowledgement the leader waits for."""
+
+EARLY_SHARE: Final = 0.75
+"""After so much of a rush's delay the end of a write is the moment to apply: the leader is busy
+with its answers then, and the delay might end just when it sends more."""
 
 
 class ApplyQueue:
@@ -26,7 +33,7 @@ class ApplyQueue:
         self._waiting: list[Sequence[Entry]] = []
         self._timer: asyncio.TimerHandle | None = None
         self._applied_s = self._loop.time()
-        self._is_stopped = False
+        self._was_writing = self._is_stopped = False
 
     @property
     def is_empty(self) -> bool:
@@ -44,7 +51,8 @@ class ApplyQueue:
 
     def plan(self, *, is_awaited: bool, is_writing: bool) -> None:
         """Has what waits applied in due time. `is_writing`: the log, at this moment."""
-        if not is_awaited and sum(map(len, self._waiting)) < APPLY_ENTRIES_MAX:
+        has_written, self._was_writing = self._was_writing and not is_writing, is_writing
+        if not is_awaited and not self._is_due(is_writing=is_writing, has_written=has_written):
             # Many entries applied together cost a third of each alone.
             if self._timer is None:
                 rest_s = self._applied_s + self._pace.stretch(APPLY_DELAY_S) - self._loop.time()
@@ -56,6 +64,14 @@ class ApplyQueue:
             self._loop.call_soon(self.apply)
         else:
             self.apply()
+
+    def _is_due(self, *, is_writing: bool, has_written: bool) -> bool:
+        if has_written and self._pace.is_rush:
+            waited_s = self._loop.time() - self._applied_s
+            if waited_s >= EARLY_SHARE * self._pace.stretch(APPLY_DELAY_S):
+                return True
+        count = sum([len(entries) for entries in self._waiting])
+        return count >= APPLY_ENTRIES_MAX * (WRITING_FACTOR if is_writing else 1)
 
     def apply(self) -> None:
         """Gives everything to the applier now."""

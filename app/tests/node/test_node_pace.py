@@ -46,24 +46,59 @@ def test_a_second_after_a_rush_nothing_is_left_of_it() -> None:
     assert evening.pace.stretch(1) == 1
 
 
-@pytest.mark.anyio
-async def test_in_a_rush_a_follower_holds_back_only_what_comes_soon_after_it_has_applied(
+class Follower:
+    """The queue of one at which nobody waits, in a rush and on a clock that stands still."""
+
+    def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        self.now_s = 0.0
+        self.delays_ms: list[int] = []
+        self.applied: list[Entry] = []
+        clock = SimpleNamespace(
+            time=lambda: self.now_s,
+            call_soon=lambda work: work(),
+            call_later=lambda delay_s, _: self.delays_ms.append(round(1000 * delay_s)),
+        )
+        rush = Pace(clock.time)
+        rush.note_applied(pace.RUSH_ENTRIES_MIN)
+        with monkeypatch.context() as faked:
+            faked.setattr(asyncio, "get_running_loop", lambda: clock)
+            self.queue = ApplyQueue(self.applied.extend, rush)
+
+    def turn(self, *, committed: int = 0, is_writing: bool = False) -> int:
+        """How many entries are applied after it."""
+        self.queue.add(committed * [Entry(1, 1, b"")])
+        self.queue.plan(is_awaited=False, is_writing=is_writing)
+        return len(self.applied)
+
+
+def test_in_a_rush_a_follower_holds_back_only_what_comes_soon_after_it_has_applied(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    clock, delays_ms = SimpleNamespace(now_s=0.0), []
-    clock.time = lambda: clock.now_s
-    clock.call_later = lambda delay_s, _: delays_ms.append(round(1000 * delay_s))
-    rush = Pace(clock.time)
-    rush.note_applied(pace.RUSH_ENTRIES_MIN)
-    with monkeypatch.context() as faked:
-        faked.setattr(asyncio, "get_running_loop", lambda: clock)
-        queue = ApplyQueue(lambda _: None, rush)
+    follower = Follower(monkeypatch)
     for after_s in (0.05, 0.01, 0.039):
-        clock.now_s += after_s
-        queue.add([Entry(1, 1, b"")])
-        queue.plan(is_awaited=False, is_writing=False)
-        queue.apply()
-    assert delays_ms == [4, 30, 4]
+        follower.now_s += after_s
+        follower.turn(committed=1)
+        follower.queue.apply()
+    assert follower.delays_ms == [4, 30, 4]
+
+
+def test_a_follower_acknowledges_a_write_before_it_applies_unless_far_behind(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    follower = Follower(monkeypatch)
+    assert follower.turn(committed=383, is_writing=True) == 0
+    assert follower.turn() == 383
+    assert follower.turn(committed=384, is_writing=True) == 383 + 384
+
+
+@pytest.mark.parametrize(("now_s", "applied"), [(0.029, 0), (0.031, 1)])
+def test_late_in_its_delay_a_follower_applies_right_after_a_write(
+    monkeypatch: pytest.MonkeyPatch, now_s: float, applied: int
+) -> None:
+    follower = Follower(monkeypatch)
+    follower.now_s = now_s
+    assert follower.turn(committed=1) == follower.turn(is_writing=True) == 0
+    assert follower.turn() == applied
 
 
 def test_in_a_rush_nobody_who_reads_their_own_write_waits_for_the_notice(
