@@ -45,8 +45,8 @@ FLUSH_ENTRIES_MAX = 160
 """So many are flushed without waiting: half a megabyte. Larger flushes hold the loop, and their
 buffers stay in the process's memory."""
 
-FLUSH_PACKED_ENTRIES_MAX = 640
-"""These are bytes already and do not hold the loop, so more share a flush: two megabytes."""
+FLUSH_PACKED_ENTRIES_MAX = 2048
+"""These are bytes already and hardly hold the loop, so more share a flush: six megabytes."""
 
 DIRTY_ROWS_MAX = 20_000
 """Rows that may wait for a flush. Above it applying pauses until the database catches up."""

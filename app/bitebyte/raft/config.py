@@ -27,7 +27,7 @@ class RaftConfig(msgspec.Struct, frozen=True, kw_only=True):
     apply_size_bytes_max: int = 4 * 1024 * 1024
     """Committed bytes handed to the state machine at once."""
 
-    log_cache_bytes_max: int = 8 * 1024 * 1024
+    log_cache_bytes_max: int = 4 * 1024 * 1024
     """Payload of applied entries kept in memory for followers that lag a little. Older
     entries are fetched from storage."""
 

@@ -19,7 +19,7 @@ from typing import Any, Final
 import msgspec
 
 from bench.stacks import MEMORY, RULES, STATE, TAKEN_OUT, fold
-from bitebyte.node.applier import Applier
+from bitebyte.node.applier import FLUSH_PACKED_ENTRIES_MAX, Applier
 from bitebyte.node.envelope import Envelope
 from bitebyte.node.event_feed import EventFeed
 from bitebyte.node.identity_map import IdentityMap
@@ -29,8 +29,8 @@ from bitebyte.repository.packed import CopyRows, PackedEntry
 from bitebyte.repository.state_store import StateStore
 from bitebyte.repository.types import FlushBatch
 
-BLOCK_ENTRIES: Final = 1280
-"""Two flushes. The bars are opened within the first block, which lacks nothing."""
+BLOCK_ENTRIES: Final = FLUSH_PACKED_ENTRIES_MAX
+"""One flush. The bars are opened within the first block, which lacks nothing."""
 
 SAMPLE_INTERVAL_S: Final = 0.003
 """Of CPU: a node that waits, be it for a core, is not sampled."""
@@ -115,6 +115,8 @@ def install() -> None:
         signal.setitimer(signal.ITIMER_PROF, SAMPLE_INTERVAL_S, SAMPLE_INTERVAL_S)
 
     Applier._pump = pump_in_blocks
+    # Orders that are not kept in memory would count as others, which are flushed far sooner.
+    Applier._is_flush_due = lambda applier: len(applier._unflushed) >= FLUSH_PACKED_ENTRIES_MAX
     probe.leave_out(STATE, StateStore, "_copy", write_position)
     for owner, name in ((IdentityMap, "put_packed"), (EventFeed, "publish")):
         probe.leave_out(MEMORY, owner, name, lambda *_, **__: None)
