@@ -32,7 +32,7 @@ test: setup ## Run every check and test that decides whether a change is good
 	$(MAKE) --no-print-directory check
 	$(BIN)/pytest --numprocesses 3 --dist loadfile --no-loadscope-reorder \
 		app/tests operator/tests dashboards/tests e2e/releases/tests
-	$(COMPILED) $(BIN)/pytest --numprocesses 4 --dist loadfile app/tests/node app/tests/raft
+	$(COMPILED) $(BIN)/pytest --numprocesses 3 --dist loadfile app/tests/node app/tests/raft
 	$(NPM) run --silent check
 	$(BIN)/pytest --numprocesses 2 --dist loadfile e2e/tests
 
