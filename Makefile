@@ -191,8 +191,8 @@ clean: ## Remove what was installed and built; the demo's data stays
 	if $(BIN)/uv build --wheel --no-build-isolation --python $(BIN)/python app/compiled > app/compiled/build/build.log 2>&1; then \
 		$(BIN)/uv pip install --quiet --no-deps --reinstall --python $(BIN)/python app/compiled/dist/*.whl && touch $@; \
 	else \
-		grep -i error app/compiled/build/build.log | head >&2 || true; \
-		echo "Going on without the compiled core, which needs a C compiler and Python's headers: orders take more CPU." >&2; \
+		grep 'error:' app/compiled/build/build.log | cut -c 1-160 | head -n 5 >&2 || true; \
+		echo "Going on without the compiled core, which needs a C compiler and Python's headers (app/compiled/build/build.log): orders take more CPU." >&2; \
 	fi
 
 $(BIN)/osv-scanner: | .venv/.installed
