@@ -105,10 +105,10 @@ def test_in_a_rush_nobody_who_reads_their_own_write_waits_for_the_notice(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def scenario(cluster: Cluster) -> None:
-        monkeypatch.setattr(pace, "RUSH_ENTRIES_MIN", 1)
         monkeypatch.setattr(loop, "COMMIT_NOTICE_S", 3600)
         for number, node in enumerate(2 * cluster.nodes):
             written = await cluster.leader.propose(register(f"{number}@a.org"), timeout_s=20)
+            node._loop.applier.pace.note_applied(pace.RUSH_ENTRIES_MIN)
             assert await Reader(node).settle(ReadIntent(min_index=written.index)) >= written.index
 
     run_cluster(tmp_path, 3, scenario)
