@@ -74,7 +74,7 @@ class Customers:
 
     def order(self, target: Target, connections: int, duration_s: int) -> Measured:
         """Sends what was prepared. Raises LoadFailed."""
-        run_id = uuid.uuid4().hex
+        run_id = uuid.uuid4().hex[:16]
         measured = run_load(target, connections=connections, duration_s=duration_s, run_id=run_id)
         self.orders += measured.orders
         return measured

@@ -17,7 +17,10 @@ function init(args)
     paths[#paths + 1] = path
     bodies[#bodies + 1] = body
   end
-  prefix = args[2] .. "-" .. thread_number .. "-"
+  run = args[2] .. "-" .. thread_number
+  local seed = 0
+  for at = 1, #run do seed = (seed * 31 + run:byte(at)) % 2 ^ 31 end
+  math.randomseed(seed)
   sent = 0
   headers = { ["Content-Type"] = "application/json" }
 end
@@ -26,7 +29,8 @@ function request()
   sent = sent + 1
   local turn = sent % #tokens + 1
   headers["Authorization"] = tokens[turn]
-  headers["Idempotency-Key"] = prefix .. sent
+  -- Keys begin at random, as UUIDs do: keys that count up would all go to the same pages of an index.
+  headers["Idempotency-Key"] = string.format("%07x-%s-%d", math.random(2 ^ 28) - 1, run, sent)
   return wrk.format("POST", paths[turn], headers, bodies[turn])
 end
 
