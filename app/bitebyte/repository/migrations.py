@@ -15,6 +15,10 @@ import msgspec
 
 from bitebyte.repository.errors import RecoveryRefused, SchemaTooNew, UnsafeDatabase
 
+MIGRATION_S_MAX = 1800
+"""One may have to read a large table from a slow disk. Held to the minute of a write, it would fail
+at every start."""
+
 _FILE_NAME = re.compile(r"(\d{4})_([a-z0-9_]+)\.sql")
 _MIGRATION_LOCK = 0x42_69_74_65_42_79_00_02  # "BiteBy" and a number; see database.py
 
@@ -106,7 +110,8 @@ def _check_applied(applied: Sequence[tuple[int, str, str]], migrations: Sequence
 
 
 async def _apply(connection: asyncpg.Connection, migration: Migration) -> None:
-    await connection.execute(migration.sql)
+    await connection.execute(f"SET LOCAL statement_timeout = '{MIGRATION_S_MAX}s'")
+    await connection.execute(migration.sql, timeout=MIGRATION_S_MAX)
     await connection.execute(
         "INSERT INTO schema_migration (version, name, checksum) VALUES ($1, $2, $3)",
         migration.version,

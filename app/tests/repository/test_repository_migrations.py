@@ -43,6 +43,16 @@ async def test_a_file_that_fails_leaves_no_trace(postgres_dsn: str) -> None:
     await connection.close()
 
 
+async def test_a_file_may_take_longer_than_a_write_of_its_connection(postgres_dsn: str) -> None:
+    connection = await asyncpg.connect(postgres_dsn, command_timeout=1)
+    await connection.execute("SET statement_timeout = '1s'")
+
+    assert await migrate(connection, [Migration(1, "slow", "SELECT pg_sleep(1.1)")]) == 1
+
+    assert await connection.fetchval("SHOW statement_timeout") == "1s"
+    await connection.close()
+
+
 async def test_a_schema_newer_than_the_program_is_refused(postgres_dsn: str) -> None:
     connection = await connect(postgres_dsn)
     await migrate(connection, [FIRST, SECOND])
