@@ -49,7 +49,7 @@ _BY_KIND: Final[dict[str, Expectation]] = {
     "threads": Flat(slack=2),
     "output_bytes": Grows(100, slack=_MIB),
     "database_memory_bytes": Flat(slack=8 * _MIB),
-    "database_shared_bytes": Bounded(96 * _MIB),
+    "database_shared_bytes": Bounded(160 * _MIB),
     "database_descriptors": Flat(slack=100),
     "database_processes": Flat(slack=2),
     "cpu_ms": Flat(slack=0, share=0.5),

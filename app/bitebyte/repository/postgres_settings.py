@@ -17,8 +17,9 @@ _SETTINGS: Final[Mapping[str, str]] = {
     # Nobody but this machine's owner gets in: no TCP, a socket in a directory of mode 0700.
     "listen_addresses": "",
     "unix_socket_permissions": "0700",
-    # Small: three of these run beside three nodes on one laptop.
-    "shared_buffers": "64MB",
+    # Small: three of these run beside three nodes on one laptop. The buffers hold the index of a
+    # million idempotency keys beside what passes through; with 64MB each order read a page of it.
+    "shared_buffers": "128MB",
     "work_mem": "4MB",
     "maintenance_work_mem": "32MB",
     "max_wal_size": "256MB",

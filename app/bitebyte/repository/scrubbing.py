@@ -69,7 +69,7 @@ WHERE CASE WHEN length(page) = 8192 THEN coalesce(
 _KEYS: Final = """
 SELECT indrelid::regclass::text, indexrelid::regclass::text
 FROM pg_index JOIN pg_class ON oid = indrelid
-WHERE indisprimary AND relnamespace = to_regnamespace(current_schema())
+WHERE indisunique AND indpred IS NULL AND relnamespace = to_regnamespace(current_schema())
     AND pg_relation_size(indexrelid) > 8192
 """
 # After a crash PostgreSQL makes a lost file anew, silently, with zeros where its log has nothing.

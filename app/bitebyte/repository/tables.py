@@ -81,15 +81,19 @@ class Table:
         entity: type[Entity],
         *,
         key: tuple[str, ...],
+        key_digest: str | None = None,
         uuids: Collection[str] = (),
         derived: Sequence[Derived] = (),
         order_rows: Callable[[Any], Any] | None = None,
         delete_after_ms: int | None = None,
     ) -> None:
+        """`key_digest`: the expression of a unique index that stands in for the primary key, with
+        `{}` for each part of the key."""
         fields = msgspec.structs.fields(entity)
         self.name = name
         self.entity = entity
         self.key = key
+        self._key_digest = key_digest
         self.delete_after_ms = delete_after_ms
         """Age by log time, from `created_at_ms`, at which members may delete a row, each when it
         likes: the state machine has ignored it since long. None: never."""
@@ -146,7 +150,7 @@ class Table:
             _elements_of(number, pg_type)
             for number, pg_type in enumerate(self.columns.values(), first_parameter)
         )
-        key = ", ".join(f'"{name}"' for name in self.key)
+        key = ", ".join(self._indexed(f'"{name}"' for name in self.key))
         updates = ", ".join(
             f'"{name}" = EXCLUDED."{name}"' for name in self.columns if name not in self.key
         )
@@ -154,6 +158,10 @@ class Table:
             f"INSERT INTO {self.name} ({names}) SELECT {arrays}"
             f" ON CONFLICT ({key}) DO UPDATE SET {updates}"
         )
+
+    def _indexed(self, parts: Iterable[str]) -> list[str]:
+        """What the unique index holds of a key whose parts are these expressions."""
+        return list(parts) if self._key_digest is None else [self._key_digest.format(*parts)]
 
     def _is_possible(self, parts: Sequence[str]) -> bool:
         return len(parts) == len(self.key) and all(
@@ -178,12 +186,11 @@ class Table:
                 f' WHERE "{column}" = ANY($1::{pg_types[column]}[])'
             )
         arrays = ", ".join(f"${n}::{pg_types[column]}[]" for n, column in enumerate(self.key, 1))
-        aliases = ", ".join(f"part_{n}" for n in range(len(self.key)))
-        matches = " AND ".join(
-            f'{self.name}."{column}" = part_{n}' for n, column in enumerate(self.key)
-        )
+        aliases = [f"part_{n}" for n in range(len(self.key))]
+        stored = self._indexed(f'{self.name}."{column}"' for column in self.key)
+        matches = " AND ".join(map("{} = {}".format, stored, self._indexed(aliases)))
         return (
-            f"SELECT {self.select_list} FROM unnest({arrays}) AS wanted ({aliases})"
+            f"SELECT {self.select_list} FROM unnest({arrays}) AS wanted ({', '.join(aliases)})"
             f" JOIN {self.name} ON {matches}"
         )
 
@@ -235,6 +242,8 @@ IDEMPOTENCY_RECORDS: Final = Table(
     "idempotency_records",
     IdempotencyRecord,
     key=("account_id", "idempotency_key"),
+    key_digest=r"(encode(substr(sha256(uuid_send({})"
+    r" || decode(replace({}, E'\\', E'\\\\'), 'escape')), 1, 16), 'hex')::uuid)",
     uuids=("account_id",),
     delete_after_ms=IDEMPOTENCY_DELETE_AFTER_MS,
 )

@@ -299,6 +299,30 @@ async def test_idempotency_records_are_pruned_by_log_time(
     assert await database.state.load([expired.key, kept.key]) == {kept.key: kept}
 
 
+async def test_idempotency_keys_are_told_apart_by_every_character_and_by_their_account(
+    database: Database,
+) -> None:
+    keys = ("A", "a", "\\101", "\\\\101", "\\x41", "\\", "\\\\", "'", "ä", "~" * 128)
+    records = [build_idempotency_record(key) for key in keys]
+    records.append(msgspec.structs.replace(records[0], account_id=BAR_ID))
+    unused = build_idempotency_record("b")
+
+    await database.state.flush(batch_of(records, first=1, last=1))
+
+    found = await database.state.load([record.key for record in (*records, unused)])
+    assert found == {record.key: record for record in records}
+
+
+async def test_an_idempotency_key_that_is_used_anew_keeps_one_record(database: Database) -> None:
+    first = build_idempotency_record()
+    later = msgspec.structs.replace(first, answer=b"another")
+
+    await database.state.flush(batch_of([first], first=1, last=1))
+    await database.state.flush(batch_of([later], first=2, last=2))
+
+    assert [row async for row in database.state.all_rows()] == [later]
+
+
 async def test_loads_use_an_index_even_when_planned_on_an_empty_table(
     database: Database,
 ) -> None:
@@ -313,7 +337,7 @@ async def test_loads_use_an_index_even_when_planned_on_an_empty_table(
             )
             rows = await connection.fetch(f"EXPLAIN EXECUTE load_{table.name} ({nothing})")
             plan = "\n".join(row[0] for row in rows)
-            assert "Index" in plan, plan
+            assert "Index Cond" in plan, plan
             assert "Seq Scan" not in plan, plan
 
 
