@@ -82,6 +82,7 @@ class IdentityMap:
         self._dirty: dict[Key, Entity] = {}
         self._flushing: dict[Key, Entity] = {}
         self._loads: list[LoadTicket] = []
+        self._has_news = True
 
     def get(self, key: Key) -> Entity | None:
         """The row, or None where it is known not to exist. Raises NotLoaded."""
@@ -123,6 +124,13 @@ class IdentityMap:
         """All that is here, by kind and parts, for compiled code to read. Has every kind."""
         return self._rows
 
+    def take_news(self) -> bool:
+        """Whether, since the last call, the rules in Python have changed a row, or one has left
+        memory that is no order and no idempotency record. If not, compiled code believes what it
+        has read here."""
+        has_news, self._has_news = self._has_news, False
+        return has_news
+
     def _unpack(self, key: Key, entry: PackedEntry) -> Entity:
         row = entry.order() if key.kind == ORDER else entry.record()
         self._rows[key.kind][key.parts] = row
@@ -136,7 +144,7 @@ class IdentityMap:
 
     def put_changes(self, changes: Iterable[Entity]) -> None:
         """Takes over what an entry changed."""
-        dirty = self._dirty
+        dirty, self._has_news = self._dirty, True
         for row in changes:
             key = row.key
             rows = self._rows[key.kind]
@@ -231,6 +239,8 @@ class IdentityMap:
             unflushed.update(entry.order_parts for entry in self._packed)
         elif kind == IDEMPOTENCY:
             unflushed.update(entry.record_parts for entry in self._packed)
+        else:
+            self._has_news = True
         victims = list(islice(filterfalse(unflushed.__contains__, rows), excess))
         for parts in victims:
             del rows[parts]

@@ -1,6 +1,6 @@
 """Runs of plain orders, placed by compiled code where that is installed (decision 0045)."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable
 from typing import Protocol
 
 import structlog
@@ -19,8 +19,7 @@ class _Placer(Protocol):
     def place(
         self,
         entries: Iterable[Entry],
-        rows: Mapping[str, Mapping[tuple[str, ...], object]],
-        use_key: Callable[[tuple[str, ...]], bool],
+        rows: IdentityMap,
         state_hash: bytes,
         log_time_ms: int,
         applied_s: float,
@@ -54,9 +53,7 @@ class PlainOrders:
     ) -> tuple[list[PackedEntry], CopyRows] | None:
         """Applies `entries` to `rows` up to the first that is no plain order, or needs a row that
         is not in memory. None if that is the very first: nothing has changed then."""
-        placed = self._placer.place(
-            entries, rows.by_kind, rows.use_key, state_hash, log_time_ms, applied_s
-        )
+        placed = self._placer.place(entries, rows, state_hash, log_time_ms, applied_s)
         if placed is None:
             return None
         packed, renewed, copied = placed

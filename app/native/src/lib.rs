@@ -25,7 +25,7 @@ use placing::{Run, Shelves};
 use rows::Shelf;
 
 /// `INTERFACE` of `node/native.py`. Whoever changes what passes between the two raises both.
-const INTERFACE: u32 = 4;
+const INTERFACE: u32 = 5;
 
 /// `EntryKind.NORMAL`.
 const NORMAL: u8 = 0;
@@ -72,12 +72,19 @@ impl Placer {
         &mut self,
         entries: &Bound<'py, PyAny>,
         rows: &Bound<'py, PyAny>,
-        use_key: Bound<'py, PyAny>,
         state_hash: &[u8],
         log_time_ms: i64,
         applied_s: &Bound<'py, PyAny>,
     ) -> PyResult<Option<Outcome<'py>>> {
-        let run = Run::new(rows, use_key)?;
+        let py = rows.py();
+        let run = Run::new(
+            &rows.getattr(intern!(py, "by_kind"))?,
+            rows.getattr(intern!(py, "use_key"))?,
+        )?;
+        let has_news = rows.call_method0(intern!(py, "take_news"))?.is_truthy()?;
+        self.shelves.bars.tidy(has_news);
+        self.shelves.products.tidy(has_news);
+        self.shelves.ingredients.tidy(has_news);
         self.packer.begin(state_hash.try_into()?);
         // PyO3 makes a BaseException of a panic, which would pass whatever stops a member at a bug.
         catch_unwind(AssertUnwindSafe(|| {
@@ -102,9 +109,6 @@ impl Placer {
             packer,
             ..
         } = self;
-        shelves.bars.tidy();
-        shelves.products.tidy();
-        shelves.ingredients.tidy();
         let mut packed = Vec::new();
         for entry in entries.try_iter()? {
             let entry = entry?;

@@ -150,7 +150,7 @@ impl<'py> Run<'py> {
             let spoilers = [&self.product_choices];
             let slot =
                 or_leave!(shelf.find::<Product>(&self.products, &spoilers, line.product_id)?);
-            if shelf.get(slot).bar_id != command.bar_id {
+            if shelf.get(slot).bar_id.as_str() != command.bar_id {
                 return Ok(None);
             }
             products.push(shelf.get(slot).clone());
@@ -229,6 +229,7 @@ impl<'py> Run<'py> {
                 [],
             ));
             for (id, quantity_base) in &product.takes {
+                let id = id.as_str();
                 let slot = or_leave!(shelves.ingredients.find::<Ingredient>(
                     &self.ingredients,
                     &[],

@@ -1,11 +1,12 @@
 //! The rows in memory, as `domain/orders/plain.py` describes them.
 //!
-//! Rows are frozen. So a description holds for as long as the very same object is in memory, and
-//! nobody has to tell of a change.
+//! Rows are frozen. So a description holds for as long as the very same object is in memory. That is
+//! looked at again whenever the identity map has news, of whichever row.
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use pyo3::exceptions::PyValueError;
 use pyo3::intern;
 use pyo3::prelude::*;
 use pyo3::pybacked::{PyBackedBytes, PyBackedStr};
@@ -13,6 +14,29 @@ use pyo3::types::{PyDict, PyTuple};
 
 /// Descriptions kept of each kind, some 10 MB. Beyond it they are all made anew.
 const KNOWN_ROWS_MAX: usize = 16_384;
+
+/// The text of an id, in place: with a large menu each pointer that is followed misses the cache.
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+pub struct Id([u8; 36]);
+
+impl Id {
+    /// None if it has another length.
+    pub fn of(text: &str) -> Option<Self> {
+        text.as_bytes().try_into().ok().map(Self)
+    }
+
+    pub fn as_str(&self) -> &str {
+        std::str::from_utf8(&self.0).expect("it was made of a text")
+    }
+}
+
+impl FromPyObject<'_, '_> for Id {
+    type Error = PyErr;
+
+    fn extract(text: Borrowed<'_, '_, PyAny>) -> PyResult<Self> {
+        Self::of(&text.extract::<PyBackedStr>()?).ok_or_else(|| PyValueError::new_err("no id"))
+    }
+}
 
 /// `PlainBar`.
 #[derive(FromPyObject)]
@@ -28,11 +52,11 @@ pub struct Bar {
 /// `PlainProduct`.
 #[derive(FromPyObject)]
 pub struct Product {
-    pub bar_id: String,
+    pub bar_id: Id,
     pub name: String,
     pub price_minor: i64,
     pub recipe_version: i64,
-    pub takes: Vec<(String, i64)>,
+    pub takes: Vec<(Id, i64)>,
 }
 
 /// `PlainIngredient`.
@@ -81,8 +105,8 @@ pub struct Known<T> {
     /// None: no plain order has to do with such a row.
     plain: Option<T>,
     is_changed: bool,
-    /// The last run in which memory was seen to hold `row`, and no row that spoils it.
-    plain_in_run: u64,
+    /// The last epoch in which memory was seen to hold `row`, and no row that spoils it.
+    plain_in_epoch: Option<u64>,
 }
 
 /// Where a description is kept, until the end of the run.
@@ -91,10 +115,11 @@ pub type Slot = usize;
 /// Descriptions of the rows of one kind, by id.
 pub struct Shelf<T> {
     describe: Py<PyAny>,
-    slots: HashMap<String, Slot>,
+    slots: HashMap<Id, Slot>,
     known: Vec<Known<T>>,
     changed: Vec<Slot>,
-    run: u64,
+    /// One lasts for as long as runs alone change the rows in memory.
+    epoch: u64,
 }
 
 /// Shared, so that an order can borrow from it while other rows are looked up.
@@ -107,13 +132,13 @@ impl<T> Shelf<T> {
             slots: HashMap::new(),
             known: Vec::new(),
             changed: Vec::new(),
-            run: 0,
+            epoch: 0,
         }
     }
 
     /// Before each run. What one that failed has left is not believed.
-    pub fn tidy(&mut self) {
-        self.run += 1;
+    pub fn tidy(&mut self, has_news: bool) {
+        self.epoch += u64::from(has_news);
         if self.known.len() > KNOWN_ROWS_MAX || !self.changed.is_empty() {
             self.slots.clear();
             self.known.clear();
@@ -122,7 +147,7 @@ impl<T> Shelf<T> {
     }
 
     /// The slot of the row with that id, if it is in memory and plain, and the `spoilers` are known
-    /// to have no row with that id. Memory stands still during a run, so it is asked once.
+    /// to have no row with that id. Memory is asked once in an epoch.
     pub fn find<'py, D>(
         &mut self,
         kind: &Kind<'py>,
@@ -133,8 +158,11 @@ impl<T> Shelf<T> {
         D: FromPyObjectOwned<'py> + Into<T>,
     {
         let py = kind.0.py();
-        let slot = self.slots.get(id).copied();
-        if slot.is_some_and(|slot| self.known[slot].plain_in_run == self.run) {
+        let Some(shelved_id) = Id::of(id) else {
+            return Ok(None);
+        };
+        let slot = self.slots.get(&shelved_id).copied();
+        if slot.is_some_and(|slot| self.known[slot].plain_in_epoch == Some(self.epoch)) {
             return Ok(slot);
         }
         let parts = match slot {
@@ -160,19 +188,19 @@ impl<T> Shelf<T> {
                     row: row.unbind(),
                     plain: plain.map(Into::into),
                     is_changed: false,
-                    plain_in_run: 0,
+                    plain_in_epoch: None,
                 };
-                self.keep(id, slot, known)
+                self.keep(shelved_id, slot, known)
             }
         };
         if self.known[slot].plain.is_none() {
             return Ok(None);
         }
-        self.known[slot].plain_in_run = self.run;
+        self.known[slot].plain_in_epoch = Some(self.epoch);
         Ok(Some(slot))
     }
 
-    fn keep(&mut self, id: &str, slot: Option<Slot>, known: Known<T>) -> Slot {
+    fn keep(&mut self, id: Id, slot: Option<Slot>, known: Known<T>) -> Slot {
         if let Some(slot) = slot {
             assert!(
                 !self.known[slot].is_changed,
@@ -181,7 +209,7 @@ impl<T> Shelf<T> {
             self.known[slot] = known;
             return slot;
         }
-        self.slots.insert(id.to_owned(), self.known.len());
+        self.slots.insert(id, self.known.len());
         self.known.push(known);
         self.known.len() - 1
     }

@@ -249,6 +249,16 @@ async def test_a_packed_order_stays_in_memory_until_it_is_flushed() -> None:
     assert rows.get(later.record().key) == later.record()
 
 
+async def test_rows_that_have_left_memory_are_read_again_for_the_next_order() -> None:
+    member = Member(ROWS, is_compiled=True)
+    member.applier.rows = IdentityMap(rows_per_other_kind_max=0)
+    for number in range(3):
+        await member.apply([order(number)])
+        await member.flush_now()
+    await member.applier.stop()
+    assert member.packed_indexes == [1, 2, 3]
+
+
 async def test_a_panic_of_the_compiled_code_ends_the_member() -> None:
     member = Member((*ROWS, replace(BAR, order_number_last=2**63 - 2)), is_compiled=True)
     with pytest.raises(NodeStopped):
