@@ -113,9 +113,10 @@ class HotOrders:
         self._cookie_name = session_cookie_name(is_secure=settings.cookie_secure)
         self._placed = PlacedAnswers(cluster_id=cluster_id, is_secure=settings.cookie_secure)
 
-    def has_no_room_for(self, path: str) -> bool:
-        """Whether a POST to it is an order that would be refused as one too many, whoever asks."""
-        return self._services.placing.admission.is_full and _PATH.fullmatch(path) is not None
+    def has_no_room_for(self, path: str, *, ahead_count: int) -> bool:
+        """Whether a POST to it is an order that would be refused as one too many, whoever asks.
+        `ahead_count`: so many have arrived before it, and are not counted as waiting yet."""
+        return self.room_count <= ahead_count and _PATH.fullmatch(path) is not None
 
     @property
     def room_count(self) -> int:

@@ -108,6 +108,14 @@ async def test_those_for_whom_there_is_no_room_are_refused_and_the_rest_is_place
         assert codes(answers) == [201, 201, "overloaded"]
 
 
+async def test_an_order_behind_those_that_take_the_last_room_is_refused_unread(
+    scene: BarScene, together: Together, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(admission, "WAITING_MAX", 2)
+    answers = await together(order(scene), order(scene), order(scene, body=b"no JSON"))
+    assert codes(answers) == [201, 201, "overloaded"]
+
+
 async def test_a_refusal_does_not_wait_for_those_that_had_room(
     scene: BarScene, together: Together, member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:

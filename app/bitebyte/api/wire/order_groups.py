@@ -37,6 +37,8 @@ class OrderGroups:
         self._orders = orders
         self._meter = meter
         self._gathering: list[WaitingOrder] | None = None
+        self.gathered_count = 0
+        """Orders whose groups have not begun: they will ask for room before any that comes now."""
 
     def add(self, order: WaitingOrder, start: Start) -> None:
         """It is finished once, unless the server stops."""
@@ -44,10 +46,12 @@ class OrderGroups:
             self._gathering = []
             start(self._serve(self._gathering, start))
         self._gathering.append(order)
+        self.gathered_count += 1
 
     async def _serve(self, gathered: list[WaitingOrder], start: Start) -> None:
         if self._gathering is gathered:
             self._gathering = None
+        self.gathered_count -= len(gathered)
         try:
             found = self._orders.find_at_once([order.asked for order in gathered])
         except Exception as error:  # noqa: BLE001  it is the outcome of each

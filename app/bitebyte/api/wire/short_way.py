@@ -129,7 +129,7 @@ class ShortWayProtocol(BoundedProtocol):
         if self._is_astray or self.flow.write_paused:
             return None
         if method == b"POST":
-            if self._orders.has_no_room_for(target):
+            if self._orders.has_no_room_for(target, ahead_count=self._groups.gathered_count):
                 return _Exchange("POST", ORDERS_ROUTE, None, self._edge)
             if order := self._orders.recognise(target, headers):
                 return _Exchange("POST", ORDERS_ROUTE, order, self._edge)
