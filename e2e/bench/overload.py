@@ -60,13 +60,7 @@ def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -
     used_before = cpu.used_us(version.cluster, leader)
     with ThreadPoolExecutor(PROBES) as pool:
         probes = [pool.submit(probe, target, duration_s) for _ in range(PROBES)]
-        counted = run_wrk(
-            Path(__file__).with_name("overload.lua"),
-            target,
-            (secrets.token_hex(4), str(pause_ms)),
-            connections=CROWD,
-            duration_s=duration_s,
-        )
+        counted = _order(target, CROWD, pause_ms, duration_s)
         seen = [one for done in probes for one in done.result()]
     ended_s, used = time.monotonic(), cpu.used_us(version.cluster, leader) - used_before
     ours.settled_leader_url(version.cluster)
@@ -88,10 +82,21 @@ def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -
     return figures | {"other answers timed": outcomes.total(), "all caught up, ms": settled_ms}
 
 
-def peak(version: Version, duration_s: int) -> tuple[float, float]:
-    """Orders a second, and the cluster's microseconds of CPU for each, without a crowd."""
-    measured, used = version.cost(PEAK_CONNECTIONS, duration_s)
-    return measured.orders_per_s, used.total() / measured.orders
+def peak(version: Version, target: Target, duration_s: int) -> tuple[float, float]:
+    """Orders a second, and the cluster's microseconds of CPU for each, without a crowd. By the
+    crowd's own script, which reads each answer on the cores that the cluster needs."""
+    leader = version.cluster.wait_leader().name
+    before = cpu.used_us(version.cluster, leader)
+    counted = _order(target, PEAK_CONNECTIONS, RETRY_AFTER_MS, duration_s)
+    used, orders = cpu.used_us(version.cluster, leader) - before, counted["requests"]
+    if counted["status_errors"]:
+        raise LoadFailed(f"{counted['status_errors']} orders were refused without a crowd")
+    return 1e6 * orders / counted["duration_us"], used.total() / orders
+
+
+def _order(target: Target, connections: int, pause_ms: int, duration_s: int) -> dict[str, int]:
+    script, words = Path(__file__).with_name("overload.lua"), (secrets.token_hex(4), str(pause_ms))
+    return run_wrk(script, target, words, connections=connections, duration_s=duration_s)
 
 
 def _stored(version: Version) -> int:
@@ -123,18 +128,18 @@ def measure(version: Version, options: argparse.Namespace) -> None:
     target = Target(ours.thaw(version.cluster), version.load_file)
     leader = version.cluster.wait_leader()
     version.load(leader.name, PEAK_CONNECTIONS, 1)
-    before = peak(version, options.peak_seconds)
+    before = peak(version, target, options.peak_seconds)
     flood_pause_ms = round(1000 * (CROWD - WAITING_MAX) / (FACTOR * before[0]))
     columns = dict[str, dict[str, float]]()
     for name, pause_ms in {"heed Retry-After": RETRY_AFTER_MS, "do not": flood_pause_ms}.items():
         figures = crowd(version, target, pause_ms=pause_ms, duration_s=options.seconds)
-        after = peak(version, options.peak_seconds)
+        after = peak(version, target, options.peak_seconds)
         peak_per_s, peak_us = map(statistics.mean, zip(before, after, strict=True))
         columns[name] = figures | {
             "peak before": before[0],
             "peak after": after[0],
             "% of peak": 100 * figures["confirmed/s"] / peak_per_s,
-            # A crowd costs wrk several times the CPU that the peak does, on the same cores.
+            # A crowd costs wrk more CPU than the peak does, on the same cores.
             "% of peak, for the same CPU": 100 * peak_us / figures["cluster's µs an order"],
         }
         before = after
