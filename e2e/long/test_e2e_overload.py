@@ -1,9 +1,16 @@
-"""Far more customers at once than may wait at a node."""
+"""Far more customers at once than may wait at a node, and a disk that cannot keep up."""
 
-from bench import ours
+import contextlib
+import os
+import signal
+from concurrent.futures import ThreadPoolExecutor
+
+from bench import cpu, ours
 from bench.load import Target, allow_many_connections
 from bench.overload import RETRY_AFTER_MS, crowd
 from bench.waterfall import running_version
+
+from bitebyte_e2e.waiting import pause
 
 
 def test_of_a_crowd_some_are_refused_and_all_who_were_confirmed_are_stored() -> None:
@@ -15,3 +22,28 @@ def test_of_a_crowd_some_are_refused_and_all_who_were_confirmed_are_stored() -> 
         assert 0 < figures["confirmed/s"] < figures["asked/s"]
         hashes = version.cluster.state_hashes(version.cluster.wait_settled())
         assert len(set(hashes.values())) == 1
+
+
+def send(pids: list[int], sign: signal.Signals) -> None:
+    for pid in pids:
+        with contextlib.suppress(ProcessLookupError):  # a vacuum that has ended
+            os.kill(pid, sign)
+
+
+def test_a_disk_that_hangs_under_all_members_for_a_while_causes_no_election() -> None:
+    with running_version(None) as version, ThreadPoolExecutor(1) as beside:
+        cluster = version.cluster
+        ours.thaw(cluster)
+        leader = cluster.wait_leader()
+        version.load(leader.name, 1, 1)
+        cluster.wait_settled()
+        databases = [pid for node in cluster.nodes.values() for pid in cpu.descendants(node.pid)]
+        try:
+            send(databases, signal.SIGSTOP)
+            # It fails if an order does.
+            ordering = beside.submit(version.load, leader.name, 1, 4)
+            pause(2.5)
+        finally:
+            send(databases, signal.SIGCONT)
+        assert ordering.result().max_ms > 1_500
+        assert cluster.wait_leader().term == leader.term

@@ -50,5 +50,6 @@ class RaftConfig(msgspec.Struct, frozen=True, kw_only=True):
     such messages are a third of all."""
 
     disk_stall_ticks: int = 12
-    """A leader whose own log write makes no progress for so long hands leadership over, and
-    steps down if nobody takes it in as many ticks again. While it stalls, nobody campaigns."""
+    """A leader whose own log write makes no progress for so long after another voter's has ended
+    hands leadership over, and steps down if nobody takes it in as many ticks again. No member
+    campaigns whose own write has stalled for so long."""

@@ -41,6 +41,7 @@ class Core:
         "conf_state",
         "config",
         "consents",
+        "disk_outrun_ticks",
         "disk_stall_elapsed_ticks",
         "election_elapsed_ticks",
         "fetches",
@@ -111,6 +112,8 @@ class Core:
         """Unlike election_elapsed_ticks, only a leader's word (or a passed check) resets it."""
         self.disk_stall_elapsed_ticks = 0
         """Since a write of ours last became durable, while another is under way."""
+        self.disk_outrun_ticks = 0
+        """Those of them in which this leader knew the write to be durable at another voter."""
         self.is_campaign_owed = False
         """A leader wants this member to take over, which has to wait until a committed change of
         membership is applied."""

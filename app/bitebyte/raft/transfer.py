@@ -8,14 +8,21 @@ Two leaders hand over of their own accord. One that is no voter any more, once t
 effect: it neither counts itself nor may it stay. And one whose own log write makes no progress:
 its followers could commit without it for a while, but it can neither vote nor follow, and a disk
 that hangs must not take the cluster along (hashicorp/raft #503, #612). Both step down if nobody
-takes over in time.
+takes over in time. While the others' disks hang as well, as they do when all share one, nobody
+would lead better, and the leader waits much longer.
 """
+
+from typing import Final
 
 from bitebyte.raft.core import Core
 from bitebyte.raft.errors import TransferRefused
 from bitebyte.raft.messages import MsgTimeoutNow
 from bitebyte.raft.progress import Progress
 from bitebyte.raft.types import NONE_ID
+
+SHARED_STALL_FACTOR: Final = 10
+"""After so many times `disk_stall_ticks` a leader steps down although nobody is ahead of its disk:
+they may only lack entries that it cannot read any more."""
 
 
 def start_transfer(core: Core, transferee: int) -> None:
@@ -44,11 +51,24 @@ def tick_transfer(core: Core) -> None:
             if not core.is_voter:
                 core.become_follower(core.term, NONE_ID)
                 return
-    if core.is_disk_stalled and _candidates(core):
-        if core.disk_stall_elapsed_ticks >= 2 * config.disk_stall_ticks:
-            core.become_follower(core.term, NONE_ID)
-        elif not core.is_transferring:
-            hand_over(core)
+    _tick_stall(core)
+
+
+def _tick_stall(core: Core) -> None:
+    stall_ticks, candidates = core.config.disk_stall_ticks, _candidates(core)
+    awaited_index = min(core.log.stable + 1, core.log.last_index)
+    if any(peer.match_index >= awaited_index for peer in candidates):
+        core.disk_outrun_ticks += 1
+    core.disk_outrun_ticks = min(core.disk_outrun_ticks, core.disk_stall_elapsed_ticks)
+    if not candidates:
+        return
+    if (
+        core.disk_outrun_ticks >= 2 * stall_ticks
+        or core.disk_stall_elapsed_ticks >= SHARED_STALL_FACTOR * stall_ticks
+    ):
+        core.become_follower(core.term, NONE_ID)
+    elif core.disk_outrun_ticks >= stall_ticks and not core.is_transferring:
+        hand_over(core)
 
 
 def reconsider(core: Core) -> None:

@@ -38,6 +38,7 @@ from bitebyte.raft.messages import (
     MsgVoteResp,
     StorageApplyResp,
 )
+from bitebyte.raft.transfer import SHARED_STALL_FACTOR
 
 DISK_STALL_TICKS = 12
 
@@ -221,14 +222,14 @@ def stalled_leader() -> PromptMember:
     return member
 
 
-def tick_heard(member: PromptMember, count: int) -> None:
-    """Ticks during which both followers answer."""
+def tick_heard(member: PromptMember, count: int, *, newest_index: int = 2) -> None:
+    """Ticks during which both followers answer; the log of one has come so far."""
     for _ in range(count):
+        if member.node.role is Role.LEADER:
+            member.node.step(accept(3, newest_index))
+            member.node.step(accept(2, 1))
         member.node.tick()
         member.node.ready()
-        if member.node.role is Role.LEADER:
-            member.node.step(accept(3, 2))
-            member.node.step(accept(2, 1))
 
 
 def test_a_leader_whose_disk_stalls_hands_over_to_the_most_caught_up() -> None:
@@ -248,6 +249,23 @@ def test_it_steps_down_if_nobody_takes_over_and_does_not_campaign_meanwhile() ->
     assert (member.node.role, member.node.term) == (Role.FOLLOWER, 1)
 
 
+def test_while_all_disks_stall_the_leader_stays_and_its_time_runs_from_the_first_answer() -> None:
+    member = stalled_leader()
+    tick_heard(member, 3 * DISK_STALL_TICKS, newest_index=1)
+    tick_heard(member, DISK_STALL_TICKS - 1)
+    assert (member.node.role, member.node.lead_transferee) == (Role.LEADER, NONE_ID)
+    tick_heard(member, 1)
+    assert member.node.lead_transferee == 3
+
+
+def test_in_the_end_it_steps_down_although_nobody_is_ahead_of_its_disk() -> None:
+    member = stalled_leader()
+    tick_heard(member, SHARED_STALL_FACTOR * DISK_STALL_TICKS - 1, newest_index=1)
+    assert member.node.role is Role.LEADER
+    tick_heard(member, 1, newest_index=1)
+    assert member.node.role is Role.FOLLOWER
+
+
 def test_a_slow_disk_that_makes_progress_is_no_stall() -> None:
     member = elected_leader(disk_stall_ticks=DISK_STALL_TICKS)
     for number in range(2, 8):
@@ -256,7 +274,7 @@ def test_a_slow_disk_that_makes_progress_is_no_stall() -> None:
         assert append is not None
         for _ in range(DISK_STALL_TICKS - 1):
             member.node.tick()
-            member.node.step(accept(2, number - 1))
+            member.node.step(accept(2, number))
         member.node.step(append.responses[-1])
     assert (member.node.role, member.node.lead_transferee) == (Role.LEADER, NONE_ID)
 
