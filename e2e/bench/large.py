@@ -235,7 +235,7 @@ def main() -> int:
     parser.add_argument("--orders", type=int, default=1_000_000)
     parser.add_argument("--products", type=int, default=10_000, help=f"of {BARS} bars together")
     parser.add_argument("--accounts", type=int, default=100_000)
-    parser.add_argument("--seconds", type=int, default=8, help="of each turn")
+    parser.add_argument("--seconds", type=int, default=25, help="of each turn: some checkpoints")
     parser.add_argument("--no-join", action="store_true", help="saves two minutes")
     parser.add_argument("--no-backup", action="store_true", help="saves some minutes")
     parser.add_argument("--out", type=Path, default=Path("build/bench"))
