@@ -10,7 +10,6 @@ House rules:
 from typing import Protocol
 
 from bitebyte.raft.config import RaftConfig
-from bitebyte.raft.errors import ConfigError
 from bitebyte.raft.log import RaftLog
 from bitebyte.raft.messages import (
     MsgAppResp,
@@ -84,10 +83,6 @@ class Core:
         log: RaftLog,
         random: RandomSource,
     ) -> None:
-        if log.last_term > hard_state.term:
-            raise ConfigError(
-                f"the log has term {log.last_term}, above the stored term {hard_state.term}"
-            )
         self.config = config
         self.id = config.id
         self.log = log

@@ -67,6 +67,10 @@ class RawNode:
             applied_index=applied_index,
             commit_index=hard_state.commit,
         )
+        if log.last_term > hard_state.term:
+            raise ConfigError(
+                f"the log has term {log.last_term}, above the stored term {hard_state.term}"
+            )
         self.core = Core(
             config, hard_state=hard_state, conf_state=conf_state, log=log, random=random
         )
