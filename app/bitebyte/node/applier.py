@@ -11,7 +11,7 @@ import asyncio
 import math
 from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
-from itertools import islice
+from itertools import filterfalse, islice
 from typing import Protocol
 
 import msgspec
@@ -26,7 +26,7 @@ from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.node.configuration import apply_conf_change
 from bitebyte.node.envelope import open_envelope
 from bitebyte.node.hash_history import HashHistory
-from bitebyte.node.identity_map import IdentityMap, LoadTicket
+from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.index_waiters import IndexWaiters
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.pace import Pace
@@ -150,7 +150,6 @@ class Applier:
         self._hashes = HashHistory(hash_history, applied_index=applied_index)
         self._unflushed: list[AppliedEntry | PackedEntry] = []
         self._copy_rows: list[CopyRows] = []
-        self._loads: dict[LoadTicket, asyncio.Task[None]] = {}
         self._pump_waits = False
         self._pump_task: asyncio.Task[None] | None = None
         self._flush_wanted = asyncio.Event()
@@ -173,9 +172,7 @@ class Applier:
                 # Installing a snapshot has failed: what the flusher waits for never comes.
                 self._flusher.cancel()
             await asyncio.gather(self._flusher, return_exceptions=True)
-        for task in list(self._loads.values()):
-            task.cancel()
-        await asyncio.gather(*self._loads.values(), return_exceptions=True)
+        await self._cancel_pump()
         await self.rows.let_go_of_database()
 
     def hash_at(self, index: int) -> bytes | None:
@@ -189,7 +186,15 @@ class Applier:
         try:
             return {key: row for key in keys if (row := self.rows.get(key)) is not None}
         except NotLoaded:
-            missing = frozenset(key for key in keys if not self.rows.is_loaded(key))
+            # Taken now: what is in memory may leave it while the rest is read.
+            known = self.rows.loaded_among(keys)
+        known |= await self._load(frozenset(keys).difference(known))
+        known |= self.rows.loaded_among(keys)
+        if self.flushed.index == self.applied_index and not self._queue:
+            self.rows.trim()  # no flush is to come that would
+        return {key: row for key in keys if (row := known.get(key)) is not None}
+
+    async def _load(self, missing: frozenset[Key]) -> Mapping[Key, Entity]:
         self._meter.metrics.row_loads.inc()
         in_memory = self.rows  # a snapshot that is installed meanwhile brings others
         ticket = in_memory.begin_load(missing)
@@ -199,12 +204,7 @@ class Applier:
             in_memory.abandon_load(ticket)
             raise
         in_memory.end_load(ticket, found)
-        rows: dict[Key, Entity] = {}
-        for key in keys:
-            row = self.rows.peek(key) if self.rows.is_loaded(key) else found.get(key)
-            if row is not None:
-                rows[key] = row
-        return rows
+        return found
 
     # Applying -------------------------------------------------------------------------------
 
@@ -232,39 +232,12 @@ class Applier:
         self._decoded[entry.index] = decoded
         return decoded
 
-    def _load_missing(self, wanted: set[Key]) -> list[asyncio.Task[None]]:
-        """Starts one read for what is neither here nor on its way; returns all reads that
-        bring what is wanted."""
-        waits: dict[LoadTicket, None] = {}
-        missing: set[Key] = set()
-        for key in sorted(wanted, key=lambda key: (key.kind, key.parts)):
-            if self.rows.is_loaded(key):
-                continue
-            ticket = self.rows.loading(key)
-            if ticket is None or ticket not in self._loads:
-                missing.add(key)
-            else:
-                waits[ticket] = None
-        if missing:
-            ticket = self.rows.begin_load(frozenset(missing))
-            self._loads[ticket] = self._loop.create_task(self._load(self.rows, ticket))
-            waits[ticket] = None
-        return [self._loads[ticket] for ticket in waits]
-
-    async def _load(self, rows: IdentityMap, ticket: LoadTicket) -> None:
-        self._meter.metrics.row_loads.inc()
-        try:
-            found = await self._storage.load(ticket.keys)
-        except asyncio.CancelledError:
-            rows.abandon_load(ticket)
-            raise
-        except Exception as error:  # noqa: BLE001  a state that cannot be read ends the member
-            rows.abandon_load(ticket)
-            self._fail(error)
-            return
-        finally:
-            del self._loads[ticket]
-        rows.end_load(ticket, found)
+    def _read_ahead(self, wanted: frozenset[Key]) -> frozenset[Key]:
+        """What is not in memory of `wanted`, and of what the entries in the queue will need."""
+        ahead = map(self._decode, islice(self._queue, ENTRIES_READ_AHEAD_MAX))
+        commands = [decoded[3] for decoded in ahead if decoded is not None]
+        keys = wanted.union(*(needs(self.rows, command) for command in commands))
+        return frozenset(filterfalse(self.rows.is_loaded, keys))
 
     def _pump(self) -> None:
         """Applies from the queue until it is empty or something has to be waited for."""
@@ -318,12 +291,8 @@ class Applier:
     async def _pump_after(self, wanted: frozenset[Key]) -> None:
         try:
             if wanted:
-                keys = set(wanted)
-                for entry in islice(self._queue, ENTRIES_READ_AHEAD_MAX):
-                    command = self._decode(entry)
-                    if command is not None:
-                        keys |= needs(self.rows, command[3])
-                await asyncio.gather(*self._load_missing(keys))
+                if missing := self._read_ahead(wanted):
+                    await self._load(missing)
             else:
                 # Too much waits for the database: go on when it has caught up.
                 assert (
@@ -336,6 +305,11 @@ class Applier:
             self._fail(error)
             return
         self._resume()
+
+    async def _cancel_pump(self) -> None:
+        if self._pump_task is not None and not self._pump_task.done():
+            self._pump_task.cancel()
+            await asyncio.gather(self._pump_task, return_exceptions=True)
 
     async def _pause_at_checkpoint(self) -> None:
         """The database gets to show exactly this index, and is looked at before it shows more."""
@@ -422,9 +396,7 @@ class Applier:
         self._decoded.clear()
         await self.rows.let_go_of_database()
         await self._flush_lock.acquire()
-        if self._pump_task is not None and not self._pump_task.done():
-            self._pump_task.cancel()
-            await asyncio.gather(self._pump_task, return_exceptions=True)
+        await self._cancel_pump()
         self._pump_waits = self._is_at_checkpoint = False
 
     def restart(self, meta: SnapshotMeta, seen_keys: SeenKeys | None) -> None:

@@ -101,6 +101,10 @@ class IdentityMap:
         rows = self._rows.get(key.kind)
         return (rows is not None and key.parts in rows) or self._is_certainly_new(key)
 
+    def loaded_among(self, keys: Iterable[Key]) -> dict[Key, Entity | None]:
+        """What `get` says of each key for which it would answer."""
+        return {key: self.peek(key) for key in keys if self.is_loaded(key)}
+
     def _is_certainly_new(self, key: Key) -> bool:
         seen_keys = self._seen_keys
         return (
@@ -191,13 +195,6 @@ class IdentityMap:
         """The read failed."""
         self._loads.remove(ticket)
 
-    def loading(self, key: Key) -> LoadTicket | None:
-        """The read under way that will bring this row, if there is one."""
-        for ticket in self._loads:
-            if key in ticket.keys:
-                return ticket
-        return None
-
     @property
     def has_dirty(self) -> bool:
         """Whether anything waits for the next flush."""
@@ -228,6 +225,11 @@ class IdentityMap:
     def end_flush(self) -> None:
         """The rows of `begin_flush` are durable; they may leave memory now."""
         self._flushing = {}
+        self.trim()
+
+    def trim(self) -> None:
+        """The oldest clean rows beyond each kind's bound leave memory. Not during a flush."""
+        assert not self._flushing, "rows stay until they are durable"
         for kind, rows in self._rows.items():
             excess = len(rows) - self._rows_per_kind_max.get(kind, self._rows_per_other_kind_max)
             if excess > 0:

@@ -1,0 +1,75 @@
+"""Rows that are not in memory are read: all that exist, by few reads, and within memory's bound."""
+
+import asyncio
+
+import pytest
+from plain_order_scene import ANNA, BAR, GIN, ROWS, Member, id_of, order
+
+from bitebyte.domain.people.accounts import Account
+from bitebyte.node.identity_map import IdentityMap
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.fixture
+async def forgetful():
+    """Keeps no clean account, bar, product or ingredient."""
+    member = Member(ROWS, is_compiled=True)
+    member.applier.rows = IdentityMap(rows_per_other_kind_max=0)
+    yield member
+    await member.applier.stop()
+
+
+def hold_next(member: Member, method: str) -> tuple[asyncio.Event, asyncio.Event]:
+    """The next load or flush sets the first event, and waits for the second."""
+    has_begun, may_end, real = asyncio.Event(), asyncio.Event(), getattr(member, method)
+
+    async def held(argument: object) -> object:
+        setattr(member, method, real)
+        has_begun.set()
+        await may_end.wait()
+        return await real(argument)
+
+    setattr(member, method, held)
+    return has_begun, may_end
+
+
+async def test_a_row_that_leaves_memory_while_another_is_read_still_exists(forgetful) -> None:
+    await forgetful.apply([order(0)])
+    has_begun, may_end = hold_next(forgetful, "load")
+    reading = asyncio.create_task(forgetful.applier.load_rows([ANNA.key, Account.at(id_of(77))]))
+    await has_begun.wait()
+    await forgetful.flush_now()
+    may_end.set()
+    assert await reading == {ANNA.key: ANNA}
+
+
+async def test_reads_do_not_fill_the_memory_of_a_member_that_writes_nothing(forgetful) -> None:
+    for number in range(100, 200):
+        found = await forgetful.applier.load_rows([ANNA.key, Account.at(id_of(number))])
+        assert found == {ANNA.key: ANNA}
+    assert forgetful.applier.rows.count == 0
+
+
+async def test_a_read_beside_a_flush_forgets_no_reservation(forgetful) -> None:
+    has_begun, may_end = hold_next(forgetful, "flush")
+    await forgetful.apply([order(0)])
+    await has_begun.wait()
+    await forgetful.applier.load_rows([Account.at(id_of(77))])
+    found = await forgetful.applier.load_rows([GIN.key])
+    may_end.set()
+    assert found[GIN.key].reserved == 80_000
+
+
+async def test_reads_take_no_rows_from_an_order_that_waits_for_more(forgetful) -> None:
+    load, kept = forgetful.load, []
+
+    async def beside_a_reader(keys):
+        if GIN.key in keys and not kept:
+            await forgetful.applier.load_rows([Account.at(id_of(77))])
+            kept.append(forgetful.applier.rows.peek(BAR.key))
+        return await load(keys)
+
+    forgetful.load = beside_a_reader
+    await forgetful.apply([order(0)])
+    assert kept == [BAR]
