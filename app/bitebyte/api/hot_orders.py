@@ -187,7 +187,7 @@ class HotOrders:
             return error
 
     def find_at_once(self, group: Sequence[AskedOrder]) -> list[WantedOrder | None]:
-        """Each order whose caller and bar are known without waiting. Others go to `place`."""
+        """Each order whose caller and bar are known without waiting."""
         accounts = self._services.sessions.accounts_at_once([one.head.token for one in group])
         find_bar = self._services.bars.find_at_once
         bars = {ref: find_bar(ref) for ref in {one.head.bar_ref for one in group}}
@@ -197,6 +197,10 @@ class HotOrders:
             else one.wanted_by(account_id, bar)
             for one, account_id in zip(group, accounts, strict=True)
         ]
+
+    async def load_callers(self, group: Sequence[AskedOrder]) -> None:
+        """So that `find_at_once` knows them. Raises DatabaseUnavailable."""
+        await self._services.sessions.load_holders([one.head.token for one in group])
 
     async def place_group(self, group: Sequence[WantedOrder]) -> list[OrderOutcome]:
         """What became of each, for `answer_to`."""

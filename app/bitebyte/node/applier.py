@@ -23,6 +23,7 @@ from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Accepted, Applied, Result
 from bitebyte.domain.kernel.view import NotLoaded
+from bitebyte.domain.people.accounts import Account
 from bitebyte.node.configuration import apply_conf_change
 from bitebyte.node.envelope import open_envelope
 from bitebyte.node.hash_history import HashHistory
@@ -236,7 +237,12 @@ class Applier:
         """What is not in memory of `wanted`, and of what the entries in the queue will need."""
         ahead = map(self._decode, islice(self._queue, ENTRIES_READ_AHEAD_MAX))
         commands = [decoded[3] for decoded in ahead if decoded is not None]
-        keys = wanted.union(*(needs(self.rows, command) for command in commands))
+        if all(key.kind == Account.KIND for key in wanted):
+            # New customers of a busy bar. Asking each order for all its needs costs as much as
+            # placing it; one that lacks more comes here again.
+            keys = wanted.union(Account.at(command.actor_id) for command in commands)
+        else:
+            keys = wanted.union(*(needs(self.rows, command) for command in commands))
         return frozenset(filterfalse(self.rows.is_loaded, keys))
 
     def _pump(self) -> None:

@@ -13,11 +13,14 @@ from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.orders.order import Order
+from bitebyte.domain.people.accounts import Account
+from bitebyte.domain.people.sessions import Session
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.repository.packed import PackedEntry
 
 IDEMPOTENCY = IdempotencyRecord.KIND
 ORDER = Order.KIND
+_PEOPLE = (Account.KIND, Session.KIND)
 
 _Rows = dict[tuple[str, ...], Entity | PackedEntry | None]
 
@@ -130,8 +133,8 @@ class IdentityMap:
 
     def take_news(self) -> bool:
         """Whether, since the last call, the rules in Python have changed a row, or one has left
-        memory that is no order and no idempotency record. If not, compiled code believes what it
-        has read here."""
+        memory that is no order, idempotency record, account or session: compiled code keeps none of
+        those. If not, it believes what it has read here."""
         has_news, self._has_news = self._has_news, False
         return has_news
 
@@ -241,7 +244,7 @@ class IdentityMap:
             unflushed.update(entry.order_parts for entry in self._packed)
         elif kind == IDEMPOTENCY:
             unflushed.update(entry.record_parts for entry in self._packed)
-        else:
+        elif kind not in _PEOPLE:
             self._has_news = True
         victims = list(islice(filterfalse(unflushed.__contains__, rows), excess))
         for parts in victims:

@@ -13,6 +13,7 @@ from api_wire import Response, Wire, order
 from bitebyte.api.placed_answers import PlacedAnswers
 from bitebyte.api.wire.order_groups import GROUP_ORDERS_MAX
 from bitebyte.main import OpenMember
+from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.orders import admission
 from bitebyte.service.people.bars import Bars
 
@@ -97,6 +98,39 @@ async def test_what_becomes_of_one_order_is_no_matter_for_the_others(
     (_, first_headers, first), (_, headers, again) = answers[2], answers[4]
     assert again == first
     assert headers.keys() - first_headers.keys() == {"idempotent-replayed"}
+
+
+async def forget(member: OpenMember, *kinds: str) -> None:
+    applier = member.node._loop.applier
+    await applier.flushed.wait(applier.applied_index, timeout_s=10)
+    for kind in kinds:
+        applier.rows.by_kind[kind].clear()
+
+
+async def test_guests_who_are_not_in_memory_are_a_group_behind_the_others(
+    scene: BarScene, http: Http, member: OpenMember, together: Together, sizes: list[int]
+) -> None:
+    gone, *guests = [replace(scene, customer=await sign_up(http, "customer")) for _ in range(4)]
+    assert (await gone.customer.send("DELETE", "/session")).is_success
+    await forget(member, "session", "account")
+    await scene.customer.get("/me")
+    answers = await together(*map(order, (*guests, gone, scene)))
+    assert codes(answers) == [201, 201, 201, "not_authenticated", 201]
+    assert sizes == [1, 3]
+    for guest, (_, headers, body) in zip(guests, answers, strict=False):
+        path = headers["location"].removeprefix("/api/v1")
+        assert json.loads(body) == await guest.customer.get(path)
+
+
+async def test_guests_whose_sessions_cannot_be_read_are_asked_to_come_again(
+    scene: BarScene, member: OpenMember, together: Together, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def unavailable(_: object) -> None:
+        raise DatabaseUnavailable("no connection")
+
+    await forget(member, "session")
+    monkeypatch.setattr(member.node, "rows", unavailable)
+    assert codes(await together(order(scene), order(scene))) == ["database_unavailable"] * 2
 
 
 async def test_those_for_whom_there_is_no_room_are_refused_and_the_rest_is_placed(

@@ -3,8 +3,10 @@
 import asyncio
 
 import pytest
-from plain_order_scene import ANNA, BAR, GIN, ROWS, Member, id_of, order
+from msgspec.structs import replace
+from plain_order_scene import ANNA, BAR, GIN, NEAT, ROWS, Member, id_of, order
 
+from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.people.accounts import Account
 from bitebyte.node.identity_map import IdentityMap
 
@@ -73,3 +75,24 @@ async def test_reads_take_no_rows_from_an_order_that_waits_for_more(forgetful) -
     forgetful.load = beside_a_reader
     await forgetful.apply([order(0)])
     assert kept == [BAR]
+
+
+async def test_new_customers_are_read_together_and_what_else_one_needs_afterwards() -> None:
+    customers = [replace(ANNA, id=id_of(number)) for number in range(100, 120)]
+    new_drink = replace(NEAT, id=id_of(77))
+    member = Member([*ROWS, *customers, new_drink], is_compiled=True)
+    await member.apply([order(0)])
+    load, reads = member.load, []
+
+    async def noting(keys):
+        reads.append(keys)
+        return await load(keys)
+
+    member.load = noting
+    orders = [order(number, actor_id=one.id) for number, one in enumerate(customers, 1)]
+    await member.apply([*orders, order(21, lines=(OrderLineInput(new_drink.id, 1),))])
+    await member.applier.stop()
+    first, second = reads
+    assert first == {one.key for one in customers}
+    assert new_drink.key in second
+    assert member.packed_indexes == list(range(1, 23))

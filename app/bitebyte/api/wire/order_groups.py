@@ -2,10 +2,11 @@
 
 They share a task, a wait, and all that is the same for them. None waits for a group to fill, nor
 for another one's session or bar to be looked up, and no refusal waits for those that had room.
+Those whose sessions are not in memory are a second group, which shares the reads.
 """
 
-from collections.abc import Callable, Coroutine, Sequence
-from typing import Any, Final
+from collections.abc import Awaitable, Callable, Coroutine, Sequence
+from typing import Any, Final, TypeVar
 
 import msgspec
 
@@ -18,6 +19,8 @@ from bitebyte.service.orders.placing import WantedOrder
 
 GROUP_ORDERS_MAX: Final = 64
 """A group is answered when its last order is applied: in a backlog, a turn after its first."""
+
+T = TypeVar("T")
 
 Start = Callable[[Coroutine[Any, Any, None]], None]
 """Runs it as a task that the server waits for when it stops."""
@@ -52,37 +55,48 @@ class OrderGroups:
         if self._gathering is gathered:
             self._gathering = None
         self.gathered_count -= len(gathered)
+        await self._place(gathered, start, loads_callers=False)
+
+    async def _place(
+        self, gathered: list[WaitingOrder], start: Start, *, loads_callers: bool
+    ) -> None:
+        asked = [order.asked for order in gathered]
         try:
-            found = self._orders.find_at_once([order.asked for order in gathered])
+            if loads_callers:
+                await self._while_active(len(asked), self._orders.load_callers(asked))
+            found = self._orders.find_at_once(asked)
         except Exception as error:  # noqa: BLE001  it is the outcome of each
             self._finish(gathered, [error] * len(gathered))
             return
-        group, wanted = list[WaitingOrder](), list[WantedOrder]()
+        group, wanted, unknown = list[WaitingOrder](), list[WantedOrder](), list[WaitingOrder]()
         room_count = self._orders.room_count
         for order, known in zip(gathered, found, strict=True):
             if known is None:
-                start(self._serve_alone(order))
+                unknown.append(order)
             elif len(group) < room_count:
                 group.append(order)
                 wanted.append(known)
             else:
                 order.finish(self._orders.turn_away(order.asked.request_id))
-        if not group:
-            return
-        self._meter.active_count += len(group)
-        try:
-            outcomes = await self._orders.place_group(wanted)
-        finally:
-            self._meter.active_count -= len(group)
-        self._finish(group, outcomes)
+        if loads_callers:
+            for order in unknown:
+                start(self._serve_alone(order))
+        elif unknown:
+            start(self._place(unknown, start, loads_callers=True))
+        if group:
+            outcomes = await self._while_active(len(group), self._orders.place_group(wanted))
+            self._finish(group, outcomes)
 
     async def _serve_alone(self, order: WaitingOrder) -> None:
-        self._meter.active_count += 1
-        try:
-            outcome = await self._orders.place(order.asked)
-        finally:
-            self._meter.active_count -= 1
+        outcome = await self._while_active(1, self._orders.place(order.asked))
         self._finish((order,), (outcome,))
+
+    async def _while_active(self, request_count: int, work: Awaitable[T]) -> T:
+        self._meter.active_count += request_count
+        try:
+            return await work
+        finally:
+            self._meter.active_count -= request_count
 
     def _finish(self, group: Sequence[WaitingOrder], outcomes: Sequence[OrderOutcome]) -> None:
         # All are made before the first leaves: each write may hand the core to whoever reads it.

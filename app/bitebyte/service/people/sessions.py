@@ -331,6 +331,14 @@ class Sessions:
         found = [self._live_in_memory(token_hash(token), now_ms) for token in tokens]
         return [None if session is None else session.account_id for session in found]
 
+    async def load_holders(self, tokens: Sequence[str]) -> None:
+        """Brings the sessions of these tokens and their accounts into memory, by two reads at most.
+        Judges nothing. Raises DatabaseUnavailable."""
+        sessions = await self._backend.rows([Session.at(token_hash(token)) for token in tokens])
+        await self._backend.rows(
+            [Account.at(one.account_id) for one in sessions.values() if isinstance(one, Session)]
+        )
+
     def check_at_once(self, caller: Caller) -> bool:
         """Whether `check` would pass, if that can be said without waiting; False says nothing."""
         return self._live_at_once(caller.token_hash) is not None
