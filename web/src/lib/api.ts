@@ -57,7 +57,7 @@ export async function unwrap<T>(call: Promise<Answer<T>>): Promise<T> {
   const { data, error, response } = answer;
   if (response === undefined) throw new ConnectionLost();
   if (!response.ok) {
-    const problem = parseProblem(response.status, error);
+    const problem = parseProblem(response.status, error, response.headers);
     if (problem.code === "not_authenticated") endSession();
     throw problem;
   }

@@ -21,6 +21,8 @@ export class ApiProblem extends Error {
     readonly errors: readonly FieldProblem[],
     /** The whole document, for the members that only some codes have. */
     readonly body: Readonly<Record<string, unknown>>,
+    /** What `Retry-After` asks for; 0 if it names no seconds. */
+    readonly retryAfterMs = 0,
   ) {
     super(detail);
   }
@@ -81,7 +83,7 @@ export function parseFieldProblems(value: unknown): FieldProblem[] {
 }
 
 /** Reads a problem document; an answer that is none (a proxy's page, say) still gets a text. */
-export function parseProblem(status: number, body: unknown): ApiProblem {
+export function parseProblem(status: number, body: unknown, headers?: Headers): ApiProblem {
   const document = isRecord(body) ? body : {};
   const text = [document.detail, document.title].find((part) => typeof part === "string" && part !== "");
   return new ApiProblem(
@@ -90,6 +92,7 @@ export function parseProblem(status: number, body: unknown): ApiProblem {
     typeof text === "string" ? quoteLiterals(text) : t`The bar answered with an error (${status}).`,
     parseFieldProblems(document.errors),
     document,
+    1_000 * (Number(headers?.get("Retry-After")) || 0),
   );
 }
 

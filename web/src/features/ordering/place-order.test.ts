@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
+import { unwrap } from "~/lib/api";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
 import { sendUntilDefinite } from "./place-order";
 
@@ -37,6 +38,19 @@ describe("sending an order", () => {
     const send = answering(new ConnectionLost(), unknown, unknown, "order 7");
     expect(await sendUntilDefinite(send, sending)).toBe("order 7");
     expect(uncertain).toBe(3);
+  });
+
+  it.each([
+    ["overloaded", "1", 1_000, 1_500],
+    ["overloaded", "3600", 4_000, 4_000],
+    ["overloaded", "Fri, 31 Dec 1999 23:59:59 GMT", 400, 400],
+    ["no_leader", "1", 400, 400],
+  ])("after %s with Retry-After %s pauses for %i to %i ms", async (code, asked, msMin, msMax) => {
+    const response = new Response(null, { status: 503, headers: { "Retry-After": asked } });
+    const send = () => unwrap(Promise.resolve({ data: undefined, error: { code }, response }));
+    await expect(sendUntilDefinite(send, sending)).rejects.toMatchObject({ code });
+    expect(waits[0]).toBeGreaterThanOrEqual(msMin);
+    expect(waits[0]).toBeLessThanOrEqual(msMax);
   });
 
   it("takes a refusal for an answer", async () => {

@@ -16,6 +16,13 @@ function isIndefinite(error: unknown): boolean {
   return error instanceof ConnectionLost || (error instanceof ApiProblem && error.isIndefinite);
 }
 
+/** An overloaded bar gets the pause that it asks for, and up to half more, lest all come back at one moment. An
+ * election is often over sooner than its `Retry-After`. */
+function delayMs(attempt: number, error: unknown): number {
+  const askedMs = error instanceof ApiProblem && error.code === "overloaded" ? error.retryAfterMs : 0;
+  return Math.min(DELAY_MS_MAX, Math.max(DELAY_MS_MIN * 2 ** (attempt - 1), askedMs * (1 + Math.random() / 2)));
+}
+
 interface Sending {
   /** An earlier attempt may have arrived. */
   isRepeat: boolean;
@@ -44,7 +51,7 @@ export async function sendUntilDefinite<T>(
       if (!isIndefinite(error) || attempt === ATTEMPTS_MAX) throw error;
       unanswered = error;
       onUncertain();
-      await wait(Math.min(DELAY_MS_MAX, DELAY_MS_MIN * 2 ** (attempt - 1)));
+      await wait(delayMs(attempt, error));
       if (Date.now() > endMs) throw error;
     }
   }
