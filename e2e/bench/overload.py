@@ -31,13 +31,15 @@ PEAK_CONNECTIONS: Final = 256
 FACTOR: Final = 10
 CROWD: Final = FACTOR * PEAK_CONNECTIONS
 RETRY_AFTER_MS: Final = 1000
-PROBES: Final = 8
+PROBES: Final = 16
+"""Half of them heed `Retry-After`."""
+TOO_SOON: Final = "overloaded, asked too soon"
 PROBE_PAUSE_S: Final = 0.2
 ARRIVING_S: Final = 2
 """While the crowd connects nothing is timed."""
 
 
-def probe(target: Target, duration_s: int) -> list[tuple[str, float]]:
+def probe(target: Target, duration_s: int, *, heeds: bool) -> list[tuple[str, float]]:
     """Outcome and milliseconds of the orders of one more customer: wrk times all answers alike."""
     token, path, body = target.load_file.read_text().partition("\n")[0].split("\t")
     headers = {"Authorization": f"Bearer {token}", "Content-Type": "application/json"}
@@ -46,11 +48,16 @@ def probe(target: Target, duration_s: int) -> list[tuple[str, float]]:
     with closing(HTTPConnection(urlsplit(target.url).netloc, timeout=30)) as client:
         client.connect()
         pause(ARRIVING_S)
+        welcome_s = 0.0
         while (began_s := time.monotonic()) < until_s:
             client.request("POST", path, body, headers | {"Idempotency-Key": secrets.token_hex(8)})
             outcome = json.load(client.getresponse()).get("code", "confirmed")
-            seen.append((outcome, (time.monotonic() - began_s) * 1000))
-            pause(PROBE_PAUSE_S)
+            ended_s, is_refused = time.monotonic(), outcome == "overloaded"
+            is_too_soon = is_refused and began_s < welcome_s
+            seen.append((TOO_SOON if is_too_soon else outcome, (ended_s - began_s) * 1000))
+            if is_refused:
+                welcome_s = ended_s + RETRY_AFTER_MS / 1000
+            pause(RETRY_AFTER_MS / 1000 if is_refused and heeds else PROBE_PAUSE_S)
     return seen
 
 
@@ -59,7 +66,7 @@ def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -
     before, leader = _stored(version), version.cluster.wait_leader().name
     used_before = cpu.used_us(version.cluster, leader)
     with ThreadPoolExecutor(PROBES) as pool:
-        probes = [pool.submit(probe, target, duration_s) for _ in range(PROBES)]
+        probes = [pool.submit(probe, target, duration_s, heeds=n % 2 == 0) for n in range(PROBES)]
         counted = _order(target, CROWD, pause_ms, duration_s)
         seen = [one for done in probes for one in done.result()]
     ended_s, used = time.monotonic(), cpu.used_us(version.cluster, leader) - used_before
@@ -74,7 +81,7 @@ def crowd(version: Version, target: Target, *, pause_ms: int, duration_s: int) -
     seconds = counted["duration_us"] / 1e6
     figures = {"asked/s": counted["requests"] / seconds, "confirmed/s": confirmed / seconds}
     figures["cluster's µs an order"] = used.total() / confirmed
-    for outcome in ("overloaded", "confirmed"):
+    for outcome in ("overloaded", TOO_SOON, "confirmed"):
         times_ms = sorted(ms for one, ms in seen if one == outcome) or [float("nan")]
         figures[f"{outcome}: answers timed"] = outcomes.pop(outcome, 0)
         figures[f"{outcome}: p50 ms"] = statistics.median(times_ms)

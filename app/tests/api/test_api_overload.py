@@ -4,6 +4,7 @@ import asyncio
 from collections import Counter
 from typing import Any
 
+import api_wire
 import httpx
 import pytest
 from api_scene import BarScene, new_number, open_bar, order
@@ -80,13 +81,47 @@ async def test_the_bar_works_on_while_refusals_are_held_back(
     assert held.result().elapsed.total_seconds() > DELAY_S_MAX / 2
 
 
-async def test_refusals_beyond_their_rate_wait_but_never_longer_than_retry_after() -> None:
+@pytest.mark.parametrize("away_s", [0, float("inf")], ids=["at once", "on new connections"])
+async def test_refusals_beyond_their_rate_wait_but_never_longer_than_retry_after(
+    away_s: float,
+) -> None:
     pace = RefusalPace()
-    assert not any(pace.take_delay_s(number / REFUSALS_PER_S_MAX) for number in range(10_000))
-    delays_s = [pace.take_delay_s(100) for _ in range(5 * REFUSALS_PER_S_MAX)]
+
+    def delay_s(now_s: float) -> float:
+        return pace.take_delay_s(now_s, refused_s=now_s - away_s)
+
+    assert not any(delay_s(number / REFUSALS_PER_S_MAX) for number in range(10_000))
+    delays_s = [delay_s(100) for _ in range(5 * REFUSALS_PER_S_MAX)]
     assert Counter(delays_s)[0] == pytest.approx(REFUSALS_PER_S_MAX, abs=1)
     assert max(delays_s) == DELAY_S_MAX
-    assert pace.take_delay_s(100.1 + DELAY_S_MAX) == 0
+    assert delay_s(100.1 + DELAY_S_MAX) == 0
+
+
+async def test_who_heeds_retry_after_is_told_at_once_in_a_flood_of_those_who_do_not() -> None:
+    pace = RefusalPace()
+    for _ in range(5 * REFUSALS_PER_S_MAX):
+        pace.take_delay_s(100, refused_s=99.9)
+    assert pace.take_delay_s(100, refused_s=99) == 0
+    assert pace.take_delay_s(100, refused_s=99.9) == DELAY_S_MAX
+
+
+async def test_a_connection_is_away_from_when_its_own_refusal_has_left(
+    scene: BarScene, base_url: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    taken = list[tuple[float, float]]()
+
+    def holding(_: RefusalPace, now_s: float, *, refused_s: float) -> float:
+        taken.append((now_s, refused_s))
+        return 0.01
+
+    monkeypatch.setattr(admission, "WAITING_MAX", 0)
+    monkeypatch.setattr(RefusalPace, "take_delay_s", holding)
+    async with api_wire.Wire.open(base_url) as one, api_wire.Wire.open(base_url) as other:
+        for wire in (one, other, one):
+            wire.writer.write(api_wire.order(scene))
+            assert (await wire.response())[0] == 503
+    never = float("-inf")
+    assert [refused_s for _, refused_s in taken] == [never, never, taken[0][0] + 0.01]
 
 
 async def test_a_crowd_begins_a_few_in_each_turn_and_in_order_but_a_probe_at_once() -> None:

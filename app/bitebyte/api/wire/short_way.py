@@ -65,7 +65,16 @@ class _Exchange:
 class ShortWayProtocol(BoundedProtocol):
     """One connection of a node."""
 
-    __slots__ = ("_arriving", "_edge", "_groups", "_orders", "_pace", "_reads", "_unwanted")
+    __slots__ = (
+        "_arriving",
+        "_edge",
+        "_groups",
+        "_orders",
+        "_pace",
+        "_reads",
+        "_refused_s",
+        "_unwanted",
+    )
 
     def __init__(
         self,
@@ -85,6 +94,7 @@ class ShortWayProtocol(BoundedProtocol):
         self._arriving: _Exchange | None = None
         """From the end of its head to the end of its body."""
         self._pace = pace
+        self._refused_s = float("-inf")
         self._unwanted: _Exchange | None = None
 
     def data_received(self, data: bytes) -> None:
@@ -94,7 +104,10 @@ class ShortWayProtocol(BoundedProtocol):
         if self._unwanted is not None:
             exchange, self._unwanted = self._unwanted, None
             refusal = self._orders.turn_away(exchange.request_id)
-            if delay_s := self._pace.take_delay_s(self.loop.time()):
+            now_s = self.loop.time()
+            delay_s = self._pace.take_delay_s(now_s, refused_s=self._refused_s)
+            self._refused_s = now_s + delay_s
+            if delay_s:
                 self.loop.call_later(delay_s, self._finish, exchange, refusal)
             else:
                 self._finish(exchange, refusal)
