@@ -10,6 +10,7 @@ from bitebyte.node.types import NodeError
 from bitebyte.repository.errors import RepositoryError
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.reading import Consistency, ReadIntent
 
 log = structlog.get_logger()
 
@@ -24,15 +25,23 @@ async def look_while_leading(
 ) -> None:
     """Looks at a steady pace until it is cancelled. `rest` is called, again and again, while
     another node leads, and in the end. What the node or its database could not do is tried again at
-    the next look; the log names the `work`."""
+    the next look; the log names the `work`.
+
+    The first look of a term sees all that earlier leaders have written, in memory and database."""
+    settled_term = 0
     try:
         while True:
             await asyncio.sleep(every_s)
-            if backend.node.leading_term == 0:
+            term = backend.node.leading_term
+            if term == 0:
                 rest()
                 continue
             try:
-                await look()
+                if term != settled_term:
+                    await backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
+                    settled_term = term
+                if term == backend.node.leading_term:
+                    await look()
             except (NodeError, RepositoryError, Denied) as error:
                 log.info(
                     "leader.not_looked", work=work, reason=str(error), kind=type(error).__name__

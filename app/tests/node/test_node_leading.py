@@ -1,0 +1,41 @@
+"""A new leader's work goes on from all that the one before has written down."""
+
+import asyncio
+from pathlib import Path
+
+from member_waiting import until
+from node_cluster import Cluster, run_cluster
+from node_commands import register
+
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.leading import look_while_leading
+
+
+def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Path) -> None:
+    async def scenario(cluster: Cluster) -> None:
+        flushed_indexes = list[int]()
+        followers = [cluster.members[number].node for number in cluster.numbers_of_followers()]
+
+        async def look() -> None:
+            flushed_indexes.append(cluster.leader.progress.flushed_index)
+
+        backends = [Backend(node=node, queries=None, clock=None, ids=None) for node in followers]
+        for node in followers:
+            node._loop.applier._pump_waits = True  # as behind a slow read
+        confirmed = await cluster.leader.propose(register("ada@example.org"), timeout_s=10)
+        await cluster.stop(cluster.number_of_leader())
+        await until(lambda: any(node.leading_term for node in followers), "another leads")
+        looking = [
+            asyncio.create_task(look_while_leading(backend, look, every_s=0, work="test"))
+            for backend in backends
+        ]
+        try:
+            for node in followers:
+                node._loop.applier._resume()
+            await until(lambda: bool(flushed_indexes), "it looks")
+        finally:
+            for task in looking:
+                task.cancel()
+        assert flushed_indexes[0] >= confirmed.index
+
+    run_cluster(tmp_path, 3, scenario)
