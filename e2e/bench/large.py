@@ -35,6 +35,8 @@ from bitebyte_e2e.waiting import wait_until
 JOIN_CONNECTIONS = 4
 """Customers while the newcomer joins."""
 JOIN_TURN_S = 3
+VERIFY_TIMEOUT_S = 600
+"""Four databases hash millions of rows each, on the same cores."""
 BARS = 8
 EMPTY = Size(BARS, len(BAR_PRODUCTS), growth.REGULARS, orders=0)
 
@@ -126,6 +128,14 @@ class Large:
         restore_s = self._type("restore", self._folder / "restored")
         return Backup(create_s, megabytes, measured, restore_s)
 
+    def verify(self) -> None:
+        """Raises LoadFailed unless all members hold the same."""
+        begin_s = time.monotonic()
+        verdict = operators.verify(self._cluster, timeout_s=VERIFY_TIMEOUT_S)
+        if not verdict["is_equal"]:
+            raise LoadFailed(f"the members differ: {verdict}")
+        print(f"  comparing the members takes {time.monotonic() - begin_s:.0f} s", flush=True)
+
     @property
     def _store(self) -> Path:
         return self._folder / "store"
@@ -179,8 +189,8 @@ def run(size: Size, *, duration_s: int, joins: bool, backs_up: bool) -> Figures:
             large = Large(cluster, grown, folder)
             join = large.join(duration_s) if joins else None
             backup = large.back_up() if backs_up else None
-            if (joins or backs_up) and not (verdict := operators.verify(cluster))["is_equal"]:
-                raise LoadFailed(f"the members differ: {verdict}")
+            if joins or backs_up:
+                large.verify()
     return Figures(size, idle, turns, memory, start_s, join, backup)
 
 

@@ -17,7 +17,7 @@ class CommandFailed(AssertionError):
     """The command ended with another code than 0; the text holds what it said."""
 
 
-def bitebyte(*arguments: str) -> Any:
+def bitebyte(*arguments: str, timeout_s: float = COMMAND_TIMEOUT_S) -> Any:
     """Runs a command with `--json` and returns what it printed. Raises CommandFailed."""
     command = [sys.executable, "-m", "bitebyte", *arguments, "--json"]
     done = subprocess.run(
@@ -25,7 +25,7 @@ def bitebyte(*arguments: str) -> Any:
         check=False,
         capture_output=True,
         text=True,
-        timeout=COMMAND_TIMEOUT_S,
+        timeout=timeout_s,
         env=child_environment(),
     )
     if done.returncode != 0:
@@ -84,7 +84,7 @@ def level(cluster: Cluster) -> int:
     return _member(cluster, "list")["cluster_version"]
 
 
-def verify(cluster: Cluster) -> Any:
+def verify(cluster: Cluster, *, timeout_s: float = COMMAND_TIMEOUT_S) -> Any:
     """Whether all members' databases hold the same; the answer of `bitebyte verify`."""
     admins = [part for url in cluster.admin_urls.values() for part in ("--admin", url)]
-    return bitebyte("verify", *admins)
+    return bitebyte("verify", *admins, f"--timeout={timeout_s}", timeout_s=timeout_s)
