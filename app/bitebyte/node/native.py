@@ -6,7 +6,7 @@ from typing import Final
 
 NATIVE_MODULE: Final = "bitebyte_native"
 
-INTERFACE: Final = 5
+INTERFACE: Final = 6
 """Of what passes between Python and it. One that was built for another is not used."""
 
 

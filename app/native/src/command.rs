@@ -61,6 +61,17 @@ pub struct Limits {
     note_length_max: usize,
 }
 
+impl Limits {
+    pub fn allows_lines(&self, count: usize) -> bool {
+        (1..=self.lines_max).contains(&count)
+    }
+
+    pub fn allows_line(&self, quantity: i64, note: &str) -> bool {
+        (1..=self.line_quantity_max).contains(&quantity)
+            && note.chars().count() <= self.note_length_max
+    }
+}
+
 /// The order in the data of an entry, if it is one, within the limits and without choices.
 pub fn open<'a>(data: &'a [u8], limits: &Limits) -> Option<(Envelope<'a>, Command<'a>)> {
     let envelope: Envelope = rmp_serde::from_slice(data).ok()?;
@@ -69,10 +80,10 @@ pub fn open<'a>(data: &'a [u8], limits: &Limits) -> Option<(Envelope<'a>, Comman
         && !command.idempotency_key.is_empty()
         && command.choices.iter().all(Vec::is_empty)
         && (command.tag == Tag::PlaceChosenOrder || command.total_minor_max.is_none())
-        && (1..=limits.lines_max).contains(&command.lines.len())
-        && command.lines.iter().all(|line| {
-            (1..=limits.line_quantity_max).contains(&line.quantity)
-                && line.note.chars().count() <= limits.note_length_max
-        });
+        && limits.allows_lines(command.lines.len())
+        && command
+            .lines
+            .iter()
+            .all(|line| limits.allows_line(line.quantity, line.note));
     is_plain.then_some((envelope, command))
 }

@@ -2,14 +2,18 @@
 //!
 //! Those rules are the reference: `app/tests/node/test_node_plain_orders.py` holds this to them.
 //! The callers, `node/plain_orders.py` and `api/placed_answers.py`, say the types of what they pass.
+//! `readers` reads the requests that such orders come in.
 
 mod answer;
 mod command;
 mod copy;
 mod order;
+mod order_request;
 mod packing;
 mod placing;
+mod readers;
 mod rows;
+mod whole_request;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
@@ -25,7 +29,7 @@ use placing::{Run, Shelves};
 use rows::Shelf;
 
 /// `INTERFACE` of `node/native.py`. Whoever changes what passes between the two raises both.
-const INTERFACE: u32 = 5;
+const INTERFACE: u32 = 6;
 
 /// `EntryKind.NORMAL`.
 const NORMAL: u8 = 0;
@@ -186,5 +190,6 @@ fn encode_answer<'py>(
 fn bitebyte_native(module: &Bound<'_, PyModule>) -> PyResult<()> {
     module.add("INTERFACE", INTERFACE)?;
     module.add_function(wrap_pyfunction!(encode_answer, module)?)?;
+    module.add_class::<readers::Readers>()?;
     module.add_class::<Placer>()
 }

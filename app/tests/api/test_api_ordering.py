@@ -8,9 +8,10 @@ import pytest
 import structlog
 from api_scene import BarScene, Http, new_number, open_bar, order, set_up_table, sign_up, sit_down
 
-from bitebyte.api.hot_orders import AskedOrder, HotOrders, decode_lines
+from bitebyte.api.hot_orders import AskedOrder, HotOrders
 from bitebyte.api.http.refusal_log import RefusalLog
 from bitebyte.api.http.settings import ApiSettings
+from bitebyte.api.order_request import decode_lines, read_head
 from bitebyte.main import OpenMember
 from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.kernel.backend import Backend
@@ -226,9 +227,10 @@ async def test_an_ordinary_order_does_not_go_the_long_way(
             (b"content-length", b"%d" % len(body)),
             (b"idempotency-key", f"hot-{new_number()}".encode()),
         ]
-        recognised = hot_orders.recognise(f"/api/v1/bars/{scene.bar.slug}/orders", headers)
-        assert recognised is not None, "went the long way"
-        status, _, _ = await hot_orders.answer(AskedOrder(recognised, lines, "r"))
+        head = read_head(f"/api/v1/bars/{scene.bar.slug}/orders", headers)
+        head = head if head.token else hot_orders.with_cookie(head, headers)
+        assert head is not None, "went the long way"
+        status, _, _ = await hot_orders.answer(AskedOrder(head, lines, "r"))
         assert status == 201
 
 

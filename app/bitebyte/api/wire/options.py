@@ -11,6 +11,7 @@ from bitebyte.api.hot_reads import HotReads
 from bitebyte.api.http.edge import Edge
 from bitebyte.api.wire.idle_connections import IDLE_S_MAX, IdleConnections
 from bitebyte.api.wire.order_groups import OrderGroups
+from bitebyte.api.wire.readers import load_readers
 from bitebyte.api.wire.refusal_pace import RefusalPace
 
 UVICORN_KNOWN: Final = "0.54.0"
@@ -43,6 +44,7 @@ def protocol_options(
             edge=edge,
             orders=orders,
             reads=reads,
+            readers=load_readers(),
             groups=OrderGroups(orders, edge.meter),
             pace=RefusalPace(),
             idle=IdleConnections(),

@@ -1,6 +1,6 @@
 """Ordinary orders and reads, answered straight from the parser to the socket (decision 0011).
 
-`HotOrders` and `HotReads` say which those are. Everything else, and an order whose body turns out
+`Readers` and `HotReads` say which those are. Everything else, and an order whose body turns out
 to be out of the ordinary, goes uvicorn's way, as if it had been there from the start. Both ways
 give the same answers, and tests compare them.
 """
@@ -11,24 +11,18 @@ from functools import partial
 from http import HTTPStatus
 from typing import Any, Final, cast
 
-from bitebyte.api.hot_orders import (
-    BODY_BYTES_MAX,
-    ORDERS_ROUTE,
-    AskedOrder,
-    HotOrders,
-    Recognised,
-    decode_lines,
-)
+from bitebyte.api.hot_orders import ORDERS_ROUTE, AskedOrder, HotOrders
 from bitebyte.api.hot_reads import HotReads, Read
 from bitebyte.api.http.answers import RawAnswer, answer_of
 from bitebyte.api.http.edge import Edge, answer_unforeseen
 from bitebyte.api.http.errors import problem_of_denied
 from bitebyte.api.http.headers import Header
 from bitebyte.api.http.route import BODY_TIMEOUT_S
+from bitebyte.api.order_request import BODY_BYTES_MAX, OrderHead
 from bitebyte.api.wire.http_protocol import BoundedProtocol
 from bitebyte.api.wire.order_groups import OrderGroups, WaitingOrder
+from bitebyte.api.wire.readers import Readers
 from bitebyte.api.wire.refusal_pace import RefusalPace
-from bitebyte.api.wire.whole_request import read_whole
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.telemetry.tracing import Span
 
@@ -46,9 +40,7 @@ class _Exchange:
     keep_alive = True
     body = b""
 
-    def __init__(
-        self, method: str, route: str, asked: Recognised | Read | None, edge: Edge
-    ) -> None:
+    def __init__(self, method: str, route: str, asked: OrderHead | Read | None, edge: Edge) -> None:
         self.method = method
         self.route = route
         self.asked = asked
@@ -71,6 +63,7 @@ class ShortWayProtocol(BoundedProtocol):
         "_groups",
         "_orders",
         "_pace",
+        "_readers",
         "_reads",
         "_refused_s",
         "_unwanted",
@@ -82,6 +75,7 @@ class ShortWayProtocol(BoundedProtocol):
         edge: Edge,
         orders: HotOrders,
         reads: HotReads,
+        readers: Readers,
         groups: OrderGroups,
         pace: RefusalPace,
         **kwargs: Any,
@@ -90,6 +84,7 @@ class ShortWayProtocol(BoundedProtocol):
         self._edge = edge
         self._orders = orders
         self._reads = reads
+        self._readers = readers
         self._groups = groups
         self._arriving: _Exchange | None = None
         """From the end of its head to the end of its body."""
@@ -114,7 +109,7 @@ class ShortWayProtocol(BoundedProtocol):
 
     def _take_whole(self, data: bytes) -> bool:
         """Whether it is one ordinary request, of which the parser then never hears."""
-        whole = read_whole(data) if self._is_between_requests() else None
+        whole = self._readers.read_whole(data) if self._is_between_requests() else None
         exchange = whole and self._recognise(whole.method, whole.target, whole.headers)
         if whole is None or exchange is None:
             return False
@@ -144,8 +139,11 @@ class ShortWayProtocol(BoundedProtocol):
         if method == b"POST":
             if self._orders.has_no_room_for(target, ahead_count=self._groups.gathered_count):
                 return _Exchange("POST", ORDERS_ROUTE, None, self._edge)
-            if order := self._orders.recognise(target, headers):
-                return _Exchange("POST", ORDERS_ROUTE, order, self._edge)
+            head = self._readers.read_head(target, headers)
+            if head is not None and not head.token:
+                head = self._orders.with_cookie(head, headers)
+            if head is not None:
+                return _Exchange("POST", ORDERS_ROUTE, head, self._edge)
         elif method == b"GET" and (read := self._reads.recognise(target, headers)):
             return _Exchange("GET", read.route.path, read, self._edge)
         return None
@@ -177,7 +175,7 @@ class ShortWayProtocol(BoundedProtocol):
         elif isinstance(asked, Read):
             answer = partial(self._reads.answer, asked, headers, request_id)
             self._start(self._serve(exchange, answer, self._begin_span(exchange, target, headers)))
-        elif lines := decode_lines(exchange.body):
+        elif lines := self._readers.decode_lines(exchange.body):
             order = AskedOrder(asked, lines, request_id)
             if span := self._begin_span(exchange, target, headers):
                 # A trace follows a task, so the order has its own.
