@@ -17,6 +17,7 @@ import pytest
 from bitebyte.repository.embedded import EmbeddedPostgres
 from bitebyte.repository.errors import DataDirInUse
 from bitebyte.repository.postgres_launch import Launch, find_launch
+from bitebyte.repository.postgres_settings import WAL_SEGMENT_MIB
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.earlier_postgres import (
     DatabaseContainer,
@@ -52,6 +53,7 @@ def written(tmp_path_factory: pytest.TempPathFactory, launch: Launch) -> tuple[P
     data = tmp_path_factory.mktemp("written") / "postgres"
     old = Launch(find_earlier("17") / "bin", launch.prefix, launch.owner)
     options = ("--username=bitebyte", "--auth=trust", "--data-checksums")
+    options += (f"--wal-segsize={WAL_SEGMENT_MIB}",)  # `MemberDatabase` has the default
     run(old, "initdb", f"--pgdata={data}", *options, "--encoding=UTF8", "--locale=C")
     with socket_folder() as sockets:
         server = f"-c listen_addresses='' -c unix_socket_directories='{sockets}'"

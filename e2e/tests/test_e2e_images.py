@@ -12,7 +12,7 @@ import certifi
 import pytest
 
 from bitebyte.repository.postgres_launch import find_launch
-from bitebyte.repository.postgres_settings import build_postgresql_conf
+from bitebyte.repository.postgres_settings import WAL_SEGMENT_MIB, build_postgresql_conf
 from bitebyte_e2e.earlier_postgres import copy_settings
 
 REPOSITORY = Path(__file__).resolve().parents[2]
@@ -27,6 +27,7 @@ def test_both_servers_have_the_same_settings() -> None:
     embedded = settings_of(build_postgresql_conf(Path("/run/postgresql")))
     image = settings_of((IMAGE / "postgresql.conf").read_text())
     assert image == embedded
+    assert f" --wal-segsize={WAL_SEGMENT_MIB} " in (IMAGE / "start.sh").read_text()
 
 
 def test_both_servers_are_the_same_build() -> None:

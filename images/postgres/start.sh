@@ -37,7 +37,7 @@ if [ ! -e "$data" ]; then
     fresh=$volume/postgres.new-$$
     echo "BiteByte: making a new database in $data" >&2
     initdb --pgdata="$fresh" --username=bitebyte --auth-local=peer --auth-host=reject \
-        --data-checksums --encoding=UTF8 --locale=C --no-instructions > /dev/null
+        --data-checksums --wal-segsize=4 --encoding=UTF8 --locale=C --no-instructions > /dev/null
     # Unless it is told so, this server ends with 0 after an error too, such as a full disk.
     echo 'CREATE DATABASE bitebyte' |
         postgres --single -D "$fresh" -c log_min_messages=error -c exit_on_error=on postgres > /dev/null

@@ -17,7 +17,7 @@ FREE_BYTES_MIN: Final = 96 * 2**20
 """With less a volume is full. It is for writes under way, a checkpoint and a vacuum."""
 
 FREE_AGAIN_BYTES_MIN: Final = 128 * 2**20
-"""It stays full until it has so much: WAL comes and goes in files of 16 MiB."""
+"""It stays full until it has so much: WAL comes and goes in files of up to 16 MiB."""
 
 LAST_BYTES: Final = 32 * 2**20
 """Two such files, kept for votes and for PostgreSQL itself."""

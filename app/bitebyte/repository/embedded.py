@@ -38,6 +38,7 @@ from bitebyte.repository.postgres_launch import Launch, find_launch
 from bitebyte.repository.postgres_settings import (
     CONNECTIONS_MAX,
     HBA,
+    WAL_SEGMENT_MIB,
     build_postgresql_conf,
 )
 from bitebyte.repository.postgres_upgrade import (
@@ -297,6 +298,7 @@ def _make_cluster(launch: Launch, data_dir: Path, pg_data: Path) -> None:
         f"--username={_USER}",
         "--auth=trust",
         "--data-checksums",
+        f"--wal-segsize={WAL_SEGMENT_MIB}",
         "--encoding=UTF8",
         "--locale=C",
         "--no-instructions",

@@ -7,6 +7,11 @@ from typing import Final
 CONNECTIONS_MAX: Final = 20
 """A node holds at most 15 (see database.py); the rest is for people with psql and backups."""
 
+WAL_SEGMENT_MIB: Final = 4
+"""Of a new database. While the WAL grows, each file is filled with zeros and flushed first, and all
+commits wait for that, on all members at about the same order. With the default of 16 the p99 of a
+single caller was twice as long; 1 was no better. The database image has the same."""
+
 _SETTINGS: Final[Mapping[str, str]] = {
     # What a confirmed order rests on. `Database.open` checks these again.
     "fsync": "on",

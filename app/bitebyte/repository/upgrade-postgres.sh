@@ -48,7 +48,9 @@ prepare_copy() {
 
 cp -a "$data" "$from"
 prepare_copy
-initdb --pgdata="$to" --username=bitebyte --auth-local=peer --auth-host=reject \
+# pg_upgrade takes only a new database whose files of WAL are as large as the old one's.
+segment_bytes=$(LC_ALL=C "$old_programs/pg_controldata" -D "$from" | sed -n 's/^Bytes per WAL segment: *//p')
+initdb --wal-segsize=$((segment_bytes / 1048576)) --pgdata="$to" --username=bitebyte --auth-local=peer --auth-host=reject \
     --data-checksums --encoding=UTF8 --locale=C --no-instructions > /dev/null
 cd "$work"
 # Links instead of a second copy: the first is ours to use up.

@@ -94,6 +94,7 @@ async def test_the_server_is_safe_and_private(
         "restart_after_crash": "off",
         "listen_addresses": "",
         "server_encoding": "UTF8",
+        "wal_segment_size": "4MB",
     }.items():
         assert await query(postgres_server, f"SHOW {setting}") == value, setting
     collation = "SELECT datcollate FROM pg_database WHERE datname = current_database()"
