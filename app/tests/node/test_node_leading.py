@@ -39,3 +39,30 @@ def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Pat
         assert flushed_indexes[0] >= confirmed.index
 
     run_cluster(tmp_path, 3, scenario)
+
+
+def test_it_rests_also_if_another_has_led_only_between_two_looks(tmp_path: Path) -> None:
+    async def scenario(cluster: Cluster) -> None:
+        node, other = cluster.leader, cluster.members[cluster.numbers_of_followers()[0]].node
+        calls = list[str]()
+
+        async def look() -> None:
+            calls.append("look")
+            if calls.count("look") == 1:
+                await node.transfer_leader(other.identity.member_id, timeout_s=10)
+                await other.transfer_leader(node.identity.member_id, timeout_s=10)
+                await until(lambda: bool(node.leading_term), "it leads again")
+
+        backend = Backend(node=node, queries=None, clock=None, ids=None)
+        looking = asyncio.create_task(
+            look_while_leading(
+                backend, look, every_s=0, work="test", rest=lambda: calls.append("rest")
+            )
+        )
+        try:
+            await until(lambda: calls.count("look") > 1, "it looks again")
+        finally:
+            looking.cancel()
+        assert calls[calls.index("look") + 1] == "rest"
+
+    run_cluster(tmp_path, 3, scenario)

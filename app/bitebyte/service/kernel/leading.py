@@ -38,6 +38,7 @@ async def look_while_leading(
                 continue
             try:
                 if term != settled_term:
+                    rest()  # another may have led between two looks
                     await backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
                     settled_term = term
                 if term == backend.node.leading_term:
