@@ -217,6 +217,21 @@ class Applier:
         self._queue.extend(entries)
         self._pump()
 
+    def expect(self, entries: Sequence[Entry]) -> None:
+        """These are on their way to the disks. If they are the next to apply, their plain orders
+        are computed meanwhile; nothing of that shows before they are submitted."""
+        if self.plain_orders and entries:
+            # Behind the write, which the loop has yet to begin.
+            self._loop.call_soon(self._compute_ahead, self.plain_orders, entries)
+
+    def _compute_ahead(self, plain: PlainOrders, entries: Sequence[Entry]) -> None:
+        if entries[0].index == self.applied_index + 1 and not self._queue:
+            run = entries[: ENTRIES_PER_TURN_MAX * PLAIN_ORDERS_PER_ENTRY]
+            try:
+                plain.compute_ahead(run, self.rows, self.state_hash, self.log_time_ms)
+            except Exception as error:  # noqa: BLE001  it would end the member when they are applied
+                self._fail(error)
+
     def want_flush(self) -> None:
         """Somebody waits for the database to show what is applied."""
         self._flush_wanted.set()
@@ -341,7 +356,11 @@ class Applier:
         """Applies the plain orders that the queue begins with; returns what they count as."""
         plain, queue, count_max = self.plain_orders, self._queue, budget * PLAIN_ORDERS_PER_ENTRY
         placed = plain and plain.place(
-            islice(queue, count_max), self.rows, self.state_hash, self.log_time_ms, self._pumped_s
+            [*islice(queue, count_max)],
+            self.rows,
+            self.state_hash,
+            self.log_time_ms,
+            self._pumped_s,
         )
         if not placed:
             return 0

@@ -138,6 +138,10 @@ class IdentityMap:
         has_news, self._has_news = self._has_news, False
         return has_news
 
+    def note_news(self) -> None:
+        """Compiled code shall compare all that it knows with what is here."""
+        self._has_news = True
+
     def _unpack(self, key: Key, entry: PackedEntry) -> Entity:
         row = entry.order() if key.kind == ORDER else entry.record()
         self._rows[key.kind][key.parts] = row

@@ -362,6 +362,8 @@ class NodeLoop:
                     self.traffic.receiver.note_install_begins()
                 self.meter.note_logged(ready.append)
                 self._log_writer.submit(ready.append)
+                if raw.role == Role.LEADER:
+                    self.applier.expect(ready.append.entries)
             for fetch in ready.fetches:
                 self._fetches.start(fetch)
             for request in ready.snapshots:

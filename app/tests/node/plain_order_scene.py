@@ -127,13 +127,22 @@ class Member:
         self.batches.append(batch)
         self.stored.update((row.key, row) for row in batch.all_rows())
 
+    def _next_entries(self, commands: Sequence[AnyCommand]) -> list[Entry]:
+        numbered = enumerate(commands, self.applier.applied_index + 1)
+        return [Entry(1, at, seal(OWN_ID if at % 3 else 2**63, at, one)) for at, one in numbered]
+
     async def apply(self, commands: Sequence[AnyCommand]) -> None:
         """As one batch of the log, of which two commands in three are this member's."""
-        numbered = list(enumerate(commands, self.applier.applied_index + 1))
-        self.applier.submit(
-            [Entry(1, at, seal(OWN_ID if at % 3 else 2**63, at, one)) for at, one in numbered]
-        )
-        await self.applier.applied.wait(numbered[-1][0], timeout_s=60)
+        entries = self._next_entries(commands)
+        self.applier.submit(entries)
+        await self.applier.applied.wait(entries[-1].index, timeout_s=60)
+
+    async def expect(self, commands: Sequence[AnyCommand]) -> None:
+        """As a leader that writes such a batch, for one turn of the loop."""
+        self.applier.expect(self._next_entries(commands))
+        turned = asyncio.Event()
+        asyncio.get_running_loop().call_soon(turned.set)
+        await turned.wait()
 
     async def flush_now(self) -> None:
         self.applier.want_flush()

@@ -54,13 +54,16 @@ Log = Sequence[Sequence[AnyCommand]]
 
 
 async def apply_both_ways(
-    rows: Sequence[Entity], log: Log, flush_each: int = 2, **options: bool
+    rows: Sequence[Entity], log: Log, flush_each: int = 2, expected: Log = (), **options: bool
 ) -> list[int]:
-    """Fails if anything differs. Returns the indexes of what the compiled code has applied."""
+    """Fails if anything differs. Returns the indexes of what the compiled code has applied.
+    `expected`: what is computed ahead of each batch."""
     known = []
     for is_compiled in (False, True):
         member = Member(rows, is_compiled=is_compiled, **options)
         for number, batch in enumerate(log, 1):
+            if expected:
+                await member.expect(expected[number - 1])
             await member.apply(batch)
             if number % flush_each == 0:
                 await member.flush_now()
@@ -214,6 +217,16 @@ COMMANDS = st.one_of(ORDERS, st.integers(0, 60).map(order), st.integers(0, 60).m
 )
 def test_any_evening_ends_the_same_both_ways(rows: list[Entity], log: Log, flush_each: int) -> None:
     asyncio.run(apply_both_ways(rows, log, flush_each))
+
+
+@settings(max_examples=150, derandomize=True)
+@given(odd_rows(), st.lists(st.tuples(*[st.lists(COMMANDS, max_size=3)] * 3), max_size=6))
+def test_also_if_a_leader_has_expected_each_batch_to_end_otherwise(
+    rows: list[Entity], batches: list[Log]
+) -> None:
+    log = [[order(0)], *([*kept, *instead, order(0)] for kept, _, instead in batches)]
+    expected = [[], *([*kept, *lost] for kept, lost, _ in batches)]
+    asyncio.run(apply_both_ways(rows, log, expected=expected))
 
 
 def test_the_rules_read_no_row_that_the_compiled_code_does_not_look_at() -> None:

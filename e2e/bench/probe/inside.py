@@ -96,6 +96,7 @@ def _leave_out_rules(probe: _Probe) -> None:
         ], CopyRows(b"", b"")
 
     PlainOrders.place = place_or_repeat
+    probe.leave_out(RULES, PlainOrders, "compute_ahead", lambda *_: None)
 
 
 def install() -> None:
