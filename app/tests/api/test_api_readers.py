@@ -6,7 +6,9 @@ from collections.abc import Callable, Iterable, Iterator
 
 import pytest
 
+from bitebyte.api import order_request
 from bitebyte.api.order_request import BODY_BYTES_MAX, OrderHead
+from bitebyte.api.wire import whole_request
 from bitebyte.api.wire.readers import Readers, load_readers, python_readers
 from bitebyte.api.wire.whole_request import HEAD_BYTES_MAX, HEADERS_MAX
 from bitebyte.domain.orders.plain import LIMITS
@@ -88,6 +90,17 @@ def test_headers_that_are_damaged_missing_repeated_or_for_the_long_way() -> None
         rest = [one for one in whole if one[0] != name]
         heads += [rest, *([*rest, (name, damaged)] for damaged in near(value))]
     assert_same(lambda readers, headers: readers.read_head(PATH, headers), heads)
+
+
+def test_no_header_that_python_heeds_is_forgotten() -> None:
+    assert HEADERS.keys() >= order_request._READ_HEADERS
+    changes = [{name: b"1"} for name in order_request._LONG_WAY_HEADERS]
+    changes += [{b"content-type": kind} for kind in order_request._JSON_TYPES]
+    heads = [list((HEADERS | change).items()) for change in changes]
+    assert_same(lambda readers, headers: readers.read_head(PATH, headers), heads)
+    names = (b"host", *whole_request._FOR_THE_PARSER)
+    requests = [b"GET / HTTP/1.1\r\n%b: a\r\n\r\n" % name for name in names]
+    assert_same(lambda readers, data: readers.read_whole(data), requests)
 
 
 def test_damaged_bodies() -> None:
