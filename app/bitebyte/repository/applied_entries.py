@@ -4,23 +4,19 @@ An entry has a row. In a rush many share one, as a run: orders of the same minut
 same, so together they take about a quarter of the bytes, and one place in the index.
 """
 
-from collections.abc import Callable, Sequence
-from typing import Any, Final, NamedTuple, cast
+from collections.abc import Sequence
+from typing import Final, NamedTuple
 
 import asyncpg
-import lz4.frame  # pyright: ignore[reportMissingTypeStubs]  it has none
 import msgspec
 
-from bitebyte.repository.errors import DamagedDatabase
 from bitebyte.repository.packed import PackedEntry
+from bitebyte.repository.runs import RUN_ENTRIES_MAX, pack_run, unpack_run
 from bitebyte.repository.stored_events import decode_events, encode_events, time_of_events_ms
 from bitebyte.repository.types import AppliedEntry
 
 RUN_ENTRIES_MIN: Final = 32
 """Fewer in one flush are no rush, and stay readable with SQL."""
-
-RUN_ENTRIES_MAX: Final = 128
-"""Whoever wants one entry unpacks them all: some 150 KB of orders."""
 
 INSERT: Final = """
 INSERT INTO applied_entry (index, state_hash, events, run_length, run)
@@ -46,8 +42,6 @@ _WITH_EVENTS: Final = _ROWS.format(
     events="events", way="ASC", which="index > $1 AND (events IS NOT NULL OR run IS NOT NULL)"
 )
 
-_compress: Final[Callable[[bytes], bytes]] = cast("Any", lz4.frame).compress
-_decompress: Final[Callable[[bytes], bytes]] = cast("Any", lz4.frame).decompress
 _run_decoder: Final = msgspec.msgpack.Decoder(list[tuple[bytes, bytes | None]])
 
 
@@ -78,7 +72,7 @@ def to_columns(entries: Sequence[AppliedEntry | PackedEntry]) -> tuple[object, .
         [entry.state_hash for entry in lasts],
         [],
         _json(list(map(len, runs))),
-        [_compress(msgspec.msgpack.encode(run)) for run in runs],
+        list(map(pack_run, runs)),
     )
 
 
@@ -86,10 +80,7 @@ def kept_in(index: int, state_hash: bytes, events: bytes | None, run: bytes | No
     """The entries that a row stands for, oldest first. Raises DamagedDatabase."""
     if run is None:
         return [Kept(index, state_hash, events)]
-    try:
-        told = _run_decoder.decode(_decompress(run))
-    except (RuntimeError, MemoryError, msgspec.DecodeError) as error:
-        raise DamagedDatabase(f"the run of applied_entry {index} cannot be read") from error
+    told = unpack_run(run, _run_decoder, row=f"applied_entry {index}")
     return [Kept(at, *one) for at, one in enumerate(told, index - len(told) + 1)]
 
 

@@ -7,7 +7,7 @@ from bitebyte.raft.types import Entry
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.database import connect_view, read_identity
 from bitebyte.repository.errors import DamagedDatabase, RepositoryError
-from bitebyte.repository.log_store import FETCH
+from bitebyte.repository.log_rows import check_no_gap, read_entries
 from bitebyte.repository.snapshot_reader import PostgresSnapshotReader
 from bitebyte.repository.types import Identity
 
@@ -66,14 +66,11 @@ class BackupSource:
                     if positions is None:
                         raise DamagedDatabase("the row of applied_state or raft_log_start is lost")
                     applied_index, compacted_index = positions
-                    rows: list[tuple[int, int, bytes, int]] = []
+                    entries: tuple[Entry, ...] = ()
                     if compacted_index <= index < applied_index:
                         high = applied_index + 1
-                        rows = await connection.fetch(FETCH, index + 1, high, bytes_max)
+                        entries = await read_entries(connection, index + 1, high, bytes_max)
             finally:
                 await connection.close()
-        entries = tuple(Entry(*row) for row in rows)
-        for expected, entry in enumerate(entries, index + 1):
-            if entry.index != expected:
-                raise DamagedDatabase(f"raft_log has no entry {expected} but {entry.index}")
+        check_no_gap(entries, index + 1)
         return CommittedEntries(entries, compacted_index + 1, applied_index)

@@ -7,6 +7,7 @@ import asyncpg
 
 from bitebyte.raft.types import Entry, HardState, TermRun
 from bitebyte.repository.errors import DamagedDatabase
+from bitebyte.repository.log_rows import check_no_gap, entries_in
 from bitebyte.repository.stored_configuration import decode_conf_state
 from bitebyte.repository.term_runs import find_term_runs
 from bitebyte.repository.types import StoredLog
@@ -18,8 +19,12 @@ SELECT term, vote, "commit", has_lost_log,
 FROM raft_state, applied_state, raft_log_start
 """
 _LAST: Final = "SELECT index, term FROM raft_log WHERE index > $1 ORDER BY index DESC LIMIT 1"
-_TERMS: Final = "SELECT index, term FROM raft_log WHERE index = ANY($1::bigint[])"
-_ENTRIES: Final = "SELECT term, index, data, kind FROM raft_log WHERE index > $1 ORDER BY index"
+_TERMS: Final = """
+SELECT wanted, term FROM unnest($1::bigint[]) AS wanted,
+    LATERAL (SELECT * FROM raft_log WHERE index >= wanted ORDER BY index LIMIT 1) AS next
+WHERE index - run_length < wanted
+"""
+_ENTRIES: Final = "SELECT * FROM raft_log WHERE index > $1 ORDER BY index"
 
 
 async def load_log(connection: asyncpg.Connection) -> StoredLog:
@@ -39,7 +44,7 @@ async def load_log(connection: asyncpg.Connection) -> StoredLog:
         start = TermRun(*state[8:])
         term_runs, last_index = await _load_terms(connection, start)
         rows = await connection.fetch(_ENTRIES, max(applied_index, start.first_index))
-    entries = tuple(Entry(*row) for row in rows)
+    entries = tuple(entry for entry in entries_in(rows) if entry.index > applied_index)
     _check(start.first_index, applied_index, last_index, entries)
     return StoredLog(
         # The stored commit index is a hint. What was applied was committed for certain.
@@ -87,8 +92,6 @@ def _check(
         raise DamagedDatabase(
             f"the applied index is {applied_index}, but the log begins after {compacted_index}"
         )
-    for index, entry in enumerate(entries, applied_index + 1):
-        if entry.index != index:
-            raise DamagedDatabase(f"raft_log has no entry {index} but {entry.index}")
+    check_no_gap(entries, applied_index + 1)
     if applied_index + len(entries) != last_index:
         raise DamagedDatabase(f"raft_log ends at {last_index}, but not all of it can be read")

@@ -10,14 +10,17 @@ import msgspec
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import Entry, HardState
 from bitebyte.repository.availability import reaching_the_database
-from bitebyte.repository.errors import DamagedDatabase
 from bitebyte.repository.log_loading import load_log
+from bitebyte.repository.log_rows import (
+    COLUMNS,
+    check_no_gap,
+    entries_in,
+    read_entries,
+    read_term,
+    rows_of,
+)
 from bitebyte.repository.types import StoredLog
 from bitebyte.repository.write_guard import WriteGuard
-
-FETCH_ENTRIES_MAX: Final = 4096
-"""Entries read at once for a peer that lags, whatever `bytes_max` would allow: bounds what the
-server looks at."""
 
 COMPACT_ENTRIES_MAX: Final = 1000
 """Entries deleted in one transaction: some milliseconds and some 100 KB of WAL, little enough
@@ -30,46 +33,32 @@ PAGE_BYTES_MAX: Final = 1024 * 1024
 _UPDATE_STATE: Final = """
 UPDATE raft_state SET term = $1, vote = $2, "commit" = $3, has_lost_log = $4
 """
-_INSERT: Final = """
-INSERT INTO raft_log (index, term, kind, data)
-SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::smallint[]), unnest($4::bytea[])
+_INSERT: Final = f"""
+INSERT INTO raft_log ({COLUMNS})
+SELECT unnest($1::bigint[]), unnest($2::bigint[]), unnest($3::smallint[]), unnest($4::bytea[]),
+    unnest($5::smallint[])
 """
-_INSERT_RUN: Final = """
-INSERT INTO raft_log (index, term, kind, data)
-SELECT generate_series($1::bigint, $2::bigint), $3, $4, unnest($5::bytea[])
-"""
-"""Entries of one term and kind, as nearly all are: one array instead of four."""
-
-_INSERT_ONE: Final = "INSERT INTO raft_log (index, term, kind, data) VALUES ($1, $2, $3, $4)"
-"""For a member that is not busy: an entry alone needs no arrays on either side."""
+_INSERT_ONE: Final = f"INSERT INTO raft_log ({COLUMNS}) VALUES ($1, $2, $3, $4, $5)"
+"""An entry alone, or a run, needs no arrays on either side."""
 
 _INSERT_AND_UPDATE_STATE: Final = f"""
 WITH hard_state AS (
-    UPDATE raft_state SET term = $5, vote = $6, "commit" = $7, has_lost_log = $8
+    UPDATE raft_state SET term = $6, vote = $7, "commit" = $8, has_lost_log = $9
 ) {_INSERT}
 """
-_TRUNCATE: Final = "DELETE FROM raft_log WHERE index >= $1"
+_TRUNCATE: Final = """
+WITH gone AS (DELETE FROM raft_log WHERE index >= $1 RETURNING *)
+SELECT * FROM gone WHERE index - run_length + 1 < $1
+"""
+"""Returns the run that began before the cut, if there is one."""
 
-FETCH: Final = f"""
-SELECT term, index, data, kind FROM (
-    SELECT *, sum(octet_length(data)) OVER (ORDER BY index) AS bytes_total
-    FROM (
-        SELECT * FROM raft_log WHERE index >= $1 AND index < $2
-        ORDER BY index LIMIT {FETCH_ENTRIES_MAX}
-    ) AS wanted
-) AS measured
-WHERE bytes_total <= $3 OR index = $1
-ORDER BY index
-"""
-"""Entries [$1, $2), at least one, as many as have $3 bytes of data."""
-_COMPACT_LIMIT: Final = """
-SELECT applied_index, (SELECT term FROM raft_log WHERE index = $1) FROM applied_state
-"""
+_APPLIED_INDEX: Final = "SELECT applied_index FROM applied_state"
 _MOVE_START: Final = """
 UPDATE raft_log_start SET compacted_index = $1, compacted_term = $2 WHERE compacted_index < $1
 """
 _OLDEST: Final = "SELECT min(index) FROM raft_log"
 _DELETE: Final = "DELETE FROM raft_log WHERE index > $1 AND index <= $2"
+"""A run stays whole until its last entry goes."""
 _NOT_DURABLE: Final = "SET LOCAL synchronous_commit = off"
 
 
@@ -129,8 +118,8 @@ class LogStore:
         with self.guard:
             if tail and tail[0].index <= self._last_index:
                 async with self._connection.transaction():
-                    await self._connection.execute(_TRUNCATE, tail[0].index)
-                    await self._write(tail, hard_state)
+                    spared = await self._truncate(tail[0].index)
+                    await self._write(spared + tail, hard_state)
             else:
                 await self._write(tail, hard_state)
         if tail:
@@ -144,13 +133,10 @@ class LogStore:
         if low < self._first_index:
             return ()
         with reaching_the_database():
-            rows = await self._readers.fetch(FETCH, low, high, bytes_max)
+            entries = await read_entries(self._readers, low, high, bytes_max)
         if low < self._first_index:
             return ()  # compacted meanwhile: what was read may be half of it
-        entries = tuple(Entry(*row) for row in rows)
-        for offset, entry in enumerate(entries):
-            if entry.index != low + offset:
-                raise DamagedDatabase(f"raft_log has no entry {low + offset} but {entry.index}")
+        check_no_gap(entries, low)
         return entries
 
     async def compact(self, through_index: int) -> None:
@@ -174,7 +160,7 @@ class LogStore:
 
     async def page(self, low: int, limit: int) -> tuple[Entry, ...]:
         """At most `limit` entries from `low` on, or from the oldest that is not compacted, for
-        people to read: no more than FETCH_ENTRIES_MAX, and PAGE_BYTES_MAX unless the first alone
+        people to read: no more than READ_ENTRIES_MAX, and PAGE_BYTES_MAX unless the first alone
         is larger. Raises DatabaseUnavailable."""
         low = max(low, self._first_index)
         return await self.fetch(low, low + limit, PAGE_BYTES_MAX)
@@ -189,12 +175,9 @@ class LogStore:
 
     async def _move_start(self, through_index: int) -> None:
         async with self._readers.acquire() as connection, connection.transaction():
-            limit = await connection.fetchrow(_COMPACT_LIMIT, through_index)
-            assert limit is not None, "applied_state has a row"
-            applied_index, term = limit
+            applied_index = await connection.fetchval(_APPLIED_INDEX)
             assert through_index <= applied_index, "what is not flushed is needed to replay"
-            if term is None:
-                raise DamagedDatabase(f"raft_log has no entry {through_index}")
+            term = await read_term(connection, through_index)
             # From here on nobody may read below, whether the commit is seen to succeed or not.
             self._first_index = through_index + 1
             await connection.execute(_NOT_DURABLE)
@@ -216,30 +199,23 @@ class LogStore:
             self._deleted_through = deleted_through = high
             await asyncio.sleep(COMPACT_PAUSE_FACTOR * (loop.time() - started_at))
 
+    async def _truncate(self, index: int) -> list[Entry]:
+        """Deletes from `index` on. Returns the entries before it that went with their run: the same
+        transaction has to write them again."""
+        cut = entries_in(await self._connection.fetch(_TRUNCATE, index))
+        return [entry for entry in cut if self._first_index <= entry.index < index]
+
     async def _write(self, tail: Sequence[Entry], hard_state: HardState | None) -> None:
         """One statement, hence one round trip and, outside a transaction, one commit."""
         if not tail:
             assert hard_state is not None
             await self._connection.execute(_UPDATE_STATE, *msgspec.structs.astuple(hard_state))
             return
-        if hard_state is None and len(tail) == 1:
-            entry = tail[0]
-            await self._connection.execute(
-                _INSERT_ONE, entry.index, entry.term, entry.kind, entry.data
-            )
+        rows = rows_of(tail)
+        if hard_state is None and len(rows) == 1:
+            await self._connection.execute(_INSERT_ONE, *rows[0])
             return
-        if hard_state is None and len({(entry.term, entry.kind) for entry in tail}) == 1:
-            first, data = tail[0], [entry.data for entry in tail]
-            await self._connection.execute(
-                _INSERT_RUN, first.index, tail[-1].index, first.term, first.kind, data
-            )
-            return
-        columns = (
-            [entry.index for entry in tail],
-            [entry.term for entry in tail],
-            [entry.kind for entry in tail],
-            [entry.data for entry in tail],
-        )
+        columns = zip(*rows, strict=True)
         if hard_state is None:
             await self._connection.execute(_INSERT, *columns)
         else:

@@ -8,6 +8,7 @@ import asyncpg
 
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import DamagedDatabase
+from bitebyte.repository.log_rows import read_term
 from bitebyte.repository.snapshot_format import (
     FORMAT_VERSION,
     PAYLOAD_BYTES_MAX,
@@ -27,12 +28,7 @@ PIECES_AHEAD_MAX: Final = 2
 kernel buffer comes on top and is bounded as well."""
 
 _META: Final = """
-SELECT applied_index, state_hash, log_time_ms, conf_state::text,
-       CASE applied_index
-           WHEN 0 THEN 0
-           WHEN compacted_index THEN compacted_term
-           ELSE (SELECT term FROM raft_log WHERE index = applied_index)
-       END
+SELECT applied_index, state_hash, log_time_ms, conf_state::text, compacted_index, compacted_term
 FROM applied_state, raft_log_start
 """
 
@@ -76,9 +72,9 @@ class PostgresSnapshotReader:
         row = await connection.fetchrow(_META)
         if row is None:
             raise DamagedDatabase("the row of applied_state or raft_log_start is lost")
-        index, state_hash, log_time_ms, conf_state, term = row
-        if term is None:
-            raise DamagedDatabase(f"raft_log has no entry {index}, which is applied")
+        index, state_hash, log_time_ms, conf_state, compacted_index, term = row
+        if index != compacted_index:
+            term = await read_term(connection, index)
         meta = SnapshotMeta(
             index=index,
             term=term,

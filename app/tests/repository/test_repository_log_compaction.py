@@ -143,9 +143,10 @@ async def test_rows_left_by_an_interrupted_compaction_count_for_nothing(
     last = 3 * COMPACT_ENTRIES_MAX
     await append(database, entries(1, last))
     await flush(database, last)
+    before = await stored_indexes(postgres_dsn)
     compacting = asyncio.ensure_future(database.log.compact(last - 1))
     async with asyncio.timeout(30):
-        while (await stored_indexes(postgres_dsn))[0] == 1:
+        while await stored_indexes(postgres_dsn) == before:
             await asyncio.sleep(0)
     compacting.cancel()
     with pytest.raises(asyncio.CancelledError):

@@ -24,6 +24,7 @@ from bitebyte.main import OpenMember
 from bitebyte.node import applier
 from bitebyte.repository.applied_entries import kept_in
 from bitebyte.repository.embedded import EmbeddedPostgres
+from bitebyte.repository.log_rows import entries_in
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import SnapshotMeta
 from bitebyte_e2e.webhook_receiver import receiving
@@ -117,8 +118,8 @@ async def stored_kinds(dsn: str) -> Kinds:
 
 async def stored_commands(connection: asyncpg.Connection) -> dict[int, str]:
     """The names of the commands in the log, by index."""
-    entries = await connection.fetch("SELECT index, data FROM raft_log")
-    found = ((index, _COMMAND_TAG.search(data)) for index, data in entries)
+    entries = entries_in(await connection.fetch("SELECT * FROM raft_log"))
+    found = ((entry.index, _COMMAND_TAG.search(entry.data)) for entry in entries)
     return {index: tag[1].decode() for index, tag in found if tag is not None}
 
 
