@@ -85,13 +85,11 @@ def write_load_file(path: Path, *, shops: list[Shop], mix: list[OrderLines]) -> 
     path.write_text("\n".join(lines) + "\n")
 
 
-def run_wrk(
-    script: Path, target: Target, arguments: tuple[str, ...], *, connections: int, duration_s: int
-) -> dict[str, int]:
-    """What `order.lua`, or a script on top of it, has counted. Raises LoadFailed if wrk fails."""
+def _run_wrk(target: Target, run_id: str, *, connections: int, duration_s: int) -> dict[str, int]:
+    """What `order.lua` has counted. Raises LoadFailed if wrk fails."""
     command = [require_wrk(), "-t1", f"-c{connections}", f"-d{duration_s}s"]
-    command += [f"--timeout={_TIMEOUT_S}s", "-s", str(script), target.url]
-    command += ["--", str(target.load_file), *arguments]
+    command += [f"--timeout={_TIMEOUT_S}s", "-s", str(_SCRIPT), target.url]
+    command += ["--", str(target.load_file), run_id]
     done = subprocess.run(
         command, check=False, capture_output=True, text=True, timeout=duration_s + 60
     )
@@ -106,7 +104,7 @@ def run_load(target: Target, *, connections: int, duration_s: int, run_id: str) 
 
     Raises LoadFailed if any answer was not a success, or any request failed.
     """
-    result = run_wrk(_SCRIPT, target, (run_id,), connections=connections, duration_s=duration_s)
+    result = _run_wrk(target, run_id, connections=connections, duration_s=duration_s)
     bad = {name: count for name, count in result.items() if _is_error(name) and count}
     if bad or result["requests"] == 0:
         raise LoadFailed(f"{target.url} at {connections} connections: {bad or 'no answer at all'}")

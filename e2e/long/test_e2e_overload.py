@@ -6,8 +6,9 @@ import signal
 from concurrent.futures import ThreadPoolExecutor
 
 from bench import cpu, ours
+from bench.crowd import RETRY_AFTER_S
 from bench.load import Target, allow_many_connections
-from bench.overload import RETRY_AFTER_MS, crowd
+from bench.overload import crowd
 from bench.waterfall import running_version
 
 from bitebyte_e2e.waiting import pause
@@ -18,7 +19,7 @@ def test_of_a_crowd_some_are_refused_and_all_who_were_confirmed_are_stored() -> 
     with running_version(None) as version:
         target = Target(ours.thaw(version.cluster), version.load_file)
         # It fails if the database holds other orders than were confirmed.
-        figures = crowd(version, target, pause_ms=RETRY_AFTER_MS, duration_s=6)
+        figures = crowd(version, target, pause_s=RETRY_AFTER_S, duration_s=4)
         assert 0 < figures["confirmed/s"] < figures["asked/s"]
         hashes = version.cluster.state_hashes(version.cluster.wait_settled())
         assert len(set(hashes.values())) == 1
