@@ -7,6 +7,7 @@
 mod answer;
 mod command;
 mod copy;
+mod events;
 mod order;
 mod order_request;
 mod packing;

@@ -1,6 +1,4 @@
-//! An order, its events, and their bytes: the same that msgspec makes of `domain/orders/order.py`.
-
-use serde::ser::{Serialize, Serializer};
+//! An order and its bytes: the same that msgspec makes of `domain/orders/order.py`.
 
 pub const PLACED: &str = "placed";
 pub const ACCEPTED: &str = "accepted";
@@ -42,119 +40,8 @@ pub struct Stock<'a> {
     pub reserved: i64,
 }
 
-/// `Event`.
-#[derive(serde::Serialize)]
-pub struct Event<'a> {
-    kind: &'a str,
-    bar_id: &'a str,
-    account_id: &'a str,
-    is_public: bool,
-    payload: Payload<'a>,
-    /// The first of an entry says it where events are stored; the state hash knows nothing of it.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub at_ms: Option<i64>,
-}
-
-enum Payload<'a> {
-    /// `told_of_order`, as it was at that status and version.
-    Order(&'a Order<'a>, &'a str, i64),
-    Notification(&'a Order<'a>),
-    Stock(&'a [Stock<'a>]),
-}
-
-/// What placing the order tells, in the order of `placing._accept`.
-pub fn events_of<'a>(order: &'a Order, stock: &'a [Stock]) -> Vec<Event<'a>> {
-    let event = |kind, account_id, payload| Event {
-        kind,
-        bar_id: order.bar_id,
-        account_id,
-        is_public: false,
-        payload,
-        at_ms: None,
-    };
-    let mut events = Vec::with_capacity(4);
-    events.push(event(
-        "order.placed",
-        order.customer_id,
-        Payload::Order(order, PLACED, 1),
-    ));
-    events.push(event(
-        "notification.created",
-        "",
-        Payload::Notification(order),
-    ));
-    if order.status == ACCEPTED {
-        events.push(event(
-            "order.accepted",
-            order.customer_id,
-            Payload::Order(order, ACCEPTED, order.version),
-        ));
-    }
-    if !stock.is_empty() {
-        events.push(event("stock.changed", "", Payload::Stock(stock)));
-    }
-    events
-}
-
-#[derive(serde::Serialize)]
-#[serde(untagged)]
-enum Value<'a> {
-    Text(&'a str),
-    Number(i64),
-    Stock(&'a [Stock<'a>]),
-}
-
-/// A dict: as it was written for JSON, by its keys for the state hash.
-fn serialize_dict<S: Serializer>(
-    serializer: S,
-    items: &mut [(&str, Value)],
-) -> Result<S::Ok, S::Error> {
-    if !serializer.is_human_readable() {
-        items.sort_unstable_by_key(|(key, _)| *key);
-    }
-    serializer.collect_map(items.iter().map(|(key, value)| (key, value)))
-}
-
-impl Serialize for Payload<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        use Value::{Number, Text};
-        match *self {
-            Self::Order(order, status, version) => serialize_dict(
-                serializer,
-                &mut [
-                    ("order_id", Text(order.id)),
-                    ("number", Number(order.number)),
-                    ("status", Text(status)),
-                    ("version", Number(version)),
-                    ("bar_id", Text(order.bar_id)),
-                    ("total_minor", Number(order.total_minor)),
-                ],
-            ),
-            Self::Notification(order) => serialize_dict(
-                serializer,
-                &mut [
-                    ("kind", Text("order.placed")),
-                    ("order_id", Text(order.id)),
-                    ("number", Number(order.number)),
-                ],
-            ),
-            Self::Stock(stock) => {
-                serialize_dict(serializer, &mut [("ingredients", Value::Stock(stock))])
-            }
-        }
-    }
-}
-
-impl Serialize for Stock<'_> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serialize_dict(
-            serializer,
-            &mut [
-                ("ingredient_id", Value::Text(self.ingredient_id)),
-                ("on_hand", Value::Number(self.on_hand)),
-                ("reserved", Value::Number(self.reserved)),
-                ("available", Value::Number(self.on_hand - self.reserved)),
-            ],
-        )
+impl Stock<'_> {
+    pub fn available(&self) -> i64 {
+        self.on_hand - self.reserved
     }
 }

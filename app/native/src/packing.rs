@@ -5,9 +5,9 @@ use sha2::{Digest, Sha256};
 use uuid::Uuid;
 
 use crate::command::Command;
-use crate::copy;
-use crate::order::{Order, Stock, events_of};
+use crate::order::{Order, Stock};
 use crate::rows::{Bar, Ingredient};
+use crate::{copy, events};
 
 /// `idempotency.encode_answer` of an order, up to the order.
 pub const ACCEPTED_ORDER: &[u8] = b"\xde\x00\x02\xa1r\xa8accepted\xa5order";
@@ -66,9 +66,8 @@ impl Packer {
         self.answer.extend(ACCEPTED_ORDER);
         write(&mut self.answer, placed.order);
 
-        let mut events = events_of(placed.order, placed.stock);
         self.write_changes(placed);
-        rmp_serde::encode::write_named(&mut self.hashed, &events).expect(FITS);
+        events::hashed::write(&mut self.hashed, placed.order, placed.stock);
         self.state_hash = Sha256::new()
             .chain_update(self.state_hash)
             .chain_update(placed.index.to_be_bytes())
@@ -76,9 +75,8 @@ impl Packer {
             .finalize()
             .into();
 
-        events[0].at_ms = Some(placed.order.placed_at_ms);
         self.events.clear();
-        serde_json::to_writer(&mut self.events, &events).expect(FITS);
+        events::stored::write(&mut self.events, placed.order, placed.stock);
         self.copy_rows(placed);
     }
 
@@ -164,12 +162,12 @@ impl Packer {
     }
 }
 
-const FITS: &str = "texts and numbers can be written to memory";
+pub const FITS: &str = "texts and numbers can be written to memory";
 
 fn write(out: &mut Vec<u8>, value: impl Serialize) {
     rmp_serde::encode::write(out, &value).expect(FITS);
 }
 
-fn begin_array(out: &mut Vec<u8>, length: usize) {
+pub fn begin_array(out: &mut Vec<u8>, length: usize) {
     rmp::encode::write_array_len(out, length.try_into().expect(FITS)).expect(FITS);
 }

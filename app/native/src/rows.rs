@@ -34,7 +34,9 @@ impl FromPyObject<'_, '_> for Id {
     type Error = PyErr;
 
     fn extract(text: Borrowed<'_, '_, PyAny>) -> PyResult<Self> {
-        Self::of(&text.extract::<PyBackedStr>()?).ok_or_else(|| PyValueError::new_err("no id"))
+        Self::of(&text.extract::<PyBackedStr>()?)
+            .filter(|id| uuid::Uuid::try_parse_ascii(&id.0).is_ok())
+            .ok_or_else(|| PyValueError::new_err("no id"))
     }
 }
 
