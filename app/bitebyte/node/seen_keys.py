@@ -14,7 +14,8 @@ FILTER_WORDS: Final = 1 << 19
 vain; with ten million, one in three. Nothing else depends on it."""
 
 _WORD_MASK: Final = FILTER_WORDS - 1
-_PAIRS: Final = tuple(1 << first | 1 << second for first in range(64) for second in range(64))
+_PAIRS: Final = array("Q", (1 << one | 1 << other for one in range(64) for other in range(64)))
+"""Not a tuple, whose numbers would lie all over the memory."""
 
 
 class SeenKeys:

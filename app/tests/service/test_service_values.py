@@ -27,7 +27,9 @@ def test_ids_are_version_7_carry_the_time_and_sort_as_they_were_made_check_29() 
     first = UUID(made[0])
     assert (first.version, first.variant) == (7, "specified in RFC 4122")
     assert first.int >> 80 == NOON_UTC_MS
-    assert made[0] == str(first)
+    assert made == [str(UUID(one)) for one in made if UUID(one).version == 7]
+    assert UUID(made[-1]).int >> 80 == NOON_UTC_MS + 5_000
+    assert len({one[-17:] for one in made}) == len(made), "no random part is used twice"
 
 
 def test_the_business_day_is_that_of_the_bars_own_clock() -> None:

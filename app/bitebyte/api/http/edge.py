@@ -6,7 +6,7 @@ that tells nothing but its request id, and a log line that tells all.
 """
 
 import os
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import Final
 from urllib.parse import unquote_to_bytes
 
@@ -51,7 +51,6 @@ class Edge:
         applied_index: Callable[[], int],
         meter: RequestMeter | None = None,
         is_leaving: Callable[[], bool] = lambda: False,
-        new_request_id: Callable[[], str] = lambda: os.urandom(8).hex(),
         traces: RequestTraces | None = None,
     ) -> None:
         """While `is_leaving`, every answer is the last one on its connection: clients connect
@@ -63,7 +62,7 @@ class Edge:
         self._common_lines = _lines_of(common_headers)
         self._applied_index = applied_index
         self.is_leaving = is_leaving
-        self.new_request_id = new_request_id
+        self.new_request_id = _request_ids().__next__
         self.traces = traces
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -147,6 +146,11 @@ class Edge:
         if b"cache-control" not in named:
             missing.append((b"cache-control", b"no-store"))
         return missing
+
+
+def _request_ids() -> Iterator[str]:
+    while True:
+        yield from os.urandom(2048).hex(" ", 8).split()
 
 
 def _lines_of(headers: Iterable[Header]) -> bytes:

@@ -1,10 +1,11 @@
 """UUIDv7 ids (RFC 9562 §5.7): opaque, unique without asking anybody, sorted by time."""
 
-import secrets
-from collections.abc import Callable
+import os
 from typing import Final, Protocol
 
 _COUNTER_MAX: Final = (1 << 12) - 1
+_DRAWN_COUNT: Final = 256
+_WITH_VARIANT: Final = bytes(0b10 << 6 | byte & 0b111111 for byte in range(256))
 
 
 class IdSource(Protocol):
@@ -22,8 +23,9 @@ class Uuid7Source:
     are used up (RFC 9562 §6.2, method 1); the other 62 bits are random.
     """
 
-    def __init__(self, random_bits: Callable[[int], int] = secrets.randbits) -> None:
-        self._random_bits = random_bits
+    def __init__(self) -> None:
+        self._random_parts: list[str] = []
+        self._time_part = _time_part(0)
         self._last_ms = 0
         self._counter = 0
 
@@ -36,12 +38,21 @@ class Uuid7Source:
         else:
             self._last_ms += 1
             self._counter = 0
-        value = (
-            (self._last_ms & ((1 << 48) - 1)) << 80
-            | 0x7 << 76
-            | self._counter << 64
-            | 0b10 << 62
-            | self._random_bits(62)
-        )
-        digits = f"{value:032x}"
-        return f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
+        if not self._counter:
+            self._time_part = _time_part(self._last_ms)
+        try:
+            random_part = self._random_parts.pop()
+        except IndexError:  # not asked beforehand: another thread may take the last one
+            random_part, *self._random_parts = _draw_random_parts()
+        return f"{self._time_part}-7{self._counter:03x}-{random_part}"
+
+
+def _time_part(at_ms: int) -> str:
+    return f"{at_ms >> 16 & 0xFFFF_FFFF:08x}-{at_ms & 0xFFFF:04x}"
+
+
+def _draw_random_parts() -> list[str]:
+    """The last two groups of many ids: asking the system costs more than all the rest of one."""
+    drawn = bytearray(os.urandom(8 * _DRAWN_COUNT))
+    drawn[::8] = drawn[::8].translate(_WITH_VARIANT)
+    return [f"{digits[:4]}-{digits[4:]}" for digits in drawn.hex(" ", 8).split()]
