@@ -11,11 +11,11 @@ RULES: Final = "rules and state hash"
 STATE: Final = "writing the state"
 MEMORY: Final = "rows and events in memory"
 TAKEN_OUT: Final = (STATE, MEMORY, RULES)
-"""One after the other. Without any of the other parts no order is answered."""
+"""Without any of the other parts no order is answered."""
 
 PARTS: Final = {
     MEMORY: ("IdentityMap.put_packed", "IdentityMap.end_flush", "event_feed.py"),
-    RULES: ("node/plain_orders.py", "domain/apply.py", "next_state_hash "),
+    RULES: ("node/plain_orders.py", "domain/apply.py", "next_state_hash ", "place_or_repeat"),
     STATE: ("state_store.py",),
     "applying, besides": ("node/applier.py",),
     "writing the log": ("log_store.py", "log_writer.py"),

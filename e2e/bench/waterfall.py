@@ -20,7 +20,8 @@ from pathlib import Path
 from bench import cpu, ours, stacks
 from bench.load import LoadFailed, Measured, Target, run_load, write_load_file
 from bench.menu import order_mix
-from bench.probe.outside import ORDERS_MIN, PROBED, Probed, read_probe, shares_saved
+from bench.probe.inside import Block
+from bench.probe.outside import PROBED, count_both_ways, read_probe, samples_of
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte_e2e.cluster import Cluster, running_cluster
 
@@ -65,15 +66,12 @@ class Version:
             "all": used.total() / measured.orders,
         }
 
-    def probe(self, connections: int, duration_s: int) -> dict[str, list[Probed]]:
-        """What the probes count, by role: for longer if too few orders are placed in that time.
-        For a version that runs PROBED."""
+    def probe(self, connections: int, duration_s: int) -> dict[str, list[list[Block]]]:
+        """What the probes count, by role and node. For a version that runs PROBED."""
         with self.turn(connections) as leader:
             for node in self.cluster.nodes.values():
                 read_probe(node)
-            orders = self.load(leader, connections, duration_s).orders
-            if orders < ORDERS_MIN:
-                self.load(leader, connections, duration_s * min(4, ORDERS_MIN // max(orders, 1)))
+            self.load(leader, connections, duration_s)
             found = {name: read_probe(node) for name, node in self.cluster.nodes.items()}
         return {cpu.LEADER: [found.pop(leader)], cpu.FOLLOWERS: list(found.values())}
 
@@ -117,22 +115,21 @@ def measure(
     print_table(f"at {connections}, µs of CPU an order", medians)
     parts, checks = dict[str, dict[str, float]](), dict[str, dict[str, float]]()
     for role, nodes in probed.probe(connections, options.probe_seconds).items():
-        samples = sum((Counter(node.stacks) for node in nodes), Counter[str]())
+        samples = samples_of((block for node in nodes for block in node), is_lacking=False)
         folded = "".join(f"{stack} {count}\n" for stack, count in samples.items())
         (options.out / f"{connections}-{role.split()[-1]}.txt").write_text(folded)
-        saved, whole_us = shares_saved(nodes), medians["this"][role]
+        shares, whole_us = count_both_ways(nodes), medians["this"][role]
         parts[role] = {part: share * whole_us for part, share in stacks.shares_of(samples).items()}
-        checks[f"{role}, sampled"] = {part: parts[role][part] for part in saved}
-        checks[f"{role}, taken out"] = {part: share * whole_us for part, share in saved.items()}
+        checks[role] = {way: share * whole_us for way, share in shares.items()}
     print_table("of which", parts)
-    print_table("both ways", {key: one | {"sum": sum(one.values())} for key, one in checks.items()})
+    print_table("rules, memory and state, both ways", checks)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench.waterfall", description=__doc__)
     parser.add_argument("--connections", type=int, nargs="+", default=[1, 64])
     parser.add_argument("--seconds", type=int, default=4, help="of each turn")
-    parser.add_argument("--probe-seconds", type=int, default=40)
+    parser.add_argument("--probe-seconds", type=int, default=80)
     parser.add_argument("--repeats", type=int, default=3)
     parser.add_argument("--beside", type=Path, help="another checkout, to compare with")
     parser.add_argument("--out", type=Path, default=Path("build/profile"), help="for the stacks")

@@ -1,12 +1,11 @@
 """Counts a node's CPU in two ways: by samples of its stack, and by taking parts out.
 
-The log is cut into blocks, which take turns: one is applied as ever and sampled, each further one
-lacks one more part. So all meet the same machine, however its speed changes. Such a node loses
-orders. SIGUSR1 has it write what was counted since the last time into its data directory.
+Blocks of the log take turns: one is applied as ever, the next without the parts TAKEN_OUT. So both
+meet the same machine, however its speed changes. Such a node loses orders, from the first SIGUSR1
+on. Each has it write what was counted since the last time into its data directory.
 """
 
 import atexit
-import json
 import signal
 import sys
 import time
@@ -18,7 +17,7 @@ from typing import Any, Final
 
 import msgspec
 
-from bench.stacks import MEMORY, RULES, STATE, TAKEN_OUT, fold
+from bench.stacks import fold
 from bitebyte.node.applier import FLUSH_PACKED_ENTRIES_MAX, Applier
 from bitebyte.node.envelope import Envelope
 from bitebyte.node.event_feed import EventFeed
@@ -29,8 +28,8 @@ from bitebyte.repository.packed import CopyRows, PackedEntry
 from bitebyte.repository.state_store import StateStore
 from bitebyte.repository.types import FlushBatch
 
-BLOCK_ENTRIES: Final = FLUSH_PACKED_ENTRIES_MAX
-"""One flush. The bars are opened within the first block, which lacks nothing."""
+BLOCK_S_MIN: Final = 0.9
+"""A block ends with a flush, so that it pays for its own rows. In a rush one comes each second."""
 
 SAMPLE_INTERVAL_S: Final = 0.003
 """Of CPU: a node that waits, be it for a core, is not sampled."""
@@ -38,43 +37,50 @@ SAMPLE_INTERVAL_S: Final = 0.003
 FILE_NAME: Final = "profile.json"
 
 
+class Block(msgspec.Struct, frozen=True):
+    """Entries that were applied in one way."""
+
+    is_lacking: bool
+    entry_us: float
+    """Of the whole process, by the kernel's count."""
+    stacks: dict[str, int]
+
+
 class _Probe:
     def __init__(self) -> None:
-        self.lacking: tuple[str, ...] = ()
+        self.is_lacking = False
         self._stacks = Counter[str]()
-        self._blocks: list[tuple[int, float]] = []
-        """How many parts each lacked, and its µs an entry."""
-        self._began_s: float | None = None
-        self._began_index = 0
+        self._blocks: list[Block] = []
+        self._began: tuple[int, float] | None = None
+        """Index and CPU time."""
+        self._due_s = float("inf")
 
     def sample(self, _: int, frame: FrameType | None) -> None:
-        # Folded in any case, so that sampling costs all blocks the same.
-        self._stacks[fold(frame)] += not self.lacking
+        self._stacks[fold(frame)] += 1
 
     def write(self) -> None:
         path = Path(sys.argv[sys.argv.index("--data-dir") + 1], FILE_NAME)
         draft = path.with_suffix(".new")
-        # First, since a sample may be taken in the middle of this.
-        stacks, blocks = self._stacks, self._blocks
-        self._stacks, self._blocks, self._began_s = Counter(), [], None
-        draft.write_text(json.dumps({"stacks": +stacks, "blocks": blocks}))
+        draft.write_bytes(msgspec.json.encode(self._blocks))
+        self._blocks, self._began, self._due_s = [], None, 0.0
         draft.replace(path)
 
-    def note_applied(self, index: int) -> None:
+    def note_flushed(self, applied_index: int) -> None:
         """The next block may begin."""
-        if index // BLOCK_ENTRIES == self._began_index // BLOCK_ENTRIES:
+        began, used_s = self._began, time.process_time()
+        if time.monotonic() < self._due_s or (began and began[0] == applied_index):
             return
-        now_s = time.process_time()
-        if self._began_s is not None:
-            used_us = (now_s - self._began_s) * 1e6 / (index - self._began_index)
-            self._blocks.append((len(self.lacking), used_us))
-        self._began_s, self._began_index = now_s, index
-        self.lacking = TAKEN_OUT[: index // BLOCK_ENTRIES % (len(TAKEN_OUT) + 1)]
+        stacks, self._stacks = self._stacks, Counter()
+        if began:
+            entry_us = (used_s - began[1]) * 1e6 / (applied_index - began[0])
+            self._blocks.append(Block(self.is_lacking, entry_us, dict(stacks)))
+        self._began, self._due_s = (applied_index, used_s), time.monotonic() + BLOCK_S_MIN
+        self.is_lacking = not self.is_lacking
 
-    def leave_out(self, part: str, owner: type, name: str, instead: Callable[..., Any]) -> None:
-        """While that part is lacking, the method is this."""
+    def leave_out(self, owner: type, name: str, instead: Callable[..., Any]) -> None:
+        """While the parts are lacking, the method is this."""
         method = getattr(owner, name)
-        setattr(owner, name, lambda *a, **k: (instead if part in self.lacking else method)(*a, **k))
+        setattr(owner, name, lambda *a, **k: (instead if self.is_lacking else method)(*a, **k))
 
 
 def _leave_out_rules(probe: _Probe) -> None:
@@ -83,7 +89,7 @@ def _leave_out_rules(probe: _Probe) -> None:
     open_envelope = msgspec.msgpack.Decoder(Envelope).decode
 
     def place_or_repeat(plain: PlainOrders, entries: Iterable[Entry], *more: Any) -> Any:
-        if RULES not in probe.lacking or not placed:
+        if not probe.is_lacking or not placed:
             run = place(plain, entries, *more)
             placed[:] = run[0][:1] if run else placed
             return run
@@ -96,16 +102,16 @@ def _leave_out_rules(probe: _Probe) -> None:
         ], CopyRows(b"", b"")
 
     PlainOrders.place = place_or_repeat
-    probe.leave_out(RULES, PlainOrders, "compute_ahead", lambda *_: None)
+    probe.leave_out(PlainOrders, "compute_ahead", lambda *_: None)
 
 
 def install() -> None:
     """Before the node starts."""
-    probe, pump, write = _Probe(), Applier._pump, StateStore._write
+    probe, flush, write = _Probe(), Applier._flush, StateStore._write
 
-    def pump_in_blocks(applier: Applier) -> None:
-        pump(applier)
-        probe.note_applied(applier.applied_index)
+    async def flush_in_blocks(applier: Applier) -> None:
+        await flush(applier)
+        probe.note_flushed(applier.applied_index)
 
     async def write_position(store: StateStore, batch: FlushBatch) -> bool:
         await write(store, msgspec.structs.replace(batch, applied=()), ())
@@ -115,12 +121,12 @@ def install() -> None:
         probe.write()
         signal.setitimer(signal.ITIMER_PROF, SAMPLE_INTERVAL_S, SAMPLE_INTERVAL_S)
 
-    Applier._pump = pump_in_blocks
+    Applier._flush = flush_in_blocks
     # Orders that are not kept in memory would count as others, which are flushed far sooner.
     Applier._is_flush_due = lambda applier: len(applier._unflushed) >= FLUSH_PACKED_ENTRIES_MAX
-    probe.leave_out(STATE, StateStore, "_copy", write_position)
+    probe.leave_out(StateStore, "_copy", write_position)
     for owner, name in ((IdentityMap, "put_packed"), (EventFeed, "publish")):
-        probe.leave_out(MEMORY, owner, name, lambda *_, **__: None)
+        probe.leave_out(owner, name, lambda *_, **__: None)
     _leave_out_rules(probe)
     signal.signal(signal.SIGPROF, probe.sample)
     signal.signal(signal.SIGUSR1, write_and_sample)
