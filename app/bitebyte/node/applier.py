@@ -11,19 +11,18 @@ import asyncio
 import math
 from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
-from itertools import filterfalse, islice
+from itertools import islice
 from typing import Protocol
 
 import msgspec
 
-from bitebyte.domain.apply import apply, needs
+from bitebyte.domain.apply import apply
 from bitebyte.domain.cluster.membership import Checkpoint
 from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Accepted, Applied, Result
 from bitebyte.domain.kernel.view import NotLoaded
-from bitebyte.domain.people.accounts import Account
 from bitebyte.node.configuration import apply_conf_change
 from bitebyte.node.envelope import open_envelope
 from bitebyte.node.hash_history import HashHistory
@@ -32,6 +31,7 @@ from bitebyte.node.index_waiters import IndexWaiters
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.pace import Pace
 from bitebyte.node.plain_orders import PlainOrders
+from bitebyte.node.read_ahead import rows_to_read
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.types import NodeStopped, PositionedEvents
 from bitebyte.raft.types import ConfState, Entry, EntryKind
@@ -252,13 +252,7 @@ class Applier:
         """What is not in memory of `wanted`, and of what the entries in the queue will need."""
         ahead = map(self._decode, islice(self._queue, ENTRIES_READ_AHEAD_MAX))
         commands = [decoded[3] for decoded in ahead if decoded is not None]
-        if all(key.kind == Account.KIND for key in wanted):
-            # New customers of a busy bar. Asking each order for all its needs costs as much as
-            # placing it; one that lacks more comes here again.
-            keys = wanted.union(Account.at(command.actor_id) for command in commands)
-        else:
-            keys = wanted.union(*(needs(self.rows, command) for command in commands))
-        return frozenset(filterfalse(self.rows.is_loaded, keys))
+        return rows_to_read(self.rows, wanted, commands)
 
     def _pump(self) -> None:
         """Applies from the queue until it is empty or something has to be waited for."""
@@ -484,6 +478,7 @@ class Applier:
         self._meter.metrics.flush_duration.observe(self._meter.now_s() - began_s)
         self._flushed_conf_state = conf_state
         self.rows.end_flush()
+        self.rows.forget_expired_keys(self.log_time_ms)
         self.flushed.advance(batch.applied_index)
         if self._queue:
             self._pump()

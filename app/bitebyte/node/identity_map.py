@@ -120,6 +120,11 @@ class IdentityMap:
         before. One that is not used after all is only looked up in vain."""
         return (lambda _: True) if self._seen_keys is None else self._seen_keys.add
 
+    def forget_expired_keys(self, log_time_ms: int) -> None:
+        """Call now and then, with the time of the newest applied entry."""
+        if self._seen_keys is not None and self._seen_keys.note_log_time(log_time_ms):
+            self.note_news()  # orders that were computed ahead are newer, and add their keys again
+
     async def let_go_of_database(self) -> None:
         """Ends the reading of idempotency keys, which would hold up whoever replaces or closes
         the database."""

@@ -188,7 +188,9 @@ class StateStore:
                 # Afterwards: an order may have moved on since it was packed.
                 await self._write(batch, batch.rows)
         except asyncpg.UniqueViolationError:
-            return False  # The id of an order came twice. By the rules the later one counts.
+            # The id of an order came twice, or a key whose record has expired and is still here. By
+            # the rules the later one counts.
+            return False
         return True
 
     async def _write(self, batch: FlushBatch, rows: Sequence[Entity]) -> None:

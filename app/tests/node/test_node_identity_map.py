@@ -1,7 +1,6 @@
 """The rows in memory always agree with the database plus what is not flushed yet."""
 
 import pytest
-from hypothesis import given
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, precondition, rule
 
@@ -108,19 +107,3 @@ def test_a_key_that_was_never_used_is_known_to_be_new_without_the_database() -> 
     with pytest.raises(NotLoaded):
         rows.get(used[0].key)
     assert rows.get(used[2].key) == used[2]
-
-
-@given(st.sets(st.tuples(st.text(), st.text()), max_size=50))
-def test_a_key_that_was_added_is_never_called_new(keys: set[tuple[str, str]]) -> None:
-    seen_keys = SeenKeys()
-    for key in keys:
-        seen_keys.add(key)
-    assert all(seen_keys.may_hold(key) for key in keys)
-
-
-def test_few_new_keys_are_taken_for_used_ones() -> None:
-    seen_keys = SeenKeys()
-    for n in range(100_000):
-        seen_keys.add(("ada", f"{n}"))
-    wrong = sum(seen_keys.may_hold(("bob", f"{n}")) for n in range(10_000))
-    assert wrong < 10

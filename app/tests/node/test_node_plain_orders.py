@@ -29,6 +29,8 @@ from bitebyte.domain.apply import apply
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.goods.ledger import Alert
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.idempotency import IdempotencyRecord
+from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS
 from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.menu.choices import Choice, ChoiceGroup, Option, ProductChoices
 from bitebyte.domain.menu.prices import PriceRule, PriceRules
@@ -39,7 +41,7 @@ from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.orders.placing import PlaceChosenOrder
 from bitebyte.domain.people.guests import Guest
 from bitebyte.domain.tabs.settings import TabSettings, Terms
-from bitebyte.node import native
+from bitebyte.node import native, seen_keys
 from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.types import NodeStopped
@@ -300,6 +302,7 @@ async def stored_by(dsn: str, log: Log, *, is_compiled: bool) -> dict[str, objec
         await member.flush_now()
         # Only what is in the database can be written again: memory forgets its orders.
         member.applier.rows.by_kind[Order.KIND].clear()
+        member.applier.rows.by_kind[IdempotencyRecord.KIND].clear()
     await member.applier.stop()
     database, connection = await Database.open(dsn), await asyncpg.connect(dsn)
     try:
@@ -319,6 +322,8 @@ async def stored_by(dsn: str, log: Log, *, is_compiled: bool) -> dict[str, objec
 
 RUSH = [order(n, **line(note=f'é "{n}"\\\n')) for n in range(2 * COPY_ENTRIES_MIN)]
 
+DAYS_LATER = order(500, at_ms=AT_MS + 2 * IDEMPOTENCY_DELETE_AFTER_MS)
+
 
 @pytest.mark.parametrize(
     "log",
@@ -327,12 +332,20 @@ RUSH = [order(n, **line(note=f'é "{n}"\\\n')) for n in range(2 * COPY_ENTRIES_M
         [RUSH],
         [[*RUSH[:9], cancellation(5), *RUSH[9:]]],
         [RUSH[:2], [*RUSH[2:], order(500, id=RUSH[1].id)]],
+        [RUSH[:3], [DAYS_LATER], [*RUSH[3:], order(0, id=id_of(77))]],
     ],
-    ids=["a few", "a rush", "one moves on before it is written", "an id comes twice"],
+    ids=[
+        "a few",
+        "a rush",
+        "one moves on before it is written",
+        "an id comes twice",
+        "a key comes again when the filter has forgotten it",
+    ],
 )
 async def test_the_database_holds_the_same_bytes_both_ways(
-    postgres_dsn: str, joiner_dsn: str, log: Log
+    postgres_dsn: str, joiner_dsn: str, log: Log, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(seen_keys, "FILTER_KEYS_MAX", 2)
     compiled = await stored_by(postgres_dsn, log, is_compiled=True)
     assert compiled == await stored_by(joiner_dsn, log, is_compiled=False)
     assert len(compiled["entries"]) == sum(map(len, log))

@@ -1,0 +1,79 @@
+"""However many keys a member has seen, it takes no used one for new, and doubts few new ones."""
+
+from unittest.mock import AsyncMock
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from plain_order_scene import AT_MS, ROWS, Member, id_of, order
+
+from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS
+from bitebyte.node import seen_keys as module
+from bitebyte.node.seen_keys import FILTER_KEYS_MAX, FILTERS_MAX, SeenKeys
+
+KEYS = [("ada", f"{number}") for number in range(30)]
+
+
+@pytest.fixture
+def filters_of_two(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(module, "FILTER_KEYS_MAX", 2)
+
+
+@given(st.sets(st.tuples(st.text(), st.text()), max_size=50))
+def test_a_key_that_was_added_is_never_called_new(keys: set[tuple[str, str]]) -> None:
+    seen_keys = SeenKeys()
+    for key in keys:
+        seen_keys.add(key)
+    assert all(seen_keys.may_hold(key) for key in keys)
+
+
+def test_few_new_keys_are_taken_for_used_ones_after_millions() -> None:
+    seen_keys = SeenKeys()
+    for number in range(2 * FILTER_KEYS_MAX):
+        seen_keys.add(("ada", f"{number}"))
+    assert sum(seen_keys.may_hold(("bob", f"{number}")) for number in range(100_000)) < 500
+
+
+@pytest.mark.usefixtures("filters_of_two")
+def test_full_filters_go_when_their_records_may_and_the_last_takes_all_that_are_too_many() -> None:
+    seen_keys = SeenKeys()
+    assert not any(map(seen_keys.add, KEYS))
+    seen_keys.note_log_time(AT_MS)
+    seen_keys.note_log_time(AT_MS + IDEMPOTENCY_DELETE_AFTER_MS)
+    assert all(map(seen_keys.may_hold, KEYS))
+    assert seen_keys.add(KEYS[0])
+    seen_keys.note_log_time(AT_MS + IDEMPOTENCY_DELETE_AFTER_MS + 1)
+    assert list(filter(seen_keys.may_hold, KEYS)) == [KEYS[0], *KEYS[2 * (FILTERS_MAX - 1) :]]
+
+
+@pytest.mark.anyio
+@pytest.mark.usefixtures("filters_of_two")
+@pytest.mark.parametrize("is_computed_ahead", [False, True])
+async def test_days_later_an_old_key_is_new_and_a_new_one_is_known(is_computed_ahead: bool) -> None:
+    later_ms = AT_MS + 2 * IDEMPOTENCY_DELETE_AFTER_MS
+    late = [order(number, at_ms=later_ms) for number in (3, 4, 5)]
+    again = [order(number, at_ms=later_ms, id=id_of(70 + number)) for number in (0, 3, 4, 5)]
+    member = Member(ROWS, is_compiled=True)
+    member.applier.rows._rows_per_kind_max = {"idempotency": 0}
+    reference = Member(ROWS, is_compiled=False, has_filter=False)
+    for one in (member, reference):
+        await one.apply([order(0), order(1), order(2)])
+        if is_computed_ahead:
+            await one.expect(late)
+        await one.flush_now()
+        await one.apply(late)
+        await one.flush_now()
+        await one.apply(again)
+    assert not member.applier.rows.use_key((order(1).actor_id, order(1).idempotency_key))
+    known, expected = await member.all_that_is_known(), await reference.all_that_is_known()
+    assert (known["entries"], known["stored"]) == (expected["entries"], expected["stored"])
+
+
+@pytest.mark.anyio
+async def test_keys_in_doubt_share_a_read() -> None:
+    member = Member(ROWS, is_compiled=True, has_filter=False)
+    await member.apply([order(0)])
+    member.load = load = AsyncMock(wraps=member.load)
+    await member.apply([order(number) for number in range(1, 21)])
+    await member.applier.stop()
+    assert [len(call.args[0]) for call in load.mock_calls] == [20]
