@@ -14,9 +14,10 @@ import sys
 import tempfile
 import time
 import uuid
+from collections import Counter
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -40,6 +41,9 @@ BETWEEN_LOOKS_S = 0.001
 
 REST_S = 2.0
 
+ROUND_ORDERS = 10
+"""Of a table, one right after the other. The delay is that of the last."""
+
 
 @dataclass(frozen=True)
 class Case:
@@ -51,6 +55,8 @@ class Case:
     cause: Callable[[], object]
     kind: str
     told: int
+    events: int = 1
+    """So many are caused in a row."""
 
 
 class Listeners:
@@ -73,19 +79,22 @@ class Listeners:
                 connected.sendall(f"GET /api/v1{path} HTTP/1.1\r\n{head}\r\n\r\n".encode())
             self.hear("hello", len(some))
 
-    def hear(self, kind: str, count: int) -> list[float]:
-        """When each of `count` listeners had an event of that kind. Raises LoadFailed."""
+    def hear(self, kind: str, count: int, events: int = 1) -> list[float]:
+        """When each of `count` listeners had so many events of that kind. Raises LoadFailed."""
         wanted = f"event: {kind}\n".encode()
         heard: dict[int, float] = {}
+        counts = Counter[int]()
         until_s = time.perf_counter() + TOLD_WITHIN_S
         while len(heard) < count:
             if time.perf_counter() > until_s:
                 raise LoadFailed(f"{len(heard)} of {count} were told of {kind}")
             pause(BETWEEN_LOOKS_S)
             for number, _ in self._poll.poll(0, len(self._sockets)):
-                data = os.read(number, 16_384)
-                if wanted in data:
-                    heard[number] = time.perf_counter()
+                data = os.read(number, 65_536)
+                if found := data.count(wanted):
+                    counts[number] += found
+                    if counts[number] >= events:
+                        heard[number] = time.perf_counter()
                 elif not data or data.startswith((b"HTTP/1.1 4", b"HTTP/1.1 5")):
                     raise LoadFailed(f"a listener was refused or dropped: {data[-300:]!r}")
         return list(heard.values())
@@ -114,10 +123,12 @@ def _cases(client: Client, count: int) -> list[Case]:
         client.expect(201, "POST", f"/bars/{bar.id}/orders", json=body, headers=key)
 
     at_bar = f"/bars/{bar.id}/events"
+    staff = Case("all staff, of an order", at_bar, [owner] * count, order, "order.placed", count)
     return [
         Case("one guest, of an order", "/me/events", [guest, *crowd[1:]], order, "order.placed", 1),
         Case("all guests, of a new menu", at_bar, crowd, change_menu, "menu.published", count),
-        Case("all staff, of an order", at_bar, [owner] * count, order, "order.placed", count),
+        staff,
+        replace(staff, name=f"all staff, of the last of {ROUND_ORDERS}", events=ROUND_ORDERS),
     ]
 
 
@@ -140,6 +151,15 @@ def _cpu_s(pid: int) -> float:
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
+def _cause(case: Case) -> float:
+    """All its events. Returns when the command of the last began."""
+    for _ in range(case.events - 1):
+        case.cause()
+    began_s = time.perf_counter()
+    case.cause()
+    return began_s
+
+
 def _measure(cluster: Cluster, name: str, case: Case, events: int) -> str:
     """A row of the table."""
     pid = cluster.nodes[name].pid
@@ -151,10 +171,10 @@ def _measure(cluster: Cluster, name: str, case: Case, events: int) -> str:
         pause(REST_S)
         resting = (_cpu_s(pid) - cpu_s) / REST_S
         for _ in range(events):
-            began_s = time.perf_counter()
-            caused = beside.submit(case.cause)
-            delays_ms += [1e3 * (at_s - began_s) for at_s in listeners.hear(case.kind, case.told)]
-            caused.result()
+            caused = beside.submit(_cause, case)
+            heard_s = listeners.hear(case.kind, case.told, case.events)
+            began_s = caused.result()
+            delays_ms += [1e3 * (at_s - began_s) for at_s in heard_s]
             pause(BETWEEN_EVENTS_S)
         memory = ours.memory(cluster)[name]
     pause(REST_S)

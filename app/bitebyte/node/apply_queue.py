@@ -9,8 +9,9 @@ from bitebyte.node.pace import Pace
 from bitebyte.raft.types import Entry
 
 APPLY_DELAY_S = 0.004
-"""How long a follower leaves committed entries unapplied while nobody there waits for them. What a
-rush adds counts from the last applying: what the leader has gathered is not held back again."""
+"""How long a follower leaves committed entries unapplied while nobody there waits for them; outside
+a rush only those that come so soon after others. What a rush adds counts from the last applying:
+what the leader has gathered is not held back again."""
 
 APPLY_ENTRIES_MAX = 96
 """So many unapplied entries are applied without that delay: a few milliseconds of work."""
@@ -20,7 +21,8 @@ WRITING_FACTOR: Final = 4
 
 EARLY_SHARE: Final = 0.75
 """After so much of a rush's delay the end of a write is the moment to apply: the leader is busy
-with its answers then, and the delay might end just when it sends more."""
+with its answers then, and the delay might end just when it sends more. Outside a rush any moment
+is."""
 
 
 class ApplyQueue:
@@ -66,7 +68,7 @@ class ApplyQueue:
             self.apply()
 
     def _is_due(self, *, is_writing: bool, has_written: bool) -> bool:
-        if has_written and self._pace.is_rush:
+        if has_written or not self._pace.is_rush:
             waited_s = self._loop.time() - self._applied_s
             if waited_s >= EARLY_SHARE * self._pace.stretch(APPLY_DELAY_S):
                 return True

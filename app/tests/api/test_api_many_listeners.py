@@ -14,7 +14,7 @@ from test_api_events import watch
 
 from bitebyte.api.http import event_stream
 from bitebyte.api.http.event_hub import Frame
-from bitebyte.api.http.event_stream import SEND_AT_ONCE
+from bitebyte.api.http.event_stream import SEND_AT_ONCE, WRITE_BYTES_MAX
 from bitebyte.main import OpenMember
 
 pytestmark = pytest.mark.anyio
@@ -33,9 +33,13 @@ class Screen:
     """A client of the application itself, since sockets take megabytes before they are full."""
 
     def __init__(self) -> None:
-        self.text = ""
+        self.writes = list[str]()
         self.reads = asyncio.Event()
         self.has_left = asyncio.Event()
+
+    @property
+    def text(self) -> str:
+        return "".join(self.writes)
 
     @property
     def orders(self) -> list[str]:
@@ -47,11 +51,11 @@ class Screen:
 
     async def send(self, message: Message) -> None:
         await self.reads.wait()
-        self.text += message.get("body", b"").decode()
+        self.writes.append(message.get("body", b"").decode())
 
     def send_at_once(self, data: bytes) -> bool:
         if self.reads.is_set():
-            self.text += data.decode()
+            self.writes.append(data.decode())
         return self.reads.is_set()
 
     async def receive(self) -> Message:
@@ -180,11 +184,30 @@ async def test_after_a_snapshot_all_are_reset_and_go_on(
         await until(lambda: one.orders == other.orders == placed, "both go on")
 
 
-async def test_what_a_real_socket_does_not_take_waits_in_the_queue_and_comes_in_order(
-    scene: BarScene, base_url: str, monkeypatch: pytest.MonkeyPatch
+@pytest.fixture
+def streams(monkeypatch: pytest.MonkeyPatch) -> list[event_stream._Stream]:
+    """Those that have begun."""
+    begun, join = list[event_stream._Stream](), event_stream._Stream._join
+    monkeypatch.setattr(event_stream._Stream, "_join", lambda one: begun.append(one) or join(one))
+    return begun
+
+
+async def test_what_has_waited_together_shares_a_write_of_bounded_size(
+    member: OpenMember, scene: BarScene, streams: list[event_stream._Stream]
 ) -> None:
-    streams, join = list[event_stream._Stream](), event_stream._Stream._join
-    monkeypatch.setattr(event_stream._Stream, "_join", lambda one: streams.append(one) or join(one))
+    a, b, c = (letter * (WRITE_BYTES_MAX // 2) for letter in "abc")
+    large = "d" * (WRITE_BYTES_MAX + 1)
+    async with board(member, scene) as screen:
+        screen.writes.clear()
+        for text in (a, b, c, large, "e", "f"):
+            streams[0].put(Frame(text.encode()))
+        await until(lambda: "f" in screen.text, "all is sent")
+        assert screen.writes == [a + b, c, large, "ef"]
+
+
+async def test_what_a_real_socket_does_not_take_waits_in_the_queue_and_comes_in_order(
+    scene: BarScene, base_url: str, streams: list[event_stream._Stream]
+) -> None:
     async with Wire.open(base_url) as wire:
         wire.writer.write(f"GET /api/v1/bars/{scene.bar.slug}/events HTTP/1.1\r\n\r\n".encode())
         await wire.reader.readuntil(b"event: hello")

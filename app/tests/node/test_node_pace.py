@@ -82,6 +82,15 @@ def test_in_a_rush_a_follower_holds_back_only_what_comes_soon_after_it_has_appli
     assert follower.delays_ms == [4, 30, 4]
 
 
+def test_at_a_quiet_bar_a_follower_applies_at_once_unless_it_has_just_done_so(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    follower = Follower(monkeypatch)
+    follower.now_s += 60
+    assert (follower.turn(committed=1), follower.turn(committed=1)) == (1, 1)
+    assert follower.delays_ms == [4]
+
+
 def test_a_follower_acknowledges_a_write_before_it_applies_unless_far_behind(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:

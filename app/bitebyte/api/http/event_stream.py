@@ -7,10 +7,9 @@ look again whether each viewer still may see all this, and drop a client that do
 import asyncio
 import contextlib
 import time
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Awaitable, Callable, Coroutine
 from functools import lru_cache, partial
-from itertools import groupby
 from typing import Any, Final
 
 import msgspec
@@ -45,6 +44,9 @@ without a length, if that takes no waiting. Waking a stream's task costs as much
 SERVED_AT_ONCE_MAX: Final = 200
 """Streams in one turn of the loop, some milliseconds: while thousands are told, orders and peers
 have their turns in between."""
+
+WRITE_BYTES_MAX: Final = 16 * 1024
+"""Of frames that share a write, which costs the same for one as for ten: a record of TLS."""
 
 SEND_TIMEOUT_S: Final = 20.0
 """A client that takes nothing for so long is gone."""
@@ -118,6 +120,24 @@ def _hint_frame(kind: str, index: int, position: int) -> Frame:
     return Frame(encode_event(kind, index, {}, position=position))
 
 
+class Write(msgspec.Struct, frozen=True, eq=False):
+    """Frames that are sent together, and their bytes."""
+
+    frames: list[Frame]
+    data: bytes
+
+
+def _first_write(queue: list[Frame]) -> Write:
+    count = size_bytes = 0
+    for frame in queue:
+        size_bytes += len(frame.data)
+        if count and size_bytes > WRITE_BYTES_MAX:
+            break
+        count += 1
+    frames = queue[:count]
+    return Write(frames, b"".join([frame.data for frame in frames]))
+
+
 class OpenStreams:
     """How many streams this node serves; bounded, and all of them can be ended."""
 
@@ -128,7 +148,8 @@ class OpenStreams:
         self._is_closed = False
         self._round: _Round | None = None
         self._waiting = deque[Callable[[], None]]()
-        self._sent = list[Frame]()
+        self._sent = list[Write]()
+        self._last_write = Write([], b"")
         self.hub = EventHub()
         self.hint_frame = lru_cache(maxsize=HINTS_CACHED_MAX)(_hint_frame)
 
@@ -158,21 +179,27 @@ class OpenStreams:
         for work in some:
             work()
 
-    def note_sent(self, frame: Frame, events: Events) -> None:
+    def next_write(self, queue: list[Frame]) -> Write:
+        """The first frame, with those after it that fit. Streams that are served one after the
+        other mostly have the same, and share it."""
+        if queue != self._last_write.frames:
+            self._last_write = _first_write(queue)
+        return self._last_write
+
+    def note_sent(self, write: Write, events: Events) -> None:
         """A viewer was sent what just happened. Metrics and traces hear of it in the next turn of
         the loop, once for all who were sent the same."""
         if not self._sent:
             asyncio.get_running_loop().call_soon(self._count_sent, events)
-        self._sent.append(frame)
+        self._sent.append(write)
 
     def _count_sent(self, events: Events) -> None:
         sent, self._sent = self._sent, []
         now_s = time.perf_counter()
-        for frame, same in groupby(sent):
-            count = len(list(same))
-            events.note_sent(frame.index, count)
-            if frame.applied_s:
-                for kind in frame.kinds:
+        for write, count in Counter(sent).items():
+            for frame in write.frames:
+                events.note_sent(frame.index, count)
+                for kind in frame.kinds if frame.applied_s else ():
                     self._deliveries.at(kind).observe(now_s - frame.applied_s, count)
 
     def admit(self) -> None:
@@ -356,7 +383,8 @@ class _Stream:
             self._has_overflowed = True
         else:
             self._queue.append(frame)
-            self._wake()
+            if not self._is_waiting_its_turn:
+                self._wake()
 
     def note_hint(self, kind: str) -> None:
         if kind not in self._hints_due:
@@ -404,9 +432,13 @@ class _Stream:
         if woken is None or woken.done():
             return
         is_plain = self._error is None and not self._is_in_doubt
-        while is_plain and queue and self._send_at_once and self._send_at_once(queue[0].data):
+        while is_plain and queue and self._send_at_once:
+            write = self._streams.next_write(queue)
+            if not self._send_at_once(write.data):
+                break
+            del queue[: len(write.frames)]
             self._silent_rounds = 0
-            self._streams.note_sent(queue.pop(0), self._events)
+            self._streams.note_sent(write, self._events)
         if queue or not is_plain or self._has_overflowed:
             self._woken = None
             woken.set_result(None)
@@ -420,11 +452,12 @@ class _Stream:
                 if not await self._viewer.is_allowed():
                     return
             elif self._queue:
-                frame = self._queue.pop(0)
+                write = self._streams.next_write(self._queue)
+                del self._queue[: len(write.frames)]
                 self._is_sending, self._silent_rounds = True, 0
-                await send({"type": "http.response.body", "body": frame.data, "more_body": True})
+                await send({"type": "http.response.body", "body": write.data, "more_body": True})
                 self._is_sending = False
-                self._streams.note_sent(frame, self._events)
+                self._streams.note_sent(write, self._events)
             elif self._has_overflowed:
                 return
             else:
