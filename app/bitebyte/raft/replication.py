@@ -35,23 +35,23 @@ def replicate(core: Core, peer: Progress) -> None:
             return
         send_append(core, peer, log.slice(peer.next_index, bytes_max))
     if is_commit_untold(core, peer) and (
-        core.is_notice_due
-        or not core.config.defers_commit_notices
-        or peer.commit_sent < peer.prompt_through
+        core.is_notice_due or not core.config.defers_commit_notices or _is_awaited(peer)
     ):
         send_append(core, peer, (), is_notice=True)
 
 
 def choose_prompt(core: Core) -> frozenset[int]:
     """The members to send entries to at once: a quorum with this one, those first that have
-    acknowledged most; between equals those that were chosen before, so that the choice rests.
+    acknowledged most; between equals those at which somebody waits, which get them at once anyway,
+    then those that were chosen before, so that the choice rests.
 
     A chosen one that stalls loses its place at the next notice: the others are sent everything
     then, and acknowledge more than it does.
     """
     chosen = [core.id]
     for peer in sorted(
-        core.peers, key=lambda peer: (-peer.match_index, peer.id not in core.prompt_ids)
+        core.peers,
+        key=lambda peer: (-peer.match_index, not _is_awaited(peer), peer.id not in core.prompt_ids),
     ):
         if core.quorum.is_reached_by(chosen):
             break
@@ -161,13 +161,18 @@ def handle_fetched(core: Core, answer: StorageFetchResp) -> None:
         send_append(core, peer, answer.entries)
 
 
+def _is_awaited(peer: Progress) -> bool:
+    """Whether somebody there waits for entries, or for their commitment, that it was not sent."""
+    return min(peer.commit_sent, peer.next_index - 1) < peer.prompt_through
+
+
 def _may_wait(core: Core, peer: Progress) -> bool:
     """Whether the peer's entries may wait for the next notice: too few to be worth a message."""
     return (
         is_spare(core, peer)
         and not core.is_notice_due
         and not core.is_transferring
-        and peer.prompt_through < peer.next_index
+        and not _is_awaited(peer)
         and core.log.last_index - peer.next_index < SPARE_ENTRIES_MAX
     )
 

@@ -1,9 +1,20 @@
 """Entries go at once to a quorum only, and a little later, together, to the others."""
 
+import pytest
 from prompt_member import PromptMember, elected_leader, only
 
 from bitebyte.raft import Role
-from bitebyte.raft.messages import MsgApp, MsgAppResp, MsgProp, MsgVote, MsgVoteResp, PeerMessage
+from bitebyte.raft.messages import (
+    MsgApp,
+    MsgAppResp,
+    MsgHeartbeat,
+    MsgHeartbeatResp,
+    MsgProp,
+    MsgReadIndex,
+    MsgVote,
+    MsgVoteResp,
+    PeerMessage,
+)
 from bitebyte.raft.replication import SPARE_ENTRIES_MAX
 
 
@@ -54,6 +65,36 @@ def test_a_member_at_which_somebody_waits_gets_its_entry_at_once() -> None:
     member = leader_with_spare()
     sent = member.step(MsgProp(to=1, sender=3, term=1, proposals=(b"forwarded",)))
     assert entries_to(3, sent) == [2]
+
+
+@pytest.mark.parametrize(("origin", "first"), [(2, 2), (3, 2), (3, 3)])
+def test_who_forwarded_hears_of_the_commitment_at_once(origin: int, first: int) -> None:
+    member = leader_with_spare()
+    member.step(MsgProp(to=1, sender=origin, term=1, proposals=(b"forwarded",)))
+    sent = member.step(accept(first, 2))
+    assert [(one.to, one.commit) for one in sent] == [(origin, 2)]
+    assert entries_to(3, member.propose(b"own")) == []
+
+
+def test_a_spare_member_that_has_the_entries_hears_at_once_what_a_read_there_waits_for() -> None:
+    member = leader_with_spare()
+    member.propose(b"a")
+    member.node.tell_followers()
+    member.work()
+    member.step(accept(2, 2))
+    asked = member.step(MsgReadIndex(to=1, sender=3, term=1, request_id=7))
+    (heartbeat,) = only(asked, MsgHeartbeat, to=2)
+    sent = member.step(MsgHeartbeatResp(to=1, sender=2, term=1, read_seq=heartbeat.read_seq))
+    assert [notice.commit for notice in only(sent, MsgApp, to=3)] == [2]
+
+
+def test_between_equals_the_quorum_has_the_member_at_which_somebody_waits() -> None:
+    member = leader_with_spare()
+    forwarded = MsgProp(to=1, sender=3, term=1, proposals=(b"forwarded",))
+    member.step(forwarded)
+    member.node.tell_followers()
+    member.work()
+    assert [one.to for one in member.step(forwarded)] == [3]
 
 
 def test_a_quorum_member_that_stalls_loses_its_place() -> None:
