@@ -22,6 +22,9 @@ async def test_a_bartender_who_listens_costs_no_read_for_an_order_at_another_bar
     other = await open_bar(await sign_up(http, "merchant"))
     for bar in (other, own):
         await order(scene.customer, bar.slug, bar.martini)
+    # Rows of the scene leave memory with this flush. An order that is computed ahead just then is
+    # computed again, and its key looked up.
+    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=20)
     state = member.database.state
     async with watch(bartender, "/me/events") as stream:
         await stream.next()
