@@ -4,7 +4,7 @@ An event's position is the log index of the entry that caused it, on every node 
 stream that broke on one node goes on from another without gap or repeat.
 """
 
-from collections.abc import AsyncIterator, Iterable
+from collections.abc import AsyncIterator, Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any, Final, Literal
 
@@ -52,9 +52,13 @@ class Audience(msgspec.Struct, frozen=True, gc=False):
     id: str
 
 
-def audiences_of(events: Iterable[Event]) -> set[Audience]:
+Notified = Mapping[str, tuple[str, ...]]
+"""The accounts that work there, for each bar that has a notification among some events."""
+
+
+def audiences_of(events: Iterable[Event], notified: Notified) -> set[Audience]:
     """Nobody else sees any of these."""
-    audiences = set[Audience]()
+    audiences = {Audience("owner", one) for staff in notified.values() for one in staff}
     for event in events:
         audiences.add(Audience("staff", event.bar_id))
         audiences.add(Audience("guest", event.bar_id))
@@ -62,12 +66,18 @@ def audiences_of(events: Iterable[Event]) -> set[Audience]:
     return audiences
 
 
-def seen_by(audience: Audience, event: Event) -> SeenEvent | None:
-    """Whoever works at a bar sees all that happens there, and everybody what is their own."""
+def seen_by(audience: Audience, event: Event, notified: Notified) -> SeenEvent | None:
+    """Whoever works at a bar sees all that happens there, and everybody what is their own, with
+    the notifications of the bars where they work."""
     if audience.viewer == "guest":
         return _seen_by_guest(event, audience.id)
     concerned = event.bar_id if audience.viewer == "staff" else event.account_id
-    return SeenEvent(event.kind, event.payload) if concerned == audience.id else None
+    if concerned == audience.id:
+        return SeenEvent(event.kind, event.payload)
+    is_notice = audience.viewer == "owner" and event.kind == NOTIFICATION
+    if is_notice and audience.id in notified.get(event.bar_id, ()):
+        return SeenEvent(event.kind, {"bar_id": event.bar_id, **event.payload})
+    return None
 
 
 def _seen_by_guest(event: Event, bar_id: str) -> SeenEvent | None:
@@ -123,7 +133,7 @@ class Events:
 
     async def is_staff(self, caller: Caller | None, bar_id: str) -> bool:
         """Whether the caller works at that bar, as of now anywhere."""
-        if caller is None or not await self.is_merchant(caller):
+        if caller is None or not await self._is_merchant(caller):
             return False
         return await self._bars.is_staff(caller, bar_id, ReadIntent())
 
@@ -135,33 +145,17 @@ class Events:
         is_merchant = isinstance(account, Account) and account.role == Role.MERCHANT
         return is_merchant and isinstance(member, BarMember) and bool(member.role)
 
-    async def is_merchant(self, caller: Caller) -> bool:
+    async def _is_merchant(self, caller: Caller) -> bool:
         """Only merchants work at bars."""
         account = await self._backend.row(Account, (caller.account_id,), ReadIntent())
         return account is not None and account.role == Role.MERCHANT
 
-    def workplaces(self, merchant: Caller) -> "Workplaces":
-        """What a merchant sees beside their own events."""
-        return Workplaces(self._backend, merchant.account_id)
-
-
-class Workplaces:
-    """The notifications of the bars where one account works."""
-
-    def __init__(self, backend: Backend, account_id: str) -> None:
-        self._backend = backend
-        self._account_id = account_id
-
-    async def seen(self, event: Event) -> SeenEvent | None:
-        """The event, if it is one of them."""
-        if event.kind == NOTIFICATION and await self._works_at(event.bar_id):
-            return SeenEvent(event.kind, {"bar_id": event.bar_id, **event.payload})
-        return None
-
-    async def _works_at(self, bar_id: str) -> bool:
-        # Rows are at least as new as the event, so nobody needs to be asked. Every merchant who
-        # listens comes here for every bar: its staff is one row for all of them.
-        staff = await self._backend.gathered.row(Staff.at(bar_id))
-        return isinstance(staff, Staff) and (
-            self._account_id in staff.owner_ids or self._account_id in staff.bartender_ids
-        )
+    async def notified_by(self, events: Iterable[Event]) -> Notified:
+        """Waits only for the staff of a bar that is not in memory. Raises DatabaseUnavailable."""
+        # Rows are at least as new as the event, so no other node needs to be asked.
+        keys = [Staff.at(one.bar_id) for one in events if one.kind == NOTIFICATION and one.bar_id]
+        return {
+            staff.bar_id: staff.owner_ids + staff.bartender_ids
+            for staff in (await self._backend.node.rows(keys)).values()
+            if isinstance(staff, Staff)
+        }

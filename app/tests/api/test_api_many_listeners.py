@@ -6,7 +6,7 @@ import re
 from collections.abc import AsyncGenerator
 
 import pytest
-from api_scene import BarScene, Http, hire, open_bar, order, receive
+from api_scene import BarScene, Http, hire, open_bar, order, receive, sign_up
 from api_wire import Wire
 from member_waiting import until
 from starlette.types import Message
@@ -16,6 +16,7 @@ from bitebyte.api.http import event_stream
 from bitebyte.api.http.event_hub import Frame
 from bitebyte.api.http.event_stream import SEND_AT_ONCE, WRITE_BYTES_MAX
 from bitebyte.main import OpenMember
+from bitebyte.service.events import Events, Notified
 
 pytestmark = pytest.mark.anyio
 
@@ -170,6 +171,50 @@ async def test_who_is_dismissed_stops_seeing_what_the_others_go_on_to_see(scene:
         await theirs.ends()
         await order(scene.customer, bar.slug, bar.martini)
         await owners.until("order.placed")
+
+
+async def test_an_own_stream_has_a_bars_notifications_from_hiring_to_dismissal(
+    scene: BarScene, http: Http
+) -> None:
+    bar, friend = await open_bar(scene.merchant), await sign_up(http, "customer")
+    async with watch(friend, "/me/events") as stream:
+        await order(scene.customer, bar.slug, bar.martini)
+        await hire(scene.merchant, bar.slug, friend)
+        joined = (await stream.until("notification.created"))[-1]
+        placed = await order(scene.customer, bar.slug, bar.martini)
+        told = (await stream.until("notification.created"))[-1]
+        assert (joined.data["about"], told.data["order_id"]) == ("staff.joined", placed["id"])
+        async with watch(friend, "/me/events", after=str(joined.data["index"])) as resumed:
+            assert await resumed.next() == told
+        await scene.merchant.send("DELETE", f"/bars/{bar.slug}/staff/{friend.account['id']}")
+        await order(scene.customer, bar.slug, bar.martini)
+        own = await order(friend, bar.slug, bar.martini)
+        *since, last = await stream.until("order.placed")
+    assert last.data["order_id"] == own["id"]
+    assert "notification.created" not in [one.kind for one in since]
+
+
+async def test_who_joins_while_the_staff_of_a_bar_is_read_misses_nothing(
+    member: OpenMember, scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    notified_by, is_read, asked = Events.notified_by, asyncio.Event(), []
+
+    async def slowly(*arguments: object) -> Notified:
+        asked.append(arguments)
+        await is_read.wait()
+        return await notified_by(*arguments)
+
+    monkeypatch.setattr(Events, "notified_by", slowly)
+    async with board(member, scene) as first, watch(scene.merchant, "/me/events") as own:
+        await own.next()
+        placed = await ordered(scene, 1)
+        async with board(member, scene, first.position) as late, board(member, scene) as new:
+            is_read.set()
+            placed += await ordered(scene, 1)
+            await until(lambda: first.orders == late.orders == placed, "both are told")
+            await until(lambda: new.orders == placed[1:], "the new one is told")
+        assert [(await own.next()).data["order_id"] for _ in placed] == placed
+    assert len(asked) == len(placed), "once for all streams"
 
 
 async def test_after_a_snapshot_all_are_reset_and_go_on(

@@ -15,7 +15,15 @@ import msgspec
 
 from bitebyte.node.types import NodeError, PositionedEvents
 from bitebyte.repository.errors import DatabaseUnavailable
-from bitebyte.service.events import HINTS, Audience, Events, SeenEvent, audiences_of, seen_by
+from bitebyte.service.events import (
+    HINTS,
+    Audience,
+    Events,
+    Notified,
+    SeenEvent,
+    audiences_of,
+    seen_by,
+)
 
 
 class Frame(msgspec.Struct, frozen=True, gc=False):
@@ -136,7 +144,7 @@ class EventHub:
         try:
             with contextlib.suppress(NodeError, DatabaseUnavailable):
                 async for entry in events.follow(self.position):
-                    self._tell(entry)
+                    self._tell(entry, await events.notified_by(entry.events))
         finally:
             # Each meets by itself what ended the reader, a snapshot say, and tells its client.
             if self._reader is asyncio.current_task():
@@ -145,11 +153,11 @@ class EventHub:
                     for listener in group.listeners:
                         listener.go_alone()
 
-    def _tell(self, entry: PositionedEvents) -> None:
-        for audience in audiences_of(entry.events):
+    def _tell(self, entry: PositionedEvents, notified: Notified) -> None:
+        for audience in audiences_of(entry.events, notified):
             group = self._groups.get(audience)
             if group is not None:
-                group.tell(entry, (seen_by(audience, event) for event in entry.events))
+                group.tell(entry, (seen_by(audience, event, notified) for event in entry.events))
         self.position = entry.index
 
 

@@ -19,9 +19,8 @@ from starlette.types import Receive, Scope, Send
 
 from bitebyte.api.http.event_hub import EventHub, Frame, Group, encode_event
 from bitebyte.api.http.request_meter import IS_STREAM
-from bitebyte.domain.kernel.results import Event
 from bitebyte.node.types import EventsExpired, NodeError
-from bitebyte.service.events import Audience, Events, SeenEvent, Workplaces, seen_by
+from bitebyte.service.events import Audience, Events, seen_by
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.services import Services
@@ -71,16 +70,6 @@ class Viewer(msgspec.Struct, frozen=True):
     services: Services
     audience: Audience
     caller: Caller | None
-    workplaces: Workplaces | None = None
-    """Of a merchant's own stream. They may have to be read from the database, for which the hub
-    must not wait: such a stream reads alone."""
-
-    async def seen(self, event: Event) -> SeenEvent | None:
-        """The event, as far as this viewer may see it."""
-        seen = seen_by(self.audience, event)
-        if seen is None and self.workplaces is not None:
-            return await self.workplaces.seen(event)
-        return seen
 
     async def is_allowed(self) -> bool:
         """Whether the right lasts. Raises Denied if the session is over, NodeError if nobody can
@@ -349,7 +338,9 @@ class _Stream:
         while True:
             try:
                 async for entry in self._events.follow(self.position):
-                    self._group.tell(entry, [await self._viewer.seen(one) for one in entry.events])
+                    notified = await self._events.notified_by(entry.events)
+                    seen = (seen_by(self._viewer.audience, one, notified) for one in entry.events)
+                    self._group.tell(entry, seen)
                     self.position = entry.index
                     if self._has_overflowed or self._join():
                         return
@@ -357,11 +348,10 @@ class _Stream:
                 self._go_on_from_now("reset", {})
 
     def _join(self) -> bool:
-        if self._viewer.workplaces is None:
-            group = self._streams.hub.join(self._events, self._viewer.audience, self)
-            if group is not None:
-                self._move_to(group)
-                self._has_joined = True
+        group = self._streams.hub.join(self._events, self._viewer.audience, self)
+        if group is not None:
+            self._move_to(group)
+            self._has_joined = True
         return self._has_joined
 
     def _move_to(self, group: Group) -> None:

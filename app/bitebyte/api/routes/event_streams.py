@@ -80,9 +80,7 @@ async def stream_my_events(
     """Your own orders as they move, and the notifications of the bars where you work."""
     services = state.services
     after_index = _position(last_event_id, last_event_id_query)
-    is_merchant = await services.events.is_merchant(caller)
-    workplaces = services.events.workplaces(caller) if is_merchant else None
-    viewer = Viewer(services, Audience("owner", caller.account_id), caller, workplaces)
+    viewer = Viewer(services, Audience("owner", caller.account_id), caller)
     return EventStream(viewer, streams=state.streams, after_index=after_index)
 
 
