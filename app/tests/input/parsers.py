@@ -49,7 +49,7 @@ from bitebyte.node.envelope import UnknownEntry, is_garbled, open_envelope, open
 from bitebyte.raft import confchange
 from bitebyte.raft.messages import MsgApp, MsgProp
 from bitebyte.raft.types import ConfState, Entry
-from bitebyte.repository import applied_entries, snapshot_format
+from bitebyte.repository import applied_entries, log_rows, snapshot_format
 from bitebyte.repository.cursors import NameCursor, decode_cursor, encode_cursor
 from bitebyte.repository.errors import DamagedDatabase, InvalidCursor, SnapshotDamaged
 from bitebyte.service.kernel import sealing_keys
@@ -281,6 +281,15 @@ PARSERS: Final[dict[str, Parser]] = {
     "run_of_entries": Parser(
         lambda data: applied_entries.kept_in(40, bytes(32), None, data),
         ((Path(__file__).parents[1] / "repository" / "run-of-40.lz4").read_bytes(),),
+        (DamagedDatabase,),
+    ),
+    "run_of_the_log": Parser(
+        lambda data: list(
+            log_rows.entries_in(
+                [{"index": 40, "term": 1, "kind": 0, "data": data, "run_length": 40}]
+            )
+        ),
+        ((Path(__file__).parents[1] / "repository" / "log-run-of-40.lz4").read_bytes(),),
         (DamagedDatabase,),
     ),
     "snapshot_piece": Parser(
