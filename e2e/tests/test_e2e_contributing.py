@@ -15,6 +15,7 @@ CONTRIBUTING = REPOSITORY / "CONTRIBUTING.md"
 DOCS = REPOSITORY / "docs"
 BENCHMARKS = (
     "PYTHONPATH=e2e .venv/bin/python -m bench.waterfall --beside ../earlier",
+    "PYTHONPATH=e2e .venv/bin/python -m bench.any_node",
     "PYTHONPATH=e2e .venv/bin/python -m bench.reads --seconds 2",
     "PYTHONPATH=e2e .venv/bin/python -m bench.listeners --events 10",
     "PYTHONPATH=e2e .venv/bin/python -m bench.overload",
