@@ -91,3 +91,6 @@ class ExactSeenKeys(SeenKeys):
 
     def may_hold(self, parts: tuple[str, ...]) -> bool:
         return self._is_full or parts in self._keys
+
+    def note_log_time(self, log_time_ms: int) -> bool:
+        return False  # no run has keys enough to forget any
