@@ -27,6 +27,14 @@ def test_a_key_that_was_added_is_never_called_new(keys: set[tuple[str, str]]) ->
     assert all(seen_keys.may_hold(key) for key in keys)
 
 
+def test_few_new_keys_are_taken_for_used_ones() -> None:
+    seen_keys = SeenKeys()
+    for n in range(100_000):
+        seen_keys.add(("ada", f"{n}"))
+    wrong = sum(seen_keys.may_hold(("bob", f"{n}")) for n in range(10_000))
+    assert wrong < 10
+
+
 def test_few_new_keys_are_taken_for_used_ones_after_millions() -> None:
     seen_keys = SeenKeys()
     for number in range(2 * FILTER_KEYS_MAX):
