@@ -373,8 +373,7 @@ class _Stream:
             self._has_overflowed = True
         else:
             self._queue.append(frame)
-            if not self._is_waiting_its_turn:
-                self._wake()
+            self._wake()
 
     def note_hint(self, kind: str) -> None:
         if kind not in self._hints_due:
