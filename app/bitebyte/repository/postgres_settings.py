@@ -42,8 +42,8 @@ _SETTINGS: Final[Mapping[str, str]] = {
     "autovacuum_worker_slots": "2",
     "autovacuum_max_workers": "2",
     "autovacuum_vacuum_cost_delay": "2ms",
-    # Rows of the log, of events and of answers are deleted soon, and orders are changed: those
-    # bring a visit anyway. One for being new has read and written them all once more.
+    # A visit for new rows reads and writes them all once more. Tables whose rows are soon changed
+    # or deleted get none (migration 35).
     "autovacuum_vacuum_insert_threshold": "1000000",
     # Each visit samples 300 times so many rows of a table that has grown. At the default of 100
     # that was a fifth of a busy server's work, for queries that all go by an index.
