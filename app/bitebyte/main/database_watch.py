@@ -25,7 +25,7 @@ LOOKS_PER_COUNT: Final = 12
 """What has to look at every row is asked once a minute at most."""
 
 ROWS_PER_LOOK: Final = 10_000
-"""Open orders or ingredients that take 20 milliseconds to read. For each so many, one look leaves
+"""Orders or ingredients that take 20 milliseconds to read. For each so many, one look leaves
 them out: so they cost less than a two-hundredth of a core, up to a million."""
 
 COUNTED_ROWS_PER_LOOK: Final = 25_000
@@ -156,11 +156,11 @@ class _Watch:
 
     async def _read_orders(self) -> int:
         orders, found = self._metrics.orders, await self._statistics.look_at_orders(OPEN_STATUSES)
-        for status in OPEN_STATUSES:
-            one = found.get(status)
-            orders.open_orders.set(one.count if one else 0, status)
+        for status, one in found.open_by_status.items():
+            orders.open_orders.set(one.count, status)
             orders.oldest_order_age.set(_age_s(one), status)
-        return sum(one.count for one in found.values()) // ROWS_PER_LOOK
+        orders.stored_orders.set(found.stored)
+        return found.bar_count * len(OPEN_STATUSES) // ROWS_PER_LOOK
 
     async def _read_stock(self) -> int:
         found = await self._statistics.look_at_stock(ingredients_max=INGREDIENTS_MAX)
@@ -187,10 +187,9 @@ class _Watch:
         return levels.all_of_them // ROWS_PER_LOOK
 
     async def _count(self) -> int:
-        counts = await self._statistics.count()
-        self._metrics.orders.stored_orders.set(counts.orders)
-        self._metrics.requests.sessions.set(counts.sessions)
-        return max(LOOKS_PER_COUNT - 1, (counts.orders + counts.sessions) // COUNTED_ROWS_PER_LOOK)
+        sessions = await self._statistics.count_sessions()
+        self._metrics.requests.sessions.set(sessions.live)
+        return max(LOOKS_PER_COUNT - 1, sessions.stored // COUNTED_ROWS_PER_LOOK)
 
 
 def _age_s(oldest: Open | None) -> float:

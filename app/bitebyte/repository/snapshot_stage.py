@@ -1,8 +1,8 @@
 """A snapshot coming in: its rows wait in tables of their own until they become the state.
 
-Each staged table has the columns, checks and indexes of the real one, so that taking its place
-is a matter of names. It is created, filled and indexed in one transaction: rows that are older
-than their table need no WAL where the server's `wal_level` is minimal, and arrive frozen, so
+Each staged table has the columns, checks, indexes and triggers of the real one, so that taking its
+place is a matter of names. It is created, filled and indexed in one transaction: rows that are
+older than their table need no WAL where the server's `wal_level` is minimal, and arrive frozen, so
 that nobody has to visit them again.
 """
 
@@ -32,6 +32,11 @@ _PIECES_WAITING_MAX: Final = 2
 """Pieces taken from the sender before the server took them from us."""
 
 _TABLES: Final = {table.name: table for table in TABLES.values()}
+_ORDER_COUNTS: Final = "order_counts"
+
+STAGED_TABLE_NAMES: Final = (*_TABLES, _ORDER_COUNTS)
+"""What a finished stage has."""
+
 _STORAGE_OPTIONS: Final = """
 SELECT coalesce('WITH (' || array_to_string(reloptions, ', ') || ')', '')
 FROM pg_class WHERE oid = $1::text::regclass
@@ -43,6 +48,14 @@ _INDEXES: Final = """
 SELECT pg_get_indexdef(indexrelid, 0, true), conname, pg_get_constraintdef(pg_constraint.oid)
 FROM pg_index LEFT JOIN pg_constraint ON conindid = indexrelid AND conrelid = indrelid
 WHERE indrelid = $1::text::regclass ORDER BY indexrelid
+"""
+_TRIGGERS: Final = """
+SELECT pg_get_triggerdef(oid, true) FROM pg_trigger
+WHERE tgrelid = $1::text::regclass AND NOT tgisinternal
+"""
+_COUNT_ORDERS: Final = f"""
+INSERT INTO {STAGING_SCHEMA}.{_ORDER_COUNTS}
+SELECT status, count(*) FROM {STAGING_SCHEMA}.orders GROUP BY status
 """
 _LEFT_OVER: Final = "SELECT tablename FROM pg_tables WHERE schemaname = $1 ORDER BY tablename"
 
@@ -118,7 +131,7 @@ class PostgresSnapshotStage:
                 self._staged.append(filling.table.name)
                 self._filling = None
             case PieceKind.END, None:
-                await self._stage_tables_of_later_versions()
+                await self._stage_other_tables()
                 self._has_end = True
             case _:
                 raise SnapshotDamaged(f"a piece of kind {piece.kind.name} is out of place")
@@ -136,14 +149,16 @@ class PostgresSnapshotStage:
         with reaching_the_database():
             return await _TableFilling.start(self._connection, table, list(start.columns))
 
-    async def _stage_tables_of_later_versions(self) -> None:
-        """Makes the tables that did not come, empty: during an upgrade the sender may run a version
-        without them. None can be lost on the way, because pieces are numbered and hashed."""
+    async def _stage_other_tables(self) -> None:
+        """Makes the tables that did not come: the counts of orders, and empty ones for those that
+        the sender's version does not have. None can be lost on the way, because pieces are numbered
+        and hashed."""
         with reaching_the_database():
-            for name in _TABLES.keys() - self._staged:
+            for name in set(STAGED_TABLE_NAMES).difference(self._staged):
                 async with self._connection.transaction():
                     await _create_staged_table(self._connection, name)
-                    await _build_staged_indexes(self._connection, name)
+                    await _complete_staged_table(self._connection, name)
+            await self._connection.execute(_COUNT_ORDERS)
 
 
 class _TableFilling:
@@ -192,7 +207,7 @@ class _TableFilling:
             raise SnapshotDamaged(f"{self.table.name} has {rows} rows, but {status[5:]} arrived")
         with reaching_the_database():
             try:
-                await _build_staged_indexes(self._connection, self.table.name)
+                await _complete_staged_table(self._connection, self.table.name)
                 await self._connection.execute(f"ANALYZE {STAGING_SCHEMA}.{self.table.name}")
                 await self._connection.execute("COMMIT")
             except asyncpg.IntegrityConstraintViolationError as error:
@@ -226,8 +241,9 @@ async def _create_staged_table(connection: asyncpg.Connection, name: str) -> Non
     await connection.execute(_CREATE.format(schema=STAGING_SCHEMA, table=name, options=options))
 
 
-async def _build_staged_indexes(connection: asyncpg.Connection, name: str) -> None:
-    """Those of the real table, under the same names: names belong to a schema."""
+async def _complete_staged_table(connection: asyncpg.Connection, name: str) -> None:
+    """Gives it the indexes and triggers of the real table, under the same names: names belong to a
+    schema. No row may come afterwards, for triggers write to real tables."""
     target = f"{STAGING_SCHEMA}.{name}"
     for index, constraint, constraint_body in await connection.fetch(_INDEXES, name):
         if constraint is not None:
@@ -236,6 +252,8 @@ async def _build_staged_indexes(connection: asyncpg.Connection, name: str) -> No
             assert index.count(f" ON {name} USING ") == 1, "made by our own migrations"
             statement = index.replace(f" ON {name} USING ", f" ON {target} USING ")
         await connection.execute(statement)
+    for (trigger,) in await connection.fetch(_TRIGGERS, name):
+        await connection.execute(trigger.replace(f" ON {name} ", f" ON {target} ", 1))
 
 
 async def drop_staged_tables(connection: asyncpg.Connection) -> None:

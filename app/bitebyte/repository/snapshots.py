@@ -13,20 +13,19 @@ from bitebyte.repository.log_store import LogStore
 from bitebyte.repository.snapshot_format import FORMAT_VERSION
 from bitebyte.repository.snapshot_reader import PostgresSnapshotReader
 from bitebyte.repository.snapshot_stage import (
+    STAGED_TABLE_NAMES,
     STAGING_SCHEMA,
     PostgresSnapshotStage,
     drop_staged_tables,
 )
 from bitebyte.repository.state_store import StateStore
 from bitebyte.repository.stored_configuration import encode_conf_state
-from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import SnapshotMeta
 
 SNAPSHOTS_OUT_MAX: Final = 2
 """Views open for peers at a time: each holds a connection, and old versions of rows."""
 
-_TABLE_NAMES: Final = tuple(table.name for table in TABLES.values())
-_REPLACED: Final = (*_TABLE_NAMES, "raft_log", "applied_entry")
+_REPLACED: Final = (*STAGED_TABLE_NAMES, "raft_log", "applied_entry")
 
 _LOCK: Final = f"LOCK TABLE {', '.join(_REPLACED)} IN ACCESS EXCLUSIVE MODE"
 _LOCK_PATIENCE: Final = "2s"
@@ -158,7 +157,7 @@ class PostgresSnapshots:
 
     async def _swap_tables(self) -> None:
         schema = await self.log_writer.fetchval("SELECT quote_ident(current_schema())")
-        for name in _TABLE_NAMES:
+        for name in STAGED_TABLE_NAMES:
             await self.log_writer.execute(f"DROP TABLE {name}")
             await self.log_writer.execute(
                 f"ALTER TABLE {STAGING_SCHEMA}.{name} SET SCHEMA {schema}"

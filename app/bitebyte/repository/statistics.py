@@ -48,16 +48,17 @@ SELECT relname AS name, pg_total_relation_size(relid) AS size_bytes, n_dead_tup 
 FROM pg_stat_user_tables WHERE schemaname = 'public' ORDER BY relname
 """
 _ORDERS: Final = """
-SELECT status, count(o.id) AS count, min(o.placed_at_ms) AS oldest_at_ms
-FROM unnest($1::text[]) AS status
-LEFT JOIN (bars b CROSS JOIN LATERAL (
-    SELECT id, status AS own_status, placed_at_ms FROM orders
-    WHERE bar_id = b.id AND orders.status = ANY ($1)
-) o) ON o.own_status = status
-GROUP BY status
+SELECT status, order_count AS count, CASE WHEN status = ANY ($1) AND order_count > 0 THEN (
+    SELECT min(placed_at_ms) FROM bars CROSS JOIN LATERAL (
+        SELECT placed_at_ms FROM orders WHERE bar_id = bars.id AND status = order_counts.status
+        ORDER BY placed_at_ms LIMIT 1
+    ) AS oldest
+) END AS oldest_at_ms
+FROM order_counts
 """
 """By way of the bars, because the index of open orders begins with them."""
 
+_BARS: Final = "SELECT count(*) FROM bars"
 _STOCK: Final = """
 SELECT count(*) FILTER (WHERE reserved > on_hand OR reserved < 0) AS oversold,
        count(*) FILTER (WHERE is_gone) AS out,
@@ -78,9 +79,10 @@ _ALERTS: Final = """
 SELECT state AS status, count(*) AS count, min(opened_at_ms) AS oldest_at_ms
 FROM alerts WHERE state <> 'resolved' GROUP BY state
 """
-_COUNTS: Final = """
-SELECT (SELECT count(*) FROM orders) AS orders,
-       (SELECT count(*) FROM sessions WHERE ended_at_ms IS NULL AND expires_at_ms > $1) AS sessions
+_SESSIONS: Final = """
+SELECT count(*) FILTER (WHERE ended_at_ms IS NULL AND expires_at_ms > $1) AS live,
+       count(*) AS stored
+FROM sessions
 """
 _MISSING: Final = """
 SELECT wanted::text FROM unnest($1::uuid[]) AS wanted
@@ -152,11 +154,11 @@ class IngredientLevel(msgspec.Struct, frozen=True):
     threshold_base: int | None
 
 
-class Counts(msgspec.Struct, frozen=True):
-    """What takes a look at every row."""
+class SessionCounts(msgspec.Struct, frozen=True):
+    """Those that are not over, and all."""
 
-    orders: int
-    sessions: int
+    live: int
+    stored: int
 
 
 class Statistics(msgspec.Struct, frozen=True):
@@ -165,6 +167,14 @@ class Statistics(msgspec.Struct, frozen=True):
     activity: Activity
     totals: Totals
     tables: tuple[TableSize, ...]
+
+
+class OrderStatistics(msgspec.Struct, frozen=True):
+    """One look at the orders of all bars."""
+
+    open_by_status: dict[str, Open]
+    stored: int
+    bar_count: int
 
 
 class StockStatistics(msgspec.Struct, frozen=True):
@@ -191,9 +201,14 @@ class DatabaseStatistics:
             tables=await self._rows(TableSize, _TABLES),
         )
 
-    async def look_at_orders(self, open_statuses: tuple[str, ...]) -> dict[str, Open]:
-        """By status. Reads every order that has one of these."""
-        return await self._open(_ORDERS, list(open_statuses))
+    async def look_at_orders(self, open_statuses: tuple[str, ...]) -> OrderStatistics:
+        """Reads one order of each bar for each of these, however many there are."""
+        found = await self._open(_ORDERS, list(open_statuses))
+        return OrderStatistics(
+            open_by_status={status: found.get(status, Open(0, None)) for status in open_statuses},
+            stored=sum(one.count for one in found.values()),
+            bar_count=(await self._fetch(_BARS))[0][0],
+        )
 
     async def look_at_stock(self, *, ingredients_max: int) -> StockStatistics:
         """Of all bars."""
@@ -203,9 +218,9 @@ class DatabaseStatistics:
             alerts=await self._open(_ALERTS),
         )
 
-    async def count(self) -> Counts:
-        """Looks at every row: a quarter of a second for a million orders."""
-        return (await self._rows(Counts, _COUNTS, int(time.time() * 1000)))[0]
+    async def count_sessions(self) -> SessionCounts:
+        """Looks at every one of them."""
+        return (await self._rows(SessionCounts, _SESSIONS, int(time.time() * 1000)))[0]
 
     async def missing_orders(self, ids: list[str]) -> tuple[str, ...]:
         """Those of the ids that no order has."""

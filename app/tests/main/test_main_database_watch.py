@@ -13,9 +13,9 @@ from bitebyte.main.database_watch import watching_database
 from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.repository.statistics import (
     Activity,
-    Counts,
     DatabaseStatistics,
-    Open,
+    OrderStatistics,
+    SessionCounts,
     Statistics,
     StockLevels,
     StockStatistics,
@@ -37,9 +37,9 @@ async def test_whatever_the_database_says_it_is_asked_again(
 
 
 async def looks_between(
-    monkeypatch: pytest.MonkeyPatch, *, opened: int | None, ingredients: int, stored: int
+    monkeypatch: pytest.MonkeyPatch, *, bars: int | None, ingredients: int, sessions: int
 ) -> dict[str, list[int]]:
-    """The first four reads of each kind. Without `opened`, open orders are too many to read."""
+    """The first four reads of each kind. Without `bars`, orders take too long to read."""
     read_at = {"orders": [], "stock": [], "counts": []}
 
     class Crowded(DatabaseStatistics):
@@ -49,19 +49,19 @@ async def looks_between(
             self.looks += 1
             return Statistics(Activity(*[0] * 7), Totals(*[0] * 12), ())
 
-        async def look_at_orders(self, _: object) -> dict[str, Open]:
+        async def look_at_orders(self, _: object) -> OrderStatistics:
             read_at["orders"].append(self.looks)
-            if opened is None:
+            if bars is None:
                 raise DatabaseUnavailable("canceling statement due to statement timeout")
-            return {"placed": Open(opened, 0)}
+            return OrderStatistics({}, 10**7, bars)
 
         async def look_at_stock(self, **_: object) -> StockStatistics:
             read_at["stock"].append(self.looks)
             return StockStatistics(StockLevels(0, 0, 0, 0, ingredients), (), {})
 
-        async def count(self) -> Counts:
+        async def count_sessions(self) -> SessionCounts:
             read_at["counts"].append(self.looks)
-            return Counts(stored, 0)
+            return SessionCounts(0, sessions)
 
     monkeypatch.setattr(database_watch, "INTERVAL_S", 0)
     monkeypatch.setattr(database_watch, "DatabaseStatistics", Crowded)
@@ -70,7 +70,7 @@ async def looks_between(
     async with watching_database("", Mock(**{"app.order_meter.take_confirmed": _none}), metrics):
         await until(lambda: min(map(len, read_at.values())) >= 4, "four reads of each kind")
     # Also at the looks that leave out what has failed.
-    assert {call.args for call in metrics.database.up.set.mock_calls} == {(opened is not None,)}
+    assert {call.args for call in metrics.database.up.set.mock_calls} == {(bars is not None,)}
     return {kind: [b - a for a, b in pairwise(at[:4])] for kind, at in read_at.items()}
 
 
@@ -79,22 +79,22 @@ def _none(**_: int) -> list[str]:
 
 
 @pytest.mark.parametrize(
-    ("opened", "ingredients", "stored", "every"),
+    ("bars", "ingredients", "sessions", "every"),
     [
-        (9_999, 9_999, 299_999, {"orders": 1, "stock": 1, "counts": 12}),
-        (20_000, 10_000, 10**6, {"orders": 3, "stock": 2, "counts": 41}),
+        (2_499, 9_999, 299_999, {"orders": 1, "stock": 1, "counts": 12}),
+        (5_000, 10_000, 10**6, {"orders": 3, "stock": 2, "counts": 41}),
         (10**7, 100, 10**7, {"orders": 120, "stock": 1, "counts": 120}),
     ],
 )
 async def test_the_more_rows_of_a_kind_there_are_the_less_often_they_are_read(
-    monkeypatch: pytest.MonkeyPatch, opened: int, ingredients: int, stored: int, every: dict
+    monkeypatch: pytest.MonkeyPatch, bars: int, ingredients: int, sessions: int, every: dict
 ) -> None:
-    found = await looks_between(monkeypatch, opened=opened, ingredients=ingredients, stored=stored)
+    found = await looks_between(monkeypatch, bars=bars, ingredients=ingredients, sessions=sessions)
     assert found == {kind: [looks] * 3 for kind, looks in every.items()}
 
 
 async def test_what_takes_too_long_is_tried_less_and_less_often(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    found = await looks_between(monkeypatch, opened=None, ingredients=100, stored=100)
+    found = await looks_between(monkeypatch, bars=None, ingredients=100, sessions=100)
     assert (found["orders"], found["stock"]) == ([2, 4, 8], [1, 1, 1])

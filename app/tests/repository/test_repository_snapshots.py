@@ -53,6 +53,8 @@ UNION ALL
 SELECT 'check', concat_ws(' ', conrelid::regclass, conname, pg_get_constraintdef(oid))
 FROM pg_constraint WHERE connamespace = 'public'::regnamespace
 UNION ALL
+SELECT 'trigger', pg_get_triggerdef(oid) FROM pg_trigger
+UNION ALL
 SELECT 'options', concat_ws(' ', relname, relpersistence, reloptions)
 FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
 ORDER BY 1, 2

@@ -76,8 +76,7 @@ class OrderMetrics:
         )
         self.stored_orders = registry.gauge(
             "bitebyte_stored_orders",
-            "All orders that PostgreSQL holds here, counted every minute; from 300,000 on less"
-            " often, and every ten minutes at least.",
+            "All orders that PostgreSQL holds here.",
             scope=Scope.REPLICATED,
         )
         self.acknowledged_checked = registry.counter(

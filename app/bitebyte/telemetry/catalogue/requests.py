@@ -52,5 +52,7 @@ class RequestMetrics:
             Label("outcome", ("signed_in", "refused", "code_needed", "throttled", "failed")),
         )
         self.sessions = registry.gauge(
-            "bitebyte_sessions", "Sessions that are not over, counted as often as stored orders."
+            "bitebyte_sessions",
+            "Sessions that are not over, counted every minute; from 300,000 stored ones on less"
+            " often, and every ten minutes at least.",
         )
