@@ -42,6 +42,9 @@ FLUSH_INTERVAL_S = 0.1
 """Time between flushes when nobody asks for one: larger batches cost less CPU, and a crash only
 means that so much log is applied again."""
 
+FLUSH_RUSH_FACTOR = 2.5
+"""Orders wait for the core and the disk that a flush uses: with 10 the p99 was 60 % longer."""
+
 FLUSH_ENTRIES_MAX = 160
 """So many are flushed without waiting: half a megabyte. Larger flushes hold the loop, and their
 buffers stay in the process's memory."""
@@ -441,8 +444,9 @@ class Applier:
         while True:
             await self._flush_needed.wait()
             if not self._is_stopping:
+                interval_s = self.pace.stretch(FLUSH_INTERVAL_S, FLUSH_RUSH_FACTOR)
                 try:
-                    async with asyncio.timeout(self.pace.stretch(FLUSH_INTERVAL_S)):
+                    async with asyncio.timeout(interval_s):
                         await self._flush_wanted.wait()
                 except TimeoutError:
                     pass

@@ -34,6 +34,6 @@ class Pace:
         """Whether there is one now, or was in the last window."""
         return self._now_s() < self._rush_ends_s
 
-    def stretch(self, delay_s: float) -> float:
+    def stretch(self, delay_s: float, factor: float = RUSH_FACTOR) -> float:
         """The delay for now; `delay_s` is that of a quiet bar."""
-        return delay_s * RUSH_FACTOR if self.is_rush else delay_s
+        return delay_s * factor if self.is_rush else delay_s
