@@ -133,7 +133,7 @@ class Database:
         self._readers = readers
         self._connect = connect
         self._query_pool = queries
-        self.log = LogStore(log_writer, readers)
+        self.log = LogStore(log_writer, readers, write_timeout_s=_WRITE_TIMEOUT_S)
         self.held_indexes = HeldIndexStore(readers)
         self.state = state
         self.snapshots = PostgresSnapshots(connect, log_writer, self.log, state)

@@ -44,22 +44,23 @@ def rows_of(entries: Sequence[Entry]) -> list[LogRow]:
     """For entries that follow each other. A change of the members is in no run: a recovery rewrites
     its row."""
     if len(entries) < RUN_ENTRIES_MIN:
-        return _single_rows(entries)
+        return list(map(row_of, entries))
     rows: list[LogRow] = []
     for term, alike in groupby(entries, _term_of_run):
         group = list(alike)
         for start in range(0, len(group), RUN_ENTRIES_MAX):
             run = group[start : start + RUN_ENTRIES_MAX]
             if term is None or len(run) < RUN_ENTRIES_MIN:
-                rows += _single_rows(run)
+                rows += map(row_of, run)
             else:
                 data = pack_run([entry.data for entry in run])
                 rows.append((run[-1].index, term, EntryKind.NORMAL, data, len(run)))
     return rows
 
 
-def _single_rows(entries: Sequence[Entry]) -> list[LogRow]:
-    return [(entry.index, entry.term, entry.kind, entry.data, 1) for entry in entries]
+def row_of(entry: Entry) -> LogRow:
+    """For an entry that is in no run."""
+    return entry.index, entry.term, entry.kind, entry.data, 1
 
 
 def _term_of_run(entry: Entry) -> int | None:

@@ -6,6 +6,7 @@ from typing import Final
 
 import asyncpg
 import msgspec
+from asyncpg.prepared_stmt import PreparedStatement
 
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import Entry, HardState
@@ -17,9 +18,11 @@ from bitebyte.repository.log_rows import (
     entries_in,
     read_entries,
     read_term,
+    row_of,
     rows_of,
 )
 from bitebyte.repository.types import StoredLog
+from bitebyte.repository.watchdog import WITHOUT_OWN_TIMER, Watchdog
 from bitebyte.repository.write_guard import WriteGuard
 
 COMPACT_ENTRIES_MAX: Final = 1000
@@ -69,9 +72,15 @@ class LogStore:
     gathers meanwhile is the next batch. `fetch` and one `compact` may run beside it.
     """
 
-    def __init__(self, connection: asyncpg.Connection, readers: asyncpg.Pool) -> None:
+    def __init__(
+        self, connection: asyncpg.Connection, readers: asyncpg.Pool, *, write_timeout_s: float
+    ) -> None:
+        """`write_timeout_s` is that of the connection."""
+        self._watchdog = Watchdog(connection, write_timeout_s)
         self._connection = connection
         self._readers = readers
+        self._insert_one: PreparedStatement | None = None
+        """From `load` on. A restore appends behind a snapshot without that."""
         self._first_index = 1
         self._last_index = -1
         self._commit = 0
@@ -95,6 +104,9 @@ class LogStore:
         """Reads what a core needs to continue: see `log_loading.load_log`. Raises
         DamagedDatabase."""
         stored = await load_log(self._connection)
+        # Outside a transaction the driver would leave one open, with its lock on the table.
+        async with self._connection.transaction():
+            self._insert_one = await self._connection.prepare(_INSERT_ONE)
         self._first_index = stored.first_index
         self._last_index = stored.last_index
         self._commit = stored.hard_state.commit
@@ -110,6 +122,12 @@ class LogStore:
         so every later call raises too and the process must end.
         """
         assert self._last_index >= 0, "load comes first"
+        entry = _lone_entry(appends)
+        if self._insert_one and entry is not None and entry.index == self._last_index + 1:
+            with self.guard, self._watchdog:
+                await self._insert_one.fetch(*row_of(entry), timeout=WITHOUT_OWN_TIMER)
+            self._last_index = entry.index
+            return
         tail, hard_state = _merge(appends, self._last_index)
         if not tail and hard_state is None:
             return
@@ -222,6 +240,15 @@ class LogStore:
             await self._connection.execute(
                 _INSERT_AND_UPDATE_STATE, *columns, *msgspec.structs.astuple(hard_state)
             )
+
+
+def _lone_entry(appends: Sequence[StorageAppend]) -> Entry | None:
+    """The entry, if one is all that they hold. It shares the cost of its write with no other."""
+    if len(appends) == 1:
+        only = appends[0]
+        if len(only.entries) == 1 and only.hard_state is None and only.snapshot is None:
+            return only.entries[0]
+    return None
 
 
 def _merge(

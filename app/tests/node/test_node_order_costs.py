@@ -9,6 +9,7 @@ from typing import Any
 
 import asyncpg
 import pytest
+from asyncpg.prepared_stmt import PreparedStatement
 from member_waiting import until
 from node_cluster import Cluster, run_cluster
 from test_node_people import Client
@@ -116,6 +117,7 @@ def _count_at(member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> Counter[st
     writers = (database.log_writer, database.state._connection)
     for method in ("execute", "executemany", "fetch", "fetchrow", "fetchval"):
         watch(asyncpg.Connection, method, lambda at, *_: {"statements": int(at in writers)})
+    watch(PreparedStatement, "fetch", lambda at, *_: {"statements": int(at._connection in writers)})
     watch(database.state, "load", lambda keys: {"statements": len({key.kind for key in keys})})
     watch(database.state, "flush", lambda batch: {"rows": len(batch.all_rows())})
     watch(member.links, "send", sent)

@@ -198,8 +198,9 @@ async def test_a_cancelled_write_poisons_the_store(database: Database, postgres_
         await database.log.append([append_of(*entries(1, 1))])
 
 
+@pytest.mark.parametrize("count", [1, 2])
 async def test_a_write_that_gets_no_answer_is_a_failed_one(
-    database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch
+    database: Database, postgres_dsn: str, monkeypatch: pytest.MonkeyPatch, count: int
 ) -> None:
     """The server ends no commit that hangs, and none when it hangs itself."""
     await database.close()
@@ -210,7 +211,7 @@ async def test_a_write_that_gets_no_answer_is_a_failed_one(
     await blocker.execute("BEGIN; LOCK TABLE raft_log IN ACCESS EXCLUSIVE MODE")
 
     with pytest.raises(WriteFailed, match="TimeoutError"):
-        await hasty.log.append([append_of(*entries(1, 1))])
+        await hasty.log.append([append_of(*(Entry(1, 1 + at, b"") for at in range(count)))])
     await blocker.close()
     await hasty.close()
 

@@ -1,0 +1,54 @@
+"""Statements that share a timer each have the whole time, and no more."""
+
+import asyncio
+from collections.abc import AsyncIterator
+
+import asyncpg
+import pytest
+
+from bitebyte.repository.watchdog import WITHOUT_OWN_TIMER, Watchdog
+
+pytestmark = pytest.mark.anyio
+
+TIMEOUT_S = 1000
+
+
+class Clock:
+    """Puts the running loop's time forward."""
+
+    def __init__(self, monkeypatch: pytest.MonkeyPatch) -> None:
+        loop = asyncio.get_running_loop()
+        real_s, self.ahead_s = loop.time, 0.0
+        monkeypatch.setattr(loop, "time", lambda: real_s() + self.ahead_s)
+
+
+@pytest.fixture
+async def connection(postgres_dsn: str) -> AsyncIterator[asyncpg.Connection]:
+    opened = await asyncpg.connect(postgres_dsn, command_timeout=TIMEOUT_S / 10)
+    yield opened
+    opened.terminate()
+
+
+async def take(connection: asyncpg.Connection, clock: Clock, share: float) -> None:
+    """A statement during which so much of the time limit passes."""
+    statement = await connection.prepare("SELECT pg_sleep(0.05)")
+    later_s = clock.ahead_s + share * TIMEOUT_S
+    asyncio.get_running_loop().call_soon(setattr, clock, "ahead_s", later_s)
+    await statement.fetch(timeout=WITHOUT_OWN_TIMER)
+    await connection.execute("SELECT")  # however quick the answer was, timers have had their turn
+
+
+@pytest.mark.parametrize("pause_share", [0, 2])
+async def test_only_a_statement_that_is_too_slow_by_itself_ends_the_connection(
+    connection: asyncpg.Connection, monkeypatch: pytest.MonkeyPatch, pause_share: float
+) -> None:
+    clock, watchdog = Clock(monkeypatch), Watchdog(connection, TIMEOUT_S)
+    for _ in range(3):
+        with watchdog:
+            await take(connection, clock, 0.7)
+        await take(connection, clock, pause_share)
+
+    with pytest.raises(TimeoutError), watchdog:
+        await take(connection, clock, 1.1)
+
+    assert connection.is_closed()
