@@ -4,10 +4,12 @@ import asyncio
 import socket
 import ssl
 from collections.abc import Callable, Sequence
+from dataclasses import dataclass
 from typing import Protocol, cast
 
 from bitebyte.raft.messages import PeerMessage
 from bitebyte.raft.types import NONE_ID
+from bitebyte.telemetry.series import Counter
 from bitebyte.transport.frames import (
     Frame,
     FrameError,
@@ -27,6 +29,14 @@ one is noticed; heartbeats make sure that there is always data."""
 KEEPALIVE = {"TCP_KEEPIDLE": 10, "TCP_KEEPINTVL": 3, "TCP_KEEPCNT": 3}
 """For accepted connections, on which nothing is sent that could stay unacknowledged: after 10
 silent seconds the other side is asked whether it is still there."""
+
+
+@dataclass(frozen=True)
+class Flow:
+    """What is counted of one peer, in one direction."""
+
+    messages: Counter
+    size_bytes: Counter
 
 
 class SnapshotEvents(Protocol):
@@ -53,7 +63,7 @@ class Acceptor(Protocol):
     def refuse(
         self, transport: asyncio.Transport, reason: str, is_removed: bool = False
     ) -> None: ...
-    def note_received(self, name: str, message_count: int, size_bytes: int) -> None: ...
+    def received_from(self, name: str) -> Flow: ...
 
 
 class OutgoingConnection(asyncio.Protocol):
@@ -91,8 +101,8 @@ class IncomingConnection(asyncio.Protocol):
         self._links = links
         self._reader = FrameReader()
         self._peer_id: int | None = None
-        self._peer_name = ""
-        self._is_for_snapshot = False
+        self._received: Flow | None = None
+        """None before the Hello, and where that announces a snapshot."""
         self._inbox: SnapshotInbox | None = None
         self._transport: asyncio.Transport | None = None
 
@@ -112,8 +122,8 @@ class IncomingConnection(asyncio.Protocol):
         assert self._transport is not None
         if self._transport.is_closing():
             return
-        if self._peer_id is not None and not self._is_for_snapshot:
-            self._links.note_received(self._peer_name, 0, len(data))
+        if self._received is not None:
+            self._received.size_bytes.inc(len(data))
         try:
             for frame in self._reader.feed(data):
                 self._accept(frame, self._transport)
@@ -126,16 +136,17 @@ class IncomingConnection(asyncio.Protocol):
         links = self._links
         if self._peer_id is None:
             self._greet(frame, transport)
-        elif self._is_for_snapshot:
+        elif self._received is None:
             self._accept_snapshot(frame, transport, self._peer_id)
         elif isinstance(frame, Messages):
             own_id = links.hello.member_id
             if own_id == NONE_ID and frame.messages:  # no member is here: it only overhears
                 own_id = frame.messages[0].to
-            if any(m.sender != self._peer_id or m.to != own_id for m in frame.messages):
-                links.refuse(transport, "sent a message in the name of, or to, another member")
-                return
-            links.note_received(self._peer_name, len(frame.messages), 0)
+            for message in frame.messages:
+                if message.sender != self._peer_id or message.to != own_id:
+                    links.refuse(transport, "sent a message in the name of, or to, another member")
+                    return
+            self._received.messages.inc(len(frame.messages))
             links.on_messages(self._peer_id, frame.messages)
         elif isinstance(frame, StatusReport):
             links.on_status(self._peer_id, frame)
@@ -151,8 +162,9 @@ class IncomingConnection(asyncio.Protocol):
         if refusal is not None:
             links.refuse(transport, *refusal)
             return
-        self._peer_id, self._peer_name = frame.member_id, frame.name
-        self._is_for_snapshot = frame.purpose == "snapshot"
+        self._peer_id = frame.member_id
+        if frame.purpose != "snapshot":
+            self._received = links.received_from(frame.name)
         links.incoming_known(transport, frame)
 
     def _accept_snapshot(self, frame: Frame, transport: asyncio.Transport, peer_id: int) -> None:

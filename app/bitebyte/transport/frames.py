@@ -1,5 +1,7 @@
 """The frames on a peer link: four bytes of length, then one msgpack value."""
 
+import struct
+
 import msgspec
 
 from bitebyte.raft.messages import PeerMessage
@@ -14,7 +16,8 @@ larger by itself (a menu import, at most 6 MiB); a frame holds what one turn of
 the loop produced for a peer, which the core bounds by its in-flight cap, and the node by how many
 commands it hands on at once."""
 
-LENGTH_BYTES = 4
+_LENGTH = struct.Struct(">I")
+LENGTH_BYTES = _LENGTH.size
 
 
 class Hello(msgspec.Struct, frozen=True, tag="hello", tag_field="f"):
@@ -147,12 +150,9 @@ class FrameError(Exception):
 
 def encode_frame(frame: Frame) -> bytes:
     """The frame with its length in front."""
-    buffer = bytearray(LENGTH_BYTES)
-    _encoder.encode_into(frame, buffer, LENGTH_BYTES)
-    length = len(buffer) - LENGTH_BYTES
-    assert length <= FRAME_BYTES_MAX, "the core bounds what one frame can hold"
-    buffer[:LENGTH_BYTES] = length.to_bytes(LENGTH_BYTES, "big")
-    return bytes(buffer)
+    body = _encoder.encode(frame)
+    assert len(body) <= FRAME_BYTES_MAX, "the core bounds what one frame can hold"
+    return _LENGTH.pack(len(body)) + body
 
 
 class FrameReader:
@@ -163,12 +163,15 @@ class FrameReader:
 
     def feed(self, data: bytes) -> list[Frame]:
         """The frames that are complete now. Raises FrameError; the stream is dead then."""
-        buffer = self._buffer
-        buffer += data
+        # Nearly always whole frames arrive, and nothing has to be kept.
+        buffer: bytes | bytearray = data
+        if self._buffer:
+            self._buffer += data
+            buffer = self._buffer
         frames: list[Frame] = []
         start = 0
         while len(buffer) - start >= LENGTH_BYTES:
-            length = int.from_bytes(buffer[start : start + LENGTH_BYTES], "big")
+            (length,) = _LENGTH.unpack_from(buffer, start)
             if length > FRAME_BYTES_MAX:
                 raise FrameError(
                     f"a frame of {length} bytes; at most {FRAME_BYTES_MAX} are allowed"
@@ -177,10 +180,12 @@ class FrameReader:
             if len(buffer) < end:
                 break
             try:
-                frames.append(_decoder.decode(memoryview(buffer)[start + LENGTH_BYTES : end]))
+                frames.append(_decoder.decode(buffer[start + LENGTH_BYTES : end]))
             except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
                 raise FrameError(f"a frame that does not decode: {error}") from error
             start = end
-        if start:
-            del buffer[:start]
+        if self._buffer:
+            del self._buffer[:start]
+        elif start < len(data):
+            self._buffer += data[start:]
         return frames

@@ -13,7 +13,7 @@ from bitebyte.telemetry.registry import Registry
 from bitebyte.transport.addresses import PeerAddress as PeerAddress
 from bitebyte.transport.addresses import format_address as format_address
 from bitebyte.transport.addresses import parse_address as parse_address
-from bitebyte.transport.connections import IncomingConnection, OutgoingConnection, tune
+from bitebyte.transport.connections import Flow, IncomingConnection, OutgoingConnection, tune
 from bitebyte.transport.frames import (
     PROTOCOL_VERSION,
     Frame,
@@ -72,7 +72,7 @@ class _Traffic:
 
     def __init__(self, metrics: PeerMetrics, name: str) -> None:
         self.sent, self.received = (
-            (metrics.messages.at(name, direction), metrics.bytes.at(name, direction))
+            Flow(metrics.messages.at(name, direction), metrics.bytes.at(name, direction))
             for direction in ("sent", "received")
         )
         self.unconnected = metrics.messages_dropped.at(name, "not_connected")
@@ -232,16 +232,13 @@ class PeerLinks:
             traffic.overflowing.inc(message_count)
             return
         data = encode_frame(frame)
-        messages, size = traffic.sent
-        messages.inc(message_count)
-        size.inc(len(data))
         transport.write(data)
+        traffic.sent.messages.inc(message_count)
+        traffic.sent.size_bytes.inc(len(data))
 
-    def note_received(self, name: str, message_count: int, size_bytes: int) -> None:
-        """Something of a peer has arrived."""
-        messages, size = self._traffic_of(name).received
-        messages.inc(message_count)
-        size.inc(size_bytes)
+    def received_from(self, name: str) -> Flow:
+        """Where to count what arrives of a peer."""
+        return self._traffic_of(name).received
 
     def _traffic_of(self, name: str) -> _Traffic:
         traffic = self._traffic.get(name)
