@@ -32,7 +32,7 @@ class ApplyQueue:
         self._loop = asyncio.get_running_loop()
         self._submit = submit
         self._pace = pace
-        self._waiting: list[Sequence[Entry]] = []
+        self._waiting: list[Entry] = []
         self._timer: asyncio.TimerHandle | None = None
         self._applied_s = self._loop.time()
         self._was_writing = self._is_stopped = False
@@ -49,7 +49,7 @@ class ApplyQueue:
 
     def add(self, entries: Sequence[Entry]) -> None:
         """More entries are committed."""
-        self._waiting.append(entries)
+        self._waiting.extend(entries)
 
     def plan(self, *, is_awaited: bool, is_writing: bool) -> None:
         """Has what waits applied in due time. `is_writing`: the log, at this moment."""
@@ -72,8 +72,7 @@ class ApplyQueue:
             waited_s = self._loop.time() - self._applied_s
             if waited_s >= EARLY_SHARE * self._pace.stretch(APPLY_DELAY_S):
                 return True
-        count = sum([len(entries) for entries in self._waiting])
-        return count >= APPLY_ENTRIES_MAX * (WRITING_FACTOR if is_writing else 1)
+        return len(self._waiting) >= APPLY_ENTRIES_MAX * (WRITING_FACTOR if is_writing else 1)
 
     def apply(self) -> None:
         """Gives everything to the applier now."""
@@ -85,7 +84,7 @@ class ApplyQueue:
         waiting, self._waiting = self._waiting, []
         if waiting:
             self._applied_s = self._loop.time()
-            self._submit([entry for entries in waiting for entry in entries])
+            self._submit(waiting)
 
     def clear(self) -> None:
         """A snapshot brings what waits here."""

@@ -55,8 +55,7 @@ class EventFeed:
         self._ring.clear()
         self._indexes.clear()
         self._complete_after = self._lost_until = index
-        self._changed.set()
-        self._changed = asyncio.Event()
+        self._wake_followers()
 
     def publish(
         self, entries: Sequence[PositionedEvents | PackedEntry], *, flushed_index: int
@@ -73,8 +72,12 @@ class EventFeed:
             self._complete_after = self._indexes[excess - 1]
             del self._ring[:excess]
             del self._indexes[:excess]
+        self._wake_followers()
+
+    def _wake_followers(self) -> None:
+        # Only those who wait now: the others look at the ring once more before they do.
         self._changed.set()
-        self._changed = asyncio.Event()
+        self._changed.clear()
 
     async def follow(self, after_index: int) -> AsyncIterator[PositionedEvents]:
         """All events after `after_index`, then live ones. Raises EventsExpired."""
@@ -102,7 +105,6 @@ class EventFeed:
                     position = max(position, boundary)
             if position < self._lost_until:
                 continue
-            changed = self._changed
             start = bisect_right(self._indexes, position)
             for entry in self._ring[start : start + PAGE_ENTRIES]:
                 position = entry.index
@@ -111,7 +113,7 @@ class EventFeed:
                 self._indexes
             ):
                 continue
-            await changed.wait()
+            await self._changed.wait()
 
     def _unpack(self, packed: PackedEntry) -> PositionedEvents:
         """Once for all streams, as long as the ring has it."""

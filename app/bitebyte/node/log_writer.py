@@ -7,13 +7,16 @@ batches, and the batch grows exactly as fast as the disk is slow.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
-from typing import Protocol
+from operator import attrgetter
+from typing import Final, Protocol
 
 import msgspec
 
 from bitebyte.node.meter import NodeMeter
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import HardState, Snapshot
+
+_snapshot_of: Final = attrgetter("snapshot")
 
 
 class LogStorage(Protocol):
@@ -47,56 +50,64 @@ class LogWriter:
         self._on_durable = on_durable
         self._on_fatal = on_fatal
         self._queue: list[StorageAppend] = []
+        self._loop = asyncio.get_running_loop()
         self._task: asyncio.Task[None] | None = None
-        self._has_failed = False
-
-    @property
-    def is_busy(self) -> bool:
+        """One for all writes: making a task costs more than waking it."""
+        self._idle: asyncio.Future[None] | None = None
+        """What the task waits for between writes."""
+        self._has_failed = self._is_stopping = False
+        self.is_busy = False
         """Whether a write is under way."""
-        return self._task is not None
 
     def submit(self, append: StorageAppend) -> None:
         """Queues one append. The core bounds how much can wait here."""
-        if self._has_failed:
+        if self._has_failed or self._is_stopping:
             return
-        if self._task is None and not _must_write(append):
+        if not self.is_busy and not _must_write(append):
             self._on_durable((append,))
             return
         self._queue.append(append)
+        self.is_busy = True
         if self._task is None:
-            self._task = asyncio.get_running_loop().create_task(self._write_all())
+            self._task = self._loop.create_task(self._write_all())
+        self._wake()
 
     async def stop(self) -> None:
-        """Waits for the write under way."""
+        """Writes what was submitted, and nothing after it."""
+        self._is_stopping = True
         if self._task is not None:
+            self._wake()
             await asyncio.gather(self._task, return_exceptions=True)
+
+    def _wake(self) -> None:
+        if self._idle is not None and not self._idle.done():
+            self._idle.set_result(None)
 
     async def _write_all(self) -> None:
         try:
             while self._queue:
                 batch, self._queue = self._queue, []
-                if any(append.snapshot is not None for append in batch):
+                if any(map(_snapshot_of, batch)):
                     await self._write_around_snapshots(batch)
                 else:
                     await self._write(batch)
                 # Idle from here if nothing came in: whoever reacts may submit again.
-                if not self._queue:
-                    self._task = None
+                self.is_busy = bool(self._queue)
                 self._on_durable(batch)
-                if self._task is None:
-                    return
+                if not self._queue and not self._is_stopping:
+                    self._idle = self._loop.create_future()
+                    await self._idle
         except Exception as error:  # noqa: BLE001  a log that cannot be written ends the member
-            self._has_failed = True
-            self._task = None
+            self._has_failed, self.is_busy = True, False
             self._on_fatal(error)
-            return
-        self._task = None
 
     async def _write(self, batch: Sequence[StorageAppend]) -> None:
+        must_write = False
         for append in batch:
+            must_write = must_write or _must_write(append)
             if append.hard_state is not None:
                 self._hard_state = append.hard_state
-        if any(map(_must_write, batch)):
+        if must_write:
             began_s = self._meter.now_s()
             await self._storage.append(batch)
             self._meter.note_written(batch, began_s)

@@ -98,7 +98,7 @@ def _step_local(core: Core, message: LocalMessage) -> None:
 
 
 def _step_peer(core: Core, message: PeerMessage) -> None:
-    if isinstance(message, MsgVote | MsgVoteResp):
+    if isinstance(message, (MsgVote, MsgVoteResp)):
         hear_witness(core, message.held_index)
     if isinstance(message, MsgVoteResp):
         learn_commit(core, message)
