@@ -6,7 +6,7 @@ the text) goes the long way through `orders.place_order`, so there is one law an
 for refusals; a test sends the same requests both ways.
 """
 
-from collections.abc import Sequence
+from collections.abc import Awaitable, Sequence
 from typing import Final
 
 import msgspec
@@ -102,22 +102,21 @@ class HotOrders:
     def find_at_once(self, group: Sequence[AskedOrder]) -> list[WantedOrder | None]:
         """Each order whose caller and bar are known without waiting."""
         accounts = self._services.sessions.accounts_at_once([one.head.token for one in group])
-        find_bar = self._services.bars.find_at_once
-        bars = {ref: find_bar(ref) for ref in {one.head.bar_ref for one in group}}
-        return [
-            None
-            if account_id is None or (bar := bars[one.head.bar_ref]) is None
-            else one.wanted_by(account_id, bar)
-            for one, account_id in zip(group, accounts, strict=True)
-        ]
+        bars: dict[str, Bar | None] = {}
+        found: list[WantedOrder | None] = []
+        for at, account_id in enumerate(accounts):
+            ref = group[at].head.bar_ref
+            bar = bars[ref] = bars.get(ref) or self._services.bars.find_at_once(ref)
+            found.append(group[at].wanted_by(account_id, bar) if account_id and bar else None)
+        return found
 
     async def load_callers(self, group: Sequence[AskedOrder]) -> None:
         """So that `find_at_once` knows them. Raises DatabaseUnavailable."""
         await self._services.sessions.load_holders([one.head.token for one in group])
 
-    async def place_group(self, group: Sequence[WantedOrder]) -> list[OrderOutcome]:
+    def place_group(self, group: Sequence[WantedOrder]) -> Awaitable[list[OrderOutcome]]:
         """What became of each, for `answer_to`."""
-        return await self._services.placing.place_group(group)
+        return self._services.placing.place_group(group)
 
     def answer_to(self, asked: AskedOrder, outcome: OrderOutcome) -> RawAnswer:
         """As the long way would answer. Raises an outcome that nobody foresaw."""

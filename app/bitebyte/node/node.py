@@ -251,6 +251,10 @@ class Node:
         nothing about its existence."""
         return self._loop.applier.rows.peek(key)
 
+    def loaded_row(self, key: Key) -> Entity | None:
+        """The same, but None says that it does not exist. Raises NotLoaded."""
+        return self._loop.applier.rows.get(key)
+
     def events(self, after_index: int) -> AsyncIterator[PositionedEvents]:
         """All events after `after_index`, then live ones, in order, without gap or repeat.
 

@@ -68,7 +68,9 @@ class OrderGroups:
         except Exception as error:  # noqa: BLE001  it is the outcome of each
             self._finish(gathered, [error] * len(gathered))
             return
-        group, wanted, unknown = list[WaitingOrder](), list[WantedOrder](), list[WaitingOrder]()
+        group: list[WaitingOrder] = []
+        wanted: list[WantedOrder] = []
+        unknown: list[WaitingOrder] = []
         room_count = self._orders.room_count
         for order, known in zip(gathered, found, strict=True):
             if known is None:

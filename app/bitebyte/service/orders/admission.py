@@ -28,8 +28,10 @@ class Admission:
     @property
     def room_count(self) -> int:
         """How many more may wait: the one after them would wait too long."""
-        oldest = next(iter(self._waiting.values()), None)
-        is_slow = oldest is not None and self._now_s() - oldest[0] > WAIT_S_MAX
+        if not self._waiting:
+            return WAITING_MAX
+        oldest_s, _ = next(iter(self._waiting.values()))
+        is_slow = self._now_s() - oldest_s > WAIT_S_MAX
         return max(0, (WAITING_MIN if is_slow else WAITING_MAX) - self._count)
 
     @property

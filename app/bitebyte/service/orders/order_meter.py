@@ -1,7 +1,7 @@
 """Counts orders where their clients are answered: once, whatever becomes of the entry elsewhere."""
 
 import time
-from collections import defaultdict, deque
+from collections import deque
 from collections.abc import Iterable
 from typing import Final
 
@@ -43,11 +43,13 @@ class OrderMeter:
 
     def note_group(self, outcomes: Iterable[OrderOutcome], began_s: float) -> None:
         """The guests are told these now."""
-        packed_count, totals_minor = 0, defaultdict[str, int](int)
+        packed_count = 0
+        totals_minor: dict[str, int] = {}
         for outcome in outcomes:
             if isinstance(outcome, PackedEntry):
                 packed_count += 1
-                totals_minor[outcome.currency] += outcome.total_minor
+                currency = outcome.currency
+                totals_minor[currency] = totals_minor.get(currency, 0) + outcome.total_minor
                 self._confirmed.append((outcome.index, outcome.order_parts[0]))
             elif isinstance(outcome, Exception):
                 self.note_not_placed(outcome, began_s)

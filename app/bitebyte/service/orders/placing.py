@@ -1,22 +1,24 @@
 """Placing orders: one alone, or a group of those that came together (decision 0048)."""
 
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 
 import msgspec
 
 from bitebyte.domain.commands import HANDLINGS
+from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.orders.placing import PlaceChosenOrder, PlaceOrder
 from bitebyte.domain.orders.terms import LineChoices
 from bitebyte.domain.people.bar import Bar
+from bitebyte.domain.people.business_days import BusinessDays
 from bitebyte.node.types import Overloaded
 from bitebyte.service.kernel.backend import Backend, Done, OrderOutcome
 from bitebyte.service.orders.admission import Admission
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.people.bars import Bars
-from bitebyte.service.people.business_days import business_day, minute_of_week
+from bitebyte.service.people.business_days import day_and_minute
 
 
 class WantedOrder(msgspec.Struct, frozen=True, gc=False):
@@ -74,17 +76,25 @@ class Placing:
         return outcomes
 
     async def _commands_for(self, group: Sequence[WantedOrder]) -> list[PlaceOrder]:
-        timezones = {wanted.bar.id: wanted.bar.timezone for wanted in group}
-        days = await self._bars.business_days_of(timezones)
+        try:
+            return self._commands_by(self._bars.business_days_at_once, group)
+        except NotLoaded:
+            days = await self._bars.business_days_of(wanted.bar.id for wanted in group)
+            return self._commands_by(days.__getitem__, group)
+
+    def _commands_by(
+        self, days_of: Callable[[str], BusinessDays], group: Sequence[WantedOrder]
+    ) -> list[PlaceOrder]:
         now_ms = self._backend.now_ms()
-        moments = {
-            bar_id: (
-                business_day(now_ms, timezone, days[bar_id]).isoformat(),
-                minute_of_week(now_ms, timezone),
-            )
-            for bar_id, timezone in timezones.items()
-        }
-        return [self._command_for(wanted, now_ms, *moments[wanted.bar.id]) for wanted in group]
+        moments: dict[str, tuple[str, int]] = {}
+        commands: list[PlaceOrder] = []
+        for wanted in group:
+            bar = wanted.bar
+            if bar.id not in moments:
+                moments[bar.id] = day_and_minute(now_ms, bar.timezone, days_of(bar.id))
+            day, minute = moments[bar.id]
+            commands.append(self._command_for(wanted, now_ms, day, minute))
+        return commands
 
     def _command_for(self, wanted: WantedOrder, at_ms: int, day: str, minute: int) -> PlaceOrder:
         account_id, bar_id, choices = wanted.account_id, wanted.bar.id, wanted.choices

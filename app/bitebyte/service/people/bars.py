@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import Final
 
-from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.ids import is_id
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.people.bar import Bar
@@ -101,11 +101,11 @@ class Bars:
         """The same for many bars, by id."""
         keys = {bar_id: BusinessDays.at(bar_id) for bar_id in bar_ids}
         rows = await self._backend.rows(keys.values())
-        days = dict[str, BusinessDays]()
-        for bar_id, key in keys.items():
-            row = rows.get(key)
-            days[bar_id] = row if isinstance(row, BusinessDays) else BusinessDays(bar_id)
-        return days
+        return {bar_id: _days_in(rows.get(key), bar_id) for bar_id, key in keys.items()}
+
+    def business_days_at_once(self, bar_id: str) -> BusinessDays:
+        """The same for one bar, without waiting. Raises NotLoaded."""
+        return _days_in(self._backend.node.loaded_row(Key(BusinessDays.KIND, (bar_id,))), bar_id)
 
     async def set_day_begin(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, begins_at: str
@@ -224,6 +224,10 @@ class Bars:
 def bar_not_found() -> Denied:
     """No such bar, or none that the caller may know of."""
     return Denied("bar_not_found", "This bar does not exist.")
+
+
+def _days_in(row: Entity | None, bar_id: str) -> BusinessDays:
+    return row if isinstance(row, BusinessDays) else BusinessDays(bar_id)
 
 
 def _slug_key(slug: str) -> Key:

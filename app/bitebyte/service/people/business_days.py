@@ -70,6 +70,16 @@ def minute_of_week(at_ms: int, timezone: str) -> int:
     return _minute_of_week(at_ms // 60_000, timezone)
 
 
+def day_and_minute(at_ms: int, timezone: str, days: BusinessDays) -> tuple[str, int]:
+    """`business_day` as YYYY-MM-DD, and `minute_of_week`."""
+    return _day_and_minute(at_ms // 60_000, timezone, days)
+
+
+@lru_cache(maxsize=MINUTES_CACHED_MAX)
+def _day_and_minute(minute: int, timezone: str, days: BusinessDays) -> tuple[str, int]:
+    return _day_of(minute, timezone, days).isoformat(), _minute_of_week(minute, timezone)
+
+
 @lru_cache(maxsize=MINUTES_CACHED_MAX)
 def _minute_of_week(minute: int, timezone: str) -> int:
     at = _wall_clock(minute, timezone)

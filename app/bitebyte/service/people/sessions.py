@@ -328,8 +328,11 @@ class Sessions:
         if not self.is_in_touch():
             return [None] * len(tokens)
         now_ms = self._backend.now_ms()
-        found = [self._live_in_memory(token_hash(token), now_ms) for token in tokens]
-        return [None if session is None else session.account_id for session in found]
+        accounts: list[str | None] = []
+        for token in tokens:
+            session = self._live_in_memory(token_hash(token), now_ms)
+            accounts.append(None if session is None else session.account_id)
+        return accounts
 
     async def load_holders(self, tokens: Sequence[str]) -> None:
         """Brings the sessions of these tokens and their accounts into memory, by two reads at most.
