@@ -3,6 +3,7 @@
 Everything is data, so that a check can compute by itself what each order takes.
 """
 
+import time
 from dataclasses import dataclass
 from decimal import Decimal
 
@@ -114,6 +115,11 @@ PRODUCTS = (
     ProductPlan("Martini", "Stirred", 1200, {"Gin": "60", "Sweet vermouth": "10"}),
     ProductPlan("Southside", "Sours", 1150, {"Gin": "60", "Lemon juice": "20", "Mint": "6"}),
 )
+
+
+def zone_at_noon() -> str:
+    """Where no business day ends during the round, which would begin the order numbers anew."""
+    return f"Etc/GMT{time.gmtime().tm_hour - 12:+}"
 
 
 def open_bar(

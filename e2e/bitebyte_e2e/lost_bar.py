@@ -11,7 +11,7 @@ from pathlib import Path
 import httpx
 
 from bitebyte_e2e import checks
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.checks import NodeState, key_of
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import START_TIMEOUT_S, running_cluster
@@ -67,7 +67,7 @@ def lose(
     options = ("--backup-store", str(store), "--backup-password-file", str(password_file))
     with running_cluster(folder / "machines", seed=seed, arguments=options) as cluster:
         with Client(cluster.urls["node-1"]) as client:
-            bar = open_bar(client, slug="lost")
+            bar = open_bar(client, slug="lost", timezone=zone_at_noon())
             token = str(client.token)
             customers = register_customers(client, slug="lost", count=CUSTOMERS)
         workload = Workload(

@@ -6,7 +6,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from bitebyte_e2e import checks
-from bitebyte_e2e.bar import Bar, open_bar, register_customers
+from bitebyte_e2e.bar import Bar, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster, Leader
 from bitebyte_e2e.database import check_rows, read_rows
@@ -106,7 +106,7 @@ def play_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Random)
     """Opens a bar of its own, lets customers order, lets the fault happen while they do, and
     lets them order on."""
     with Client(chance.choice(sorted(cluster.urls.values()))) as client:
-        bar = open_bar(client, slug=slug)
+        bar = open_bar(client, slug=slug, timezone=zone_at_noon())
         merchant_token = str(client.token)
         tokens = register_customers(client, slug=slug, count=CUSTOMERS)
     before = cluster.wait_leader()

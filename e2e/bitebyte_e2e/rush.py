@@ -4,7 +4,7 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
-from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar, register_customers
+from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Answer, Client, Json
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.waiting import pause
@@ -36,7 +36,9 @@ def rush(cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: 
     pint = ProductPlan("Pint", "Beer", 500, {"Keg": str(SERVING_ML)})
     urls = sorted(cluster.urls.values())
     with Client(urls[0]) as client:
-        bar = open_bar(client, slug=slug, ingredients=(keg,), products=(pint,))
+        bar = open_bar(
+            client, slug=slug, ingredients=(keg,), products=(pint,), timezone=zone_at_noon()
+        )
         merchant_token = str(client.token)
         tokens = register_customers(client, slug=slug, count=at_once)
     body: Json = {"lines": [{"product_id": bar.products["Pint"], "quantity": 1}]}

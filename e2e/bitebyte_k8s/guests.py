@@ -5,7 +5,7 @@ import time
 from dataclasses import dataclass
 
 from bitebyte_e2e import checks
-from bitebyte_e2e.bar import open_bar, register_customers
+from bitebyte_e2e.bar import open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.history import History
 from bitebyte_e2e.observe import node_state
@@ -49,7 +49,7 @@ class Guests:
         with step(f"a bar opens at {cluster.name}, and {CUSTOMERS} customers sign in"):
             self.wait_served()
             with Client(self.url) as client:
-                self.bar = open_bar(client, slug=slug)
+                self.bar = open_bar(client, slug=slug, timezone=zone_at_noon())
                 self.merchant_token = str(client.token)
                 tokens = register_customers(client, slug=slug, count=CUSTOMERS)
         places = urls or {"leader Service": self.url}

@@ -10,7 +10,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.limits import ORDER_ACCEPT_WITHIN_S_MAX
-from bitebyte_e2e.bar import open_bar, register_customers
+from bitebyte_e2e.bar import open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.rounds import Evidence
 from bitebyte_e2e.waiting import WaitExpired
@@ -135,7 +135,7 @@ def _open_bars(stage: Stage, plan: Plan) -> tuple[Evidence, LastLimes]:
     cluster.bootstrap(timeout_s=RECOVERY_S_MAX)
     with Client(cluster.urls["node-1"], timeout_s=RECOVERY_S_MAX) as client:
         customers = register_customers(client, slug="night-owl", count=_CUSTOMERS)
-        bar = open_bar(client, slug="night-owl", timezone=_zone_at_noon())
+        bar = open_bar(client, slug="night-owl", timezone=zone_at_noon())
         _let_orders_wait(client, bar.id)
         merchant, client.token = str(client.token), None
         limes = LastLimes(client, customers[:_GUESTS], lambda: cluster.urls, plan.seed)
@@ -158,11 +158,6 @@ def _let_orders_wait(owner: Client, bar_id: str) -> None:
     """Longer than any round: one that expires gives its stock back, of which no history knows."""
     body = {"accept_within_s": ORDER_ACCEPT_WITHIN_S_MAX}
     owner.expect(200, "PATCH", f"/bars/{bar_id}", json=body)
-
-
-def _zone_at_noon() -> str:
-    """Where no business day ends during the round, which would begin the order numbers anew."""
-    return f"Etc/GMT{time.gmtime().tm_hour - 12:+}"
 
 
 def _play_episode(stage: Stage, workload: Workload, episode: Episode, counts: Counter[str]) -> None:

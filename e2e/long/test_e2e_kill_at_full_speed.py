@@ -7,7 +7,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar, register_customers
+from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client, Json
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.database import read_rows
@@ -26,7 +26,9 @@ class Crowd:
         keg = IngredientPlan("Keg", "ml", str(SERVINGS), "1")
         pint = ProductPlan("Pint", "Beer", 500, {"Keg": "1"})
         with Client(cluster.urls[first_node]) as client:
-            self.bar = open_bar(client, slug=slug, ingredients=(keg,), products=(pint,))
+            self.bar = open_bar(
+                client, slug=slug, ingredients=(keg,), products=(pint,), timezone=zone_at_noon()
+            )
             self._tokens = register_customers(client, slug=slug, count=4)
         names = sorted(cluster.urls, key=lambda name: name != first_node)
         self._addresses = [urlsplit(cluster.urls[name]) for name in names]

@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e import checks
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.house import House, Machine, Typed, house
 from bitebyte_e2e.observe import node_state
@@ -44,7 +44,7 @@ def open_former_folder(machine: Machine) -> tuple[Bar, str, list[str]]:
     node = machine.start(FORMER_NODE)
     wait_until(lambda: machine.is_ready, what="the former program serves", timeout_s=60)
     with Client(machine.url) as client:
-        bar = open_bar(client, slug="night-owl")
+        bar = open_bar(client, slug="night-owl", timezone=zone_at_noon())
         merchant = str(client.token)
         customers = register_customers(client, slug="night-owl", count=CUSTOMERS)
     assert node.end() == 0
