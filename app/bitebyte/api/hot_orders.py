@@ -104,10 +104,12 @@ class HotOrders:
         accounts = self._services.sessions.accounts_at_once([one.head.token for one in group])
         bars: dict[str, Bar | None] = {}
         found: list[WantedOrder | None] = []
-        for at, account_id in enumerate(accounts):
-            ref = group[at].head.bar_ref
-            bar = bars[ref] = bars.get(ref) or self._services.bars.find_at_once(ref)
-            found.append(group[at].wanted_by(account_id, bar) if account_id and bar else None)
+        for one, account_id in zip(group, accounts, strict=True):
+            ref = one.head.bar_ref
+            if ref not in bars:
+                bars[ref] = self._services.bars.find_at_once(ref)
+            bar = bars[ref]
+            found.append(one.wanted_by(account_id, bar) if account_id and bar else None)
         return found
 
     async def load_callers(self, group: Sequence[AskedOrder]) -> None:

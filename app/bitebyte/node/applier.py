@@ -43,7 +43,7 @@ FLUSH_INTERVAL_S = 0.1
 means that so much log is applied again."""
 
 FLUSH_RUSH_FACTOR = 2.5
-"""Orders wait for the core and the disk that a flush uses: with 10 the p99 was 60 % longer."""
+"""Orders wait for the core and the disk that a flush uses: with 10 the p99 nearly doubles."""
 
 FLUSH_ENTRIES_MAX = 160
 """So many are flushed without waiting: half a megabyte. Larger flushes hold the loop, and their

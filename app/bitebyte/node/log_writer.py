@@ -7,16 +7,13 @@ batches, and the batch grows exactly as fast as the disk is slow.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
-from operator import attrgetter
-from typing import Final, Protocol
+from typing import Protocol
 
 import msgspec
 
 from bitebyte.node.meter import NodeMeter
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import HardState, Snapshot
-
-_snapshot_of: Final = attrgetter("snapshot")
 
 
 class LogStorage(Protocol):
@@ -87,7 +84,7 @@ class LogWriter:
         try:
             while self._queue:
                 batch, self._queue = self._queue, []
-                if any(map(_snapshot_of, batch)):
+                if any(append.snapshot is not None for append in batch):
                     await self._write_around_snapshots(batch)
                 else:
                     await self._write(batch)
@@ -102,12 +99,10 @@ class LogWriter:
             self._on_fatal(error)
 
     async def _write(self, batch: Sequence[StorageAppend]) -> None:
-        must_write = False
         for append in batch:
-            must_write = must_write or _must_write(append)
             if append.hard_state is not None:
                 self._hard_state = append.hard_state
-        if must_write:
+        if any(map(_must_write, batch)):
             began_s = self._meter.now_s()
             await self._storage.append(batch)
             self._meter.note_written(batch, began_s)

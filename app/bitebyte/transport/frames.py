@@ -180,7 +180,7 @@ class FrameReader:
             if len(buffer) < end:
                 break
             try:
-                frames.append(_decoder.decode(buffer[start + LENGTH_BYTES : end]))
+                frames.append(_decoder.decode(memoryview(buffer)[start + LENGTH_BYTES : end]))
             except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
                 raise FrameError(f"a frame that does not decode: {error}") from error
             start = end

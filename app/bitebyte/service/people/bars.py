@@ -95,7 +95,7 @@ class Bars:
         """When the days of the bar begin, as of now."""
         key = BusinessDays.at(bar_id)
         row = (await self._backend.node.rows((key,))).get(key)
-        return row if isinstance(row, BusinessDays) else BusinessDays(bar_id)
+        return _days_in(row, bar_id)
 
     async def business_days_of(self, bar_ids: Iterable[str]) -> dict[str, BusinessDays]:
         """The same for many bars, by id."""
@@ -105,7 +105,7 @@ class Bars:
 
     def business_days_at_once(self, bar_id: str) -> BusinessDays:
         """The same for one bar, without waiting. Raises NotLoaded."""
-        return _days_in(self._backend.node.loaded_row(Key(BusinessDays.KIND, (bar_id,))), bar_id)
+        return _days_in(self._backend.node.loaded_row(BusinessDays.at(bar_id)), bar_id)
 
     async def set_day_begin(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, begins_at: str
