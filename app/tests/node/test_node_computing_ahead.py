@@ -69,6 +69,15 @@ async def test_entries_that_replace_others_are_computed_without_them(leader: Mem
     await assert_ends_as_the_rules(leader, [order(3)])
 
 
+async def test_what_was_computed_for_another_state_does_not_count(leader: Member) -> None:
+    reference = Member(FOR_FOUR, is_compiled=False)
+    await reference.apply([order(0)])
+    for member in (leader, reference):
+        member.applier.state_hash = 32 * b"x"
+        await member.apply(EXPECTED)
+    assert await leader.all_that_is_known() == await reference.all_that_is_known()
+
+
 async def test_rows_may_leave_memory_meanwhile(leader: Member) -> None:
     await leader.flush_now()
     leader.applier.rows._rows_per_other_kind_max = 0
