@@ -7,12 +7,14 @@ from types import SimpleNamespace
 import pytest
 from node_cluster import Cluster, run_cluster
 from node_commands import register
+from plain_order_scene import Member
 
-from bitebyte.node import loop, pace
+from bitebyte.node import applier, loop, pace
 from bitebyte.node.apply_queue import ApplyQueue
 from bitebyte.node.pace import Pace
 from bitebyte.raft.types import Entry
 from bitebyte.service.kernel.reading import Reader, ReadIntent
+from bitebyte_simulation.loop import Scheduler, SimulatedLoop
 
 
 class Evening:
@@ -44,6 +46,44 @@ def test_a_second_after_a_rush_nothing_is_left_of_it() -> None:
     evening.second_of(5000)
     evening.now_s += 1
     assert evening.pace.stretch(1) == 1
+
+
+def flush_sizes(*entries_per_s: int) -> list[int]:
+    """Of an applier that has five simulated seconds at each of these rates; the last three."""
+    clock = Scheduler()
+
+    async def apply() -> list[int]:
+        member = Member((), is_compiled=False)
+        for rate in entries_per_s:
+            for _ in range(5 * rate):
+                member.applier.submit([Entry(1, member.applier.applied_index + 1, b"")])
+                await asyncio.sleep(1 / rate)
+        sizes = [len(batch.applied) for batch in member.batches[-3:]]
+        await member.applier.stop()
+        return sizes
+
+    applying = SimulatedLoop(clock, "member").create_task(apply())
+    clock.run_until(60, applying.done)
+    return applying.result()
+
+
+@pytest.mark.parametrize(
+    ("entries_per_s", "size"),
+    [
+        pytest.param([45], 5, id="quiet: a tenth of a second"),
+        pytest.param([140], 140, id="a second at most"),
+        pytest.param([500], 256, id="256 entries"),
+        pytest.param([4000], 1000, id="a quarter of a second at least"),
+        pytest.param([4000, 500], 256, id="a rush that ebbs"),
+        pytest.param([500, 45], 5, id="a rush that is over"),
+    ],
+)
+def test_how_much_gathers_for_a_flush(
+    monkeypatch: pytest.MonkeyPatch, entries_per_s: list[int], size: int
+) -> None:
+    # As if they were plain orders.
+    monkeypatch.setattr(applier, "FLUSH_ENTRIES_MAX", applier.FLUSH_PACKED_ENTRIES_MAX)
+    assert flush_sizes(*entries_per_s) == pytest.approx(3 * [size], rel=0.02)
 
 
 class Follower:

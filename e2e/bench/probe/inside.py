@@ -29,7 +29,7 @@ from bitebyte.repository.state_store import StateStore
 from bitebyte.repository.types import FlushBatch
 
 BLOCK_S_MIN: Final = 0.9
-"""A block ends with a flush, so that it pays for its own rows. In a rush one comes each second."""
+"""A block ends with a flush, so that it pays for its own rows."""
 
 SAMPLE_INTERVAL_S: Final = 0.003
 """Of CPU: a node that waits, be it for a core, is not sampled."""
