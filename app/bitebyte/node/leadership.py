@@ -57,14 +57,14 @@ class Leadership:
         none."""
         raw = self._raw
         candidates = [
-            (progress.match_index, member_id)
+            (progress.is_recently_active, progress.match_index, member_id)
             for member_id, progress in raw.progress().items()
             if member_id != raw.id
             and member_id in raw.conf_state.voters
-            and progress.is_recently_active
+            and progress.is_in_touch
             and not progress.has_lost_log
         ]
-        return max(candidates, default=(0, NONE_ID))[1]
+        return max(candidates, default=(False, 0, NONE_ID))[-1]
 
     async def transfer(self, transferee: int, *, timeout_s: float) -> None:
         """Returns when this node knows `transferee` as the leader.

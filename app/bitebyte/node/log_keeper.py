@@ -47,9 +47,7 @@ class LogKeeper:
             average_bytes=self.average_entry_bytes,
         )
         active = [
-            progress.match_index + 1
-            for progress in raw.progress().values()
-            if progress.is_recently_active
+            progress.match_index + 1 for progress in raw.progress().values() if progress.is_in_touch
         ]
         through = compact_through(
             first_index=raw.first_index,

@@ -94,7 +94,7 @@ def tick_leader(core: Core) -> None:
         core.leader_contact_age_ticks = 0
         for peer in core.peers:
             give_up_if_silent(peer)
-            peer.is_recently_active = False
+            peer.was_active, peer.is_recently_active = peer.is_recently_active, False
     if core.heartbeat_elapsed_ticks >= core.config.heartbeat_ticks:
         core.heartbeat_elapsed_ticks = 0
         core.is_heartbeat_due = True

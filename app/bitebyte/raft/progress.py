@@ -68,6 +68,7 @@ class Progress:
         "prompt_through",
         "read_seq_acked",
         "state",
+        "was_active",
     )
 
     def __init__(self, member_id: int, *, next_index: int, inflights: Inflights) -> None:
@@ -86,6 +87,8 @@ class Progress:
         """An append went out since the last regular heartbeat, so its answer may be under way."""
         self.is_recently_active = False
         """It said something since the last quorum check."""
+        self.was_active = False
+        """The last quorum check found it so."""
         self.commit_sent = 0
         """Highest commit index it was told of, if nothing was lost."""
         self.read_seq_acked = 0
@@ -159,6 +162,7 @@ class Progress:
             next_index=self.next_index,
             state=self.state,
             is_recently_active=self.is_recently_active,
+            is_in_touch=self.is_recently_active or self.was_active,
             is_learner=is_learner,
             pending_snapshot=self.pending_snapshot,
             has_lost_log=self.has_lost_log,

@@ -138,6 +138,9 @@ class ProgressView(msgspec.Struct, frozen=True, gc=False):
     next_index: int
     state: ProgressState
     is_recently_active: bool
+    """It was heard since the last quorum check: right after each, nobody was."""
+    is_in_touch: bool
+    """That, or in time for that check. False within two election timeouts of silence."""
     is_learner: bool = False
     pending_snapshot: int = 0
     """In SNAPSHOT, the index that the snapshot has to reach at least; else 0."""

@@ -1,0 +1,53 @@
+"""Right after a quorum check nobody has answered yet; a leader still knows who is there."""
+
+import pytest
+from member_waiting import until
+from prompt_member import ELECTION_TICKS, Group, three
+from test_node_log_keeper import Log
+
+from bitebyte.node.leadership import Leadership
+from bitebyte.node.log_keeper import LogKeeper
+from bitebyte.node.meter import NodeMeter
+from bitebyte.node.types import NodeOptions
+from bitebyte.raft.messages import MsgApp
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.fixture
+def group() -> Group:
+    group = three()
+    group.elect(1)
+    return group
+
+
+def successor_in(group: Group) -> int:
+    return Leadership(group[1].node, schedule_turn=lambda: None, meter=NodeMeter()).best_successor()
+
+
+@pytest.mark.parametrize(("dead", "alive"), [(2, 3), (3, 2)])
+async def test_a_leader_has_a_living_successor_at_every_tick(
+    group: Group, dead: int, alive: int
+) -> None:
+    group.isolate(dead)
+    group.tick(1, ELECTION_TICKS)
+    for _ in range(2 * ELECTION_TICKS):
+        unanswered = group[1].tick()
+        assert successor_in(group) == alive
+        group.deliver(unanswered)
+
+
+@pytest.mark.parametrize(("is_dead", "through_index"), [(False, 11), (True, 21)])
+async def test_the_log_is_kept_for_a_member_that_lags_but_not_for_a_dead_one(
+    group: Group, is_dead: bool, through_index: int
+) -> None:
+    group.propose(1, *10 * [b"for all"])
+    group.is_lost = lambda message: message.to == 3 and (is_dead or isinstance(message, MsgApp))
+    group.propose(1, *20 * [b"not for the third"])
+    group.tick(1, 2 * ELECTION_TICKS - 1)
+    group[1].tick()
+    log, errors = Log(), []
+    options = NodeOptions(kept_entries_max=10)
+    LogKeeper(log, options, on_fatal=errors.append, meter=NodeMeter()).look(group[1].node, 31, ())
+    await until(lambda: log.compacted or errors, "a compaction")
+    assert (log.compacted, errors) == ([through_index], [])
