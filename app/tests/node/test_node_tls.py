@@ -52,6 +52,8 @@ def test_peers_with_certificates_are_added_and_replaced(tmp_path: Path) -> None:
         voters = {1, third.identity.member_id}
         await until(lambda: set(first.conf_state.voters) == voters, "the third in its place")
         await until(lambda: set(third.conf_state.voters) == voters, "the third to know it")
+        # While the change is joint, the two voters before it have no majority without the second.
+        await until(lambda: not third.conf_state.voters_outgoing, "the change to be complete")
         await cluster.stop(2)
         proposed = await third.propose(register("tls@example.org"), timeout_s=TIMEOUT_S)
         await until(lambda: first.applied_index >= proposed.index, "both to have it")
