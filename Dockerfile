@@ -8,7 +8,7 @@ ARG BASE_IMAGE=debian:trixie-slim
 
 FROM ${BASE_IMAGE} AS system
 ENV DEBIAN_FRONTEND=noninteractive
-# A fixed date, here and below, so that a build is repeatable: docs/supply-chain.md.
+# A fixed date, here and below, so that a build is repeatable: docs/internals/supply-chain.md.
 RUN groupadd --gid 10001 bitebyte \
     && SOURCE_DATE_EPOCH=315532800 useradd --uid 10001 --gid 10001 --no-create-home --home-dir /nonexistent \
     --shell /usr/sbin/nologin bitebyte

@@ -31,7 +31,7 @@ demo: setup ## Start three nodes and a stocked demo bar on ports 8080-8082 (MONI
 test: setup ## Run every check and test that decides whether a change is good
 	$(MAKE) --no-print-directory check
 	$(BIN)/pytest --numprocesses 3 --dist loadfile --no-loadscope-reorder \
-		app/tests operator/tests dashboards/tests e2e/releases/tests
+		app/tests operator/tests dashboards/tests e2e/suites/compatibility
 	$(COMPILED) $(BIN)/pytest --numprocesses 3 --dist loadfile app/tests/node app/tests/raft
 	$(NPM) run --silent check
 	$(BIN)/pytest --numprocesses 2 --dist loadfile e2e/tests
@@ -51,9 +51,9 @@ format: .venv/.installed web/node_modules/.installed ## Format all code and mend
 
 .PHONY: reference
 reference: .venv/.installed ## Write the pages of all settings and metrics anew from the code
-	$(BIN)/python -m bitebyte.cli.node_reference > docs/configuration.md
-	$(BIN)/python -m bitebyte.telemetry.reference > docs/metrics.md
-	$(BIN)/python -m bitebyte_operator.metrics.page > docs/metrics-operator.md
+	$(BIN)/python -m bitebyte.cli.node_reference > docs/reference/configuration.md
+	$(BIN)/python -m bitebyte.telemetry.reference > docs/reference/metrics.md
+	$(BIN)/python -m bitebyte_operator.metrics.page > docs/reference/metrics-operator.md
 
 .PHONY: client
 client: .venv/.installed web/node_modules/.installed ## Write the API's document and the site's client anew from the routes
@@ -66,51 +66,51 @@ messages: web/node_modules/.installed ## Write the words of the site into the ca
 
 .PHONY: pages
 pages: setup ## Photograph every page of the site, to leaf through in build/pages/index.html
-	PYTHONPATH=e2e $(BIN)/python -m bitebyte_e2e.site_pictures
+	$(BIN)/python -m bitebyte_e2e.site_pictures
 
 .PHONY: dashboards
 dashboards: .venv/.installed ## Write dashboards and alerts anew from their definitions
-	PYTHONPATH=dashboards $(BIN)/python -m bitebyte_monitoring
+	$(BIN)/python -m bitebyte_monitoring
 
 .PHONY: bench
 bench: setup ## Compare orders per second and latency with the obvious alternative
-	PYTHONPATH=e2e $(BIN)/python -m bench
+	$(BIN)/python -m bench
 
 .PHONY: profile
 profile: .venv/.native .venv/.compiled ## Say where the microseconds of one order go
-	PYTHONPATH=e2e $(BIN)/python -m bench.waterfall
+	$(BIN)/python -m bench.waterfall
 
 .PHONY: e2e
 e2e: setup images ## Try the operator on a real API server, and a bar on a Kubernetes of three nodes (root)
-	PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster build cluster helm > /dev/null
-	$(BIN)/pytest e2e/apiserver
-	$(BIN)/pytest -s e2e/kubernetes -m smoke
+	$(BIN)/python -m bitebyte_cluster build cluster helm > /dev/null
+	$(BIN)/pytest e2e/suites/apiserver
+	$(BIN)/pytest -s e2e/suites/kubernetes -m smoke
 
 .PHONY: e2e-full
 e2e-full: setup images ## The same with every behaviour and every fault: hours (PARTS="drain fence": some)
-	PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster build ingress charts > /dev/null
-	PYTHONPATH=e2e $(BIN)/python -m bitebyte_k8s.parts $(PARTS)
+	$(BIN)/python -m bitebyte_cluster build ingress charts > /dev/null
+	$(BIN)/python -m bitebyte_k8s.parts $(PARTS)
 
 .PHONY: e2e-containers
 e2e-containers: setup images ## Open, lose and restore a bar with Docker Compose, on Podman (root)
-	$(BIN)/pytest e2e/containers
+	$(BIN)/pytest e2e/suites/containers
 
 .PHONY: e2e-monitoring
 e2e-monitoring: setup ## Cause every fault, and see what boards and alerts say of it: ten idle minutes
-	$(BIN)/pytest e2e/monitoring
+	$(BIN)/pytest e2e/suites/monitoring
 
 # Only what is typed behind `make` counts: SECONDS is also the clock of a shell, which may export it.
 typed = $(if $(filter command line,$(origin $(1))),$(2) $($(1)))
 
 .PHONY: nemesis
 nemesis: .venv/.native .venv/.compiled ## Random faults on real processes, judged (root; SECONDS=300 SEED= ONLY= EPISODES=)
-	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_nemesis $(call typed,SECONDS,--seconds) $(call typed,SEED,--seed) \
+	@$(BIN)/python -m bitebyte_nemesis $(call typed,SECONDS,--seconds) $(call typed,SEED,--seed) \
 		$(call typed,ONLY,--only) $(call typed,WITHOUT,--without) $(call typed,EPISODES,--episodes) \
 		$(call typed,MIXED,--mixed) $(call typed,PLANT,--plant)
 
 .PHONY: soak
 soak: .venv/.native .venv/.compiled ## A busy bar at a steady load: what stays flat, what grows (HOURS=24 SPEED=1)
-	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed)
+	@$(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed)
 
 # Which Debian the images stand on. That of a registry: `make images BASE_IMAGE=debian:trixie-slim`.
 BASE_IMAGE ?= localhost/debian:trixie-slim
@@ -120,7 +120,7 @@ VERSION := $(shell sed -n 's/^version = "\(.*\)"/\1/p' pyproject.toml)
 
 .PHONY: base-image
 base-image: .venv/.installed
-	@[ "$(BASE_IMAGE)" != localhost/debian:trixie-slim ] || PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster base-image
+	@[ "$(BASE_IMAGE)" != localhost/debian:trixie-slim ] || $(BIN)/python -m bitebyte_cluster base-image
 
 .PHONY: images
 images: .venv/.native web/dist/index.html base-image ## Build the images of app, postgres and operator with buildah (root)
@@ -132,25 +132,25 @@ images: .venv/.native web/dist/index.html base-image ## Build the images of app,
 
 .PHONY: images-twice
 images-twice: base-image ## Build them twice from nothing, and name the files that differ (root)
-	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_supply images-twice --base-image $(BASE_IMAGE)
+	@$(BIN)/python -m bitebyte_supply images-twice --base-image $(BASE_IMAGE)
 
 .PHONY: sbom
 sbom: .venv/.native ## Write bills of materials into build/sbom (IMAGE_TAG=dev: of the images, too)
-	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_supply sbom $(call typed,IMAGE_TAG,--tag)
+	@$(BIN)/python -m bitebyte_supply sbom $(call typed,IMAGE_TAG,--tag)
 
 .PHONY: audit
 audit: .venv/.native $(BIN)/osv-scanner ## Look for known vulnerabilities (ADVISORIES=folder ECOSYSTEMS= AGE_DAYS=)
-	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_supply audit --scanner $(BIN)/osv-scanner --tag $(IMAGE_TAG) \
+	@$(BIN)/python -m bitebyte_supply audit --scanner $(BIN)/osv-scanner --tag $(IMAGE_TAG) \
 		--advisories "$(or $(ADVISORIES),$(error Say where the OSV database is: make audit ADVISORIES=folder))" \
 		$(call typed,ECOSYSTEMS,--ecosystems) $(call typed,AGE_DAYS,--age-days)
 
 .PHONY: cluster-up
 cluster-up: .venv/.installed ## Start a Kubernetes of three nodes on this machine (root; the first time builds it)
-	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster up
+	@$(BIN)/python -m bitebyte_cluster up
 
 .PHONY: cluster-down
 cluster-down: .venv/.installed ## Stop it, and leave nothing but the build cache
-	@PYTHONPATH=e2e $(BIN)/python -m bitebyte_cluster down
+	@$(BIN)/python -m bitebyte_cluster down
 
 .PHONY: lock
 lock: .venv/.installed ## Write requirements.lock anew from the pyproject files
@@ -161,7 +161,7 @@ lock: .venv/.installed ## Write requirements.lock anew from the pyproject files
 clean: ## Remove what was installed and built; the demo's data stays
 	rm -rf .venv web/node_modules web/dist build app/native/target app/native/dist app/compiled/build app/compiled/dist
 
-.venv/.installed: requirements.lock pyproject.toml operator/pyproject.toml
+.venv/.installed: requirements.lock pyproject.toml operator/pyproject.toml e2e/pyproject.toml
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' \
 		|| { echo "BiteByte needs Python 3.11 or newer; $(PYTHON) is $$($(PYTHON) --version 2>&1). Try: make PYTHON=python3.12 $(MAKECMDGOALS)" >&2; exit 1; }
 	@test -x $(BIN)/python || $(PYTHON) -m venv .venv \
@@ -169,7 +169,7 @@ clean: ## Remove what was installed and built; the demo's data stays
 	@echo "Installing the Python packages (hashes are checked) ..."
 	@test -x $(BIN)/uv || $(BIN)/pip install --quiet --require-hashes --no-deps -r <(awk '/^[^ ]/{keep = /^uv==/} keep' requirements.lock)
 	@$(BIN)/uv pip sync --quiet --require-hashes --python $(BIN)/python requirements.lock
-	@$(BIN)/uv pip install --quiet --no-deps --build-constraints requirements.lock --python $(BIN)/python -e . -e operator
+	@$(BIN)/uv pip install --quiet --no-deps --build-constraints requirements.lock --python $(BIN)/python -e . -e operator -e e2e
 	@touch $@
 
 # Without it a node is slower, and nothing else: so a machine that cannot build it goes on.

@@ -31,8 +31,11 @@ def test_a_page_has_its_five_parts(page: Path) -> None:
 
 @pytest.mark.parametrize("page", [*PAGES, FOLDER / "README.md"], ids=lambda page: page.stem)
 def test_commands_for_kubernetes_are_those_that_its_page_tries(page: Path) -> None:
-    """`docs/kubernetes.md` is typed from top to bottom on a cluster; nothing else is here."""
-    tried = {command.text for command in commands(REPOSITORY / "docs" / "kubernetes.md")}
+    """`docs/installing/kubernetes.md` is typed from top to bottom on a cluster; nothing else is
+    here."""
+    tried = {
+        command.text for command in commands(REPOSITORY / "docs" / "installing" / "kubernetes.md")
+    }
     shown = {line for block in blocks(page) for _, line in block.lines if "kubectl" in line}
     assert shown <= tried
 

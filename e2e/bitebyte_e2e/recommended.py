@@ -1,6 +1,6 @@
 """Everything that BiteByte tells a person to type outside Kubernetes, and what tests type of it.
 
-`bitebyte_k8s.recommended` has what is typed on Kubernetes.
+`bitebyte_e2e.k8s.recommended` has what is typed on Kubernetes.
 """
 
 import ast
@@ -17,9 +17,9 @@ PROGRAMS: Final = (
 COMMAND: Final = rf"(?:{'|'.join(re.escape(program) for program in PROGRAMS)})[^`]* [^`]*"
 
 WALKED: Final = {
-    "README.md": "e2e/tests/test_e2e_demo.py",
-    "docs/merchant-commands.md": "app/tests/api/test_api_merchant_commands.py",
-    "docs/runbooks/*.md": "e2e/long/test_e2e_runbooks.py",
+    "README.md": "e2e/suites/install/test_e2e_demo.py",
+    "docs/reference/merchant-commands.md": "app/tests/api/test_api_merchant_commands.py",
+    "docs/runbooks/*.md": "e2e/suites/monitoring/test_e2e_runbooks.py",
 }
 """Pages whose blocks of shell commands a test types, and the test. Beside them, tests type what
 they get from `of_page` and `of_message`."""
@@ -33,9 +33,9 @@ UNTYPED: Final = {
     "apt-get install cargo-web python3-dev": "the same",
     "apt-get install prometheus": "the same",
     "apt-get install podman runc docker-compose": "the same, for a suite that is run by hand",
-    "PYTHONPATH=e2e .venv/bin/python -m bench.traced": "measures for half an hour",
-    "PYTHONPATH=e2e/releases:e2e .venv/bin/python -m bitebyte_releases 2": "a minute; its parts"
-    " are tried by `e2e/releases/tests`",
+    ".venv/bin/python -m bench.traced": "measures for half an hour",
+    ".venv/bin/python -m bitebyte_releases 2": "a minute; its parts"
+    " are tried by `e2e/suites/compatibility`",
 }
 """What no test types, and why."""
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser
 from bitebyte_e2e.browser import running_chromium
 from bitebyte_e2e.cluster import Cluster, running_cluster
 
-REPOSITORY = Path(__file__).resolve().parents[1]
+REPOSITORY = Path(__file__).resolve().parents[2]
 
 
 @pytest.fixture(scope="session")

@@ -1,5 +1,5 @@
 # Beside compose.yaml: the bar is backed up to a folder of this machine, that of another disk. See
-# docs/containers.md.
+# docs/installing/containers.md.
 services:
   node:
     environment:

@@ -1,4 +1,4 @@
-# A bar on one machine that runs containers: docs/containers.md says how it is opened, backed up and
+# A bar on one machine that runs containers: docs/installing/containers.md says how it is opened, backed up and
 # upgraded. Nothing here runs as root, and nothing can be written but the bar's volume.
 name: bitebyte
 

@@ -1,4 +1,4 @@
-# A bar of three members on one machine, to see one of them die: docs/containers.md. They share a
+# A bar of three members on one machine, to see one of them die: docs/installing/containers.md. They share a
 # disk, so what kills that kills all three. They share a network, too, in which only they are, and
 # speak to one another without certificates.
 name: bitebyte-three

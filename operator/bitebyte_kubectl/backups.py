@@ -87,7 +87,7 @@ def _store_of(bar: Bar) -> Manifest:
     if found is None:
         raise Failure(
             f"{bar.name} has no place for backups. Set backup.store and backup.secretName"
-            " (docs/kubernetes.md, Back up)."
+            " (docs/installing/kubernetes.md, Back up)."
         )
     return {key: found[key] for key in ("store", "secretName", "endpoint") if key in found}
 

@@ -1,6 +1,6 @@
 """A small API server of Kubernetes: objects with uid, resourceVersion and generation, conflicts,
 preconditions, finalizers, server-side apply. It knows no schemas, rights or watches; what depends
-on those is tried on the real one (`e2e/apiserver`)."""
+on those is tried on the real one (`e2e/suites/apiserver`)."""
 
 import contextlib
 import copy

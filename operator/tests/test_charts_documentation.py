@@ -1,4 +1,5 @@
-"""`docs/kubernetes.md` says what the code does: every reason of a condition, and every command."""
+"""`docs/installing/kubernetes.md` says what the code does: every reason of a condition, and every
+command."""
 
 import ast
 import re
@@ -7,13 +8,13 @@ from pathlib import Path
 
 import pytest
 
+from bitebyte_e2e.k8s.recommended import BACKED_UP, NEEDS_STORAGE
 from bitebyte_e2e.walkthrough import blocks, commands
-from bitebyte_k8s.recommended import BACKED_UP, NEEDS_STORAGE
 from bitebyte_operator.decide.conditions import REASON_OF_OPERATION
 from bitebyte_operator.model.status import CONDITION_TYPES
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGE = ROOT / "docs" / "kubernetes.md"
+PAGE = ROOT / "docs" / "installing" / "kubernetes.md"
 DECIDE = ROOT / "operator" / "bitebyte_operator" / "decide"
 
 READ_ONLY = {

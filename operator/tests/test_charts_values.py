@@ -1,6 +1,6 @@
 """The charts' values: each is described, bounded and documented, and versions move together.
 
-Nothing here needs Helm. What the templates make of the values is tested in `e2e/charts`.
+Nothing here needs Helm. What the templates make of the values is tested in `e2e/suites/charts`.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""What `kubectl bar` makes of a status. `e2e/apiserver` types its commands."""
+"""What `kubectl bar` makes of a status. `e2e/suites/apiserver` types its commands."""
 
 import ast
 import re

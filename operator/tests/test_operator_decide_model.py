@@ -2,7 +2,7 @@
 from each of them the owner's wish can still be fulfilled.
 
 The operator dies between any two effects, acts on old views and twice, and is blind; pods crash,
-leaders move, deadlines pass. See `decide_world`. `e2e/long` goes deeper.
+leaders move, deadlines pass. See `decide_world`. `test_operator_decide_deep` goes deeper.
 """
 
 import pytest

@@ -13,7 +13,7 @@ from bitebyte_operator.metrics.definitions import BARCLUSTER, Kind
 from bitebyte_operator.metrics.page import write_page
 from bitebyte_operator.model import BarCluster, Observed
 
-PAGE = Path(__file__).parents[2] / "docs" / "metrics-operator.md"
+PAGE = Path(__file__).parents[2] / "docs" / "reference" / "metrics-operator.md"
 KEY = ("bars", "night-owl")
 ADDED_BY_PROMETHEUS = {"job", "instance", "pod", "namespace"}
 

@@ -7,8 +7,7 @@ import msgspec
 from decide_looks import bar
 
 import bitebyte_operator
-from bitebyte_e2e.walkthrough import REPOSITORY
-from bitebyte_k8s.recommended import (
+from bitebyte_e2e.k8s.recommended import (
     BACKED_UP,
     GIVE_SEALING_KEYS,
     KEPT_VOLUMES,
@@ -20,6 +19,7 @@ from bitebyte_k8s.recommended import (
     in_pages,
     walked,
 )
+from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_operator.decide import remedies
 
 
@@ -30,7 +30,7 @@ def test_every_command_of_a_page_is_typed_by_a_test() -> None:
     found = list(in_pages())
     assert len(found) > 50
     untyped = [one for one in found if one.text not in typed]
-    assert not untyped, "type it in a test, and name it in e2e/bitebyte_k8s/recommended.py"
+    assert not untyped, "type it in a test, and name it in e2e/bitebyte_e2e/k8s/recommended.py"
     stale = single - {one.text for one in found}
     assert not stale, "nobody recommends that any more"
 

@@ -331,7 +331,7 @@ def test_the_nodes_are_told_of_backups_in_their_own_words() -> None:
     told = {name: value for name, value in variables.items() if "_BACKUP" in name}
     options = {f"--{name.removeprefix('BITEBYTE_').lower().replace('_', '-')}" for name in told}
 
-    page = (Path(__file__).parents[2] / "docs" / "configuration.md").read_text()
+    page = (Path(__file__).parents[2] / "docs" / "reference" / "configuration.md").read_text()
     assert len(told) == 5
     for name, option in zip(sorted(told), sorted(options), strict=True):
         assert f"| `{option}`<br>`{name}` |" in page

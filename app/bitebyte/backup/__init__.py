@@ -6,7 +6,7 @@ creation       the whole state, as of one place in the log
 log_archive    every confirmed entry, some seconds after it was confirmed
 retention      what may go, and who of the members has the turn
 store          where they lie: a folder, or storage that speaks S3
-formats        what is written there; `docs/backup.md` says how to read it without this program
-key_process    works with the password, which takes a second
+formats        what is written there; `docs/operating/backup.md` says how to read it without this
+program key_process    works with the password, which takes a second
 cipher         sealed with one key, which a password opens
 """

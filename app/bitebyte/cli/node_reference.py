@@ -1,4 +1,5 @@
-"""docs/configuration.md, written from the code: `python -m bitebyte.cli.node_reference`."""
+"""docs/reference/configuration.md, written from the code: `python -m
+bitebyte.cli.node_reference`."""
 
 from typing import Final
 
@@ -27,7 +28,7 @@ _FOOT: Final = """
 
 1. Write a field in `NodeConfig`, with its bounds in its type, its unit last in its name, and its
    text below it: the first paragraph is the help of its flag.
-2. `make reference`, and commit `docs/configuration.md` with it.
+2. `make reference`, and commit `docs/reference/configuration.md` with it.
 """
 
 

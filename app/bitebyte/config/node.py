@@ -51,7 +51,8 @@ class NodeConfig(BaseSettings):
     """All options of one node.
 
     A field is a setting, whole: `bitebyte node` makes its flag of it, and `make reference` its row
-    in docs/configuration.md. The first paragraph below it is the flag's help; the page has all.
+    in docs/reference/configuration.md. The first paragraph below it is the flag's help; the page
+    has all.
     """
 
     model_config = SettingsConfigDict(

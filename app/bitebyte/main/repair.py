@@ -71,7 +71,8 @@ class Repair:
         if not heard.majority.is_set():
             raise DamagedDatabase(
                 f"the database is damaged ({damage}). No majority goes on without this member, so"
-                " it may be the only copy and stays where it is: see docs/damaged-disks.md"
+                " it may be the only copy and stays where it is:"
+                " see docs/operating/damaged-disks.md"
             )
         if self._sidecar is not None:
             folder = self._sidecar.aside

@@ -82,7 +82,9 @@ class SnapshotSender:
     def require_all_rows(self) -> None:
         """For whoever copies the state. Raises RowsLost."""
         if self.has_lost_rows:
-            raise RowsLost("the database of this member has lost rows: see docs/damaged-disks.md")
+            raise RowsLost(
+                "the database of this member has lost rows: see docs/operating/damaged-disks.md"
+            )
 
     async def stop(self) -> None:
         """Gives up what is under way."""

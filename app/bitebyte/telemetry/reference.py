@@ -1,4 +1,4 @@
-"""docs/metrics.md, written from the catalogue: `python -m bitebyte.telemetry.reference`."""
+"""docs/reference/metrics.md, written from the catalogue: `make reference`."""
 
 import itertools
 from collections.abc import Iterator
@@ -36,7 +36,7 @@ collected in the background; `bitebyte_pg_last_collection_timestamp_seconds` say
 2. Count where it happens: `metrics.orders.orders.at("accepted").inc()`. On a path that every order
    takes, ask for the series once and keep it. What can be read off, such as a length, is told
    before a scrape instead (`main/readings.py`).
-3. `make reference`, and commit `docs/metrics.md` with it. The tests look for the rest: that it has
+3. `make reference`, and commit this page with it. The tests look for the rest: that it has
    values on a running node, and no `other`.
 """
 

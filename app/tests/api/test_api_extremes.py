@@ -1,7 +1,7 @@
 """No request that a route's description allows is answered with 500, or ends a member.
 
-Unlike Schemathesis (e2e/long), this names things that exist, so that commands get as far as the
-database, and what they leave is read by every other route.
+Unlike Schemathesis (e2e/suites/api), this names things that exist, so that commands get as far as
+the database, and what they leave is read by every other route.
 """
 
 import random

@@ -19,7 +19,7 @@ from bitebyte_e2e.walkthrough import REPOSITORY, blocks
 
 pytestmark = pytest.mark.anyio
 
-PAGE = REPOSITORY / "docs" / "merchant-commands.md"
+PAGE = REPOSITORY / "docs" / "reference" / "merchant-commands.md"
 SESSION = ".config/bitebyte/session.json"
 MENU = """\
 section,product,description,price,ingredient,amount,unit,optional

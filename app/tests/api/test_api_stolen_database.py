@@ -1,4 +1,5 @@
-"""What the files of a member's database give away, its log included: docs/security.md says both."""
+"""What the files of a member's database give away, its log included: docs/operating/security.md
+says both."""
 
 import time
 from collections.abc import AsyncIterator

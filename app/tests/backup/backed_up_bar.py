@@ -9,8 +9,8 @@ from typing import Any
 import httpx
 import msgspec
 from member_waiting import until
+from node_client import Client
 from node_cluster import Cluster
-from test_node_people import Client
 from webhook_receiver import FAST, Receiver
 
 from bitebyte.backup.creation import create_backup

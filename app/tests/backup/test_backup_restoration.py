@@ -21,9 +21,9 @@ from backed_up_bar import (
     play,
     restored_bar,
 )
+from node_client import PASSWORD as OWNERS_PASSWORD
 from node_processes import CLUSTER_ID, joining, serving
 from obstore.store import LocalStore
-from test_node_people import PASSWORD as OWNERS_PASSWORD
 from webhook_receiver import Receiver, receiving
 
 from bitebyte.backup.cipher import Cipher

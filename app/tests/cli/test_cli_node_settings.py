@@ -11,7 +11,7 @@ from bitebyte.cli.node_reference import write_reference
 from bitebyte.cli.node_settings import node_settings
 from bitebyte.config import NodeConfig
 
-PAGE = Path(__file__).parents[3] / "docs" / "configuration.md"
+PAGE = Path(__file__).parents[3] / "docs" / "reference" / "configuration.md"
 GIVEN = (
     *("--name", "node-1", "--cluster-id", "5", "--data-dir", "data", "--shutdown-delay-s", "1.5"),
     *("--member", "node-1=1@127.0.0.1:7081", "--member", "node-2=2@127.0.0.1:7082", "--bootstrap"),

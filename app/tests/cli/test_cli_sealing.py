@@ -1,4 +1,4 @@
-"""The file of keys as docs/sealing.md has it made, and members that lack it."""
+"""The file of keys as docs/operating/encryption.md has it made, and members that lack it."""
 
 import stat
 from pathlib import Path
@@ -27,7 +27,9 @@ def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
 
 
 def typed(command: str, exit_code: int = 0) -> str:
-    result = RUNNER.invoke(app, of_page(REPOSITORY / "docs" / "sealing.md", command).split()[1:])
+    result = RUNNER.invoke(
+        app, of_page(REPOSITORY / "docs" / "operating" / "encryption.md", command).split()[1:]
+    )
     assert result.exit_code == exit_code, result.output
     return result.output
 

@@ -1,5 +1,5 @@
 """The commands of a bar at home talk to the node of their own folder, and to nobody else. The rest
-is tried on machines of its own, in `e2e/long`."""
+is tried on machines of its own, in `e2e/suites/install`."""
 
 import json
 import threading

@@ -1,5 +1,6 @@
 """`bitebyte service` writes the unit and has systemd take notice. Here systemd is a small program
-that notes what it was asked; `e2e/long/test_e2e_service.py` has the real one judge the unit."""
+that notes what it was asked; `e2e/suites/install/test_e2e_service.py` has the real one judge the
+unit."""
 
 import os
 from pathlib import Path

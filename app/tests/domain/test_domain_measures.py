@@ -162,7 +162,9 @@ def test_every_measure_is_sized_in_a_unit_that_the_bar_has() -> None:
 
 
 def test_the_page_on_menu_files_names_every_measure_that_a_bar_may_size() -> None:
-    page = (Path(__file__).parents[3] / "docs" / "menu-files.md").read_text(encoding="utf-8")
+    page = (Path(__file__).parents[3] / "docs" / "running-a-bar" / "menu-files.md").read_text(
+        encoding="utf-8"
+    )
     assert [name for name in UNSIZED_NAMES if f"`{name}`" not in page] == []
 
 

@@ -34,9 +34,9 @@ def page(name: str) -> str:
     return (ROOT / "docs" / name).read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("name", ["security.md", "asvs.md"])
+@pytest.mark.parametrize("name", ["operating/security.md", "reference/asvs.md"])
 def test_every_test_that_a_page_names_exists(name: str) -> None:
-    files = [*ROOT.glob("app/tests/**/test_*.py"), *ROOT.glob("e2e/tests/test_*.py")]
+    files = [*ROOT.glob("app/tests/**/test_*.py"), *ROOT.glob("e2e/suites/*/test_*.py")]
     defined = {test for file in files for test in re.findall(r"def (\w+)", file.read_text("utf-8"))}
     named = set(re.findall(r"`(test_\w+)`", page(name)))
     assert named
@@ -44,7 +44,7 @@ def test_every_test_that_a_page_names_exists(name: str) -> None:
 
 
 def test_every_requirement_of_level_2_stands_once() -> None:
-    cells = " ".join(re.findall(r"^\| (\d[^|]*)", page("asvs.md"), re.MULTILINE))
+    cells = " ".join(re.findall(r"^\| (\d[^|]*)", page("reference/asvs.md"), re.MULTILINE))
     listed = [
         (int(chapter), int(section), number)
         for chapter, section, first, last in re.findall(r"(\d+)\.(\d+)\.(\d+)(?:–(\d+))?", cells)
@@ -56,12 +56,12 @@ def test_every_requirement_of_level_2_stands_once() -> None:
         for section, count in enumerate(counts, 1)
         for number in range(count)
     ]
-    assert f"the {len(listed)} requirements" in page("asvs.md")
+    assert f"the {len(listed)} requirements" in page("reference/asvs.md")
 
 
 def test_the_page_on_logs_lists_the_events_of_node_and_operator_and_no_others() -> None:
     naming = r'(?:log\.\w+\(\s*|\bevent(?:: str = |=|": ))"([a-z_]+)\.([a-z_]+)"'
     files = [*ROOT.glob("app/bitebyte/**/*.py"), *ROOT.glob("operator/bitebyte_operator/**/*.py")]
     logged = {event for file in files for event in re.findall(naming, file.read_text("utf-8"))}
-    rows = re.findall(r"^\| `(\w+)\.` \|(.*)", page("logs.md"), re.MULTILINE)
+    rows = re.findall(r"^\| `(\w+)\.` \|(.*)", page("operating/logs.md"), re.MULTILINE)
     assert {(area, fact) for area, facts in rows for fact in re.findall(r"\w+", facts)} == logged

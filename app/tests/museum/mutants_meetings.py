@@ -1,6 +1,7 @@
 """Bugs that show only where snapshots, compaction, restarts and changes of membership meet.
 
-`--blind meetings` measures the simulator by them (docs/raft.md), so the list stays as it is.
+`--blind meetings` measures the simulator by them (docs/internals/raft.md), so the list stays as it
+is.
 """
 
 from edits import Edit, mutant

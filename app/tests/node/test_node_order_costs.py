@@ -11,8 +11,8 @@ import asyncpg
 import pytest
 from asyncpg.prepared_stmt import PreparedStatement
 from member_waiting import until
+from node_client import Client
 from node_cluster import Cluster, run_cluster
-from test_node_people import Client
 
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.orders.order import OrderLineInput

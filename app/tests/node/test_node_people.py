@@ -1,90 +1,11 @@
 """What ends or is used up at one node ends at all of them: three members, one story."""
 
-import asyncio
 import time
 from pathlib import Path
-from typing import Any
 
-import httpx
-from member_waiting import until
+from node_client import PASSWORD, Client
 from node_cluster import Cluster, run_cluster
 from pyotp.totp import TOTP
-
-PASSWORD = "a long enough pass phrase"
-PATIENCE_S = 20.0
-"""For a test machine that is busy. What a node may believe without its leader is bounded by
-`service.sessions.LEADER_CONTACT_AGE_S_MAX`: a second."""
-
-
-class Client:
-    """Talks to every member of the cluster, without a network between."""
-
-    def __init__(self, cluster: Cluster) -> None:
-        self._cluster = cluster
-        self._doors = [
-            httpx.AsyncClient(
-                transport=httpx.ASGITransport(member.app), base_url="http://bar", timeout=15
-            )
-            for member in cluster.members.values()
-        ]
-        self.door_count = len(self._doors)
-
-    async def send(
-        self,
-        door: int,
-        method: str,
-        path: str,
-        json: Any = None,
-        *,
-        token: str = "",
-        **headers: str,
-    ) -> httpx.Response:
-        if token:
-            headers["Authorization"] = f"Bearer {token}"
-        client = self._doors[door]
-        return await client.request(method, f"/api/v1{path}", json=json, headers=headers)
-
-    def forget_devices(self) -> None:
-        """From now on it is a stranger's: nobody has signed in with it before."""
-        for door in self._doors:
-            door.cookies.clear()
-
-    async def post(self, door: int, path: str, json: Any, *, token: str = "") -> Any:
-        answer = await self.send(door, "POST", path, json, token=token)
-        assert answer.is_success, answer.text
-        return answer.json()
-
-    async def statuses(self, path: str, token: str) -> list[int]:
-        """What each member says to that token."""
-        return [
-            (await self.send(door, "GET", path, token=token)).status_code
-            for door in range(self.door_count)
-        ]
-
-    async def until_all_say(self, status: int, path: str, token: str) -> None:
-        """Until every member answers so."""
-        deadline_s = time.monotonic() + PATIENCE_S
-        while (seen := await self.statuses(path, token)) != [status] * self.door_count:
-            assert time.monotonic() < deadline_s, f"some member goes on believing: {seen}"
-            # Nothing in here waits for a network, so the members would get no turn of the loop.
-            await asyncio.sleep(0.01)
-
-    async def until_all_know(self) -> None:
-        """Until every member has applied what the leader has."""
-        index = self._cluster.leader.applied_index
-        nodes = self._cluster.nodes
-        await until(lambda: all(node.applied_index >= index for node in nodes), "all to know")
-
-    async def sign_in(self, door: int, email: str, code: str = "") -> httpx.Response:
-        body = {"email": email, "password": PASSWORD, "code": code}
-        return await self.send(door, "POST", "/session", body)
-
-    async def register(self, door: int, name: str, role: str) -> tuple[str, str]:
-        """E-mail address and token of somebody new."""
-        email = f"{name}@example.org"
-        person = {"email": email, "password": PASSWORD, "display_name": name, "role": role}
-        await self.post(door, "/accounts", person)
-        return email, (await self.sign_in(door, email)).json()["token"]
 
 
 async def _sessions_end_everywhere(client: Client) -> None:

@@ -7,9 +7,9 @@ from pathlib import Path
 import msgspec
 import uvloop
 from member_waiting import until
+from node_client import Client
 from node_cluster import Cluster
 from push_browser import Browser
-from test_node_people import Client
 from webhook_receiver import FAST, receiving
 
 from bitebyte.domain.webhooks.push_sender import PUSH_SENDER_KEY, PushSender

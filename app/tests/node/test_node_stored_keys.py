@@ -7,11 +7,11 @@ from pathlib import Path
 import pytest
 from member_waiting import until
 from msgspec.structs import replace
+from node_client import Client
 from node_cluster import Cluster, run_cluster
 from node_commands import register
 from structlog.testing import capture_logs
 from test_node_order_costs import open_bar
-from test_node_people import Client
 
 from bitebyte.node import stored_keys
 from bitebyte.node.stored_keys import read_stored_keys

@@ -6,8 +6,8 @@ from pathlib import Path
 import msgspec
 import uvloop
 from member_waiting import until
+from node_client import Client
 from node_cluster import Cluster
-from test_node_people import Client
 from webhook_receiver import FAST, receiving
 
 ORDERS_EACH = 10

@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 from member_waiting import until
+from node_client import Client
 from node_cluster import Cluster, run_cluster
-from test_node_people import Client
 
 from bitebyte.api import app
 from bitebyte.domain.people.accounts import RegisterAccount

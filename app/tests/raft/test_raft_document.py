@@ -1,4 +1,4 @@
-"""docs/raft.md names code; what it names exists."""
+"""docs/internals/raft.md names code; what it names exists."""
 
 import importlib
 import re
@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-DOCUMENT = Path(__file__).parents[3] / "docs" / "raft.md"
+DOCUMENT = Path(__file__).parents[3] / "docs" / "internals" / "raft.md"
 CLASSES = {
     "Core": "core",
     "RawNode": "rawnode",

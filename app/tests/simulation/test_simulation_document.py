@@ -1,4 +1,5 @@
-"""What docs/raft.md says to type about the simulator's worlds works, on a smaller budget."""
+"""What docs/internals/raft.md says to type about the simulator's worlds works, on a smaller
+budget."""
 
 import re
 from pathlib import Path
@@ -7,7 +8,7 @@ import pytest
 
 from bitebyte_simulation.__main__ import main
 
-PAGE = (Path(__file__).parents[3] / "docs" / "raft.md").read_text("utf-8")
+PAGE = (Path(__file__).parents[3] / "docs" / "internals" / "raft.md").read_text("utf-8")
 SECTION = PAGE.split("## The simulator's worlds")[1].split("\n## ")[0]
 
 

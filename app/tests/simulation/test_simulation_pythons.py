@@ -8,7 +8,7 @@ from shutil import which
 
 import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
+ROOT = Path(__file__).resolve().parents[3]
 UV = Path(sys.executable).parent / "uv"
 NEEDED = ("cryptography", "msgspec", "mypy-extensions", "prometheus-client", "structlog")
 """What the simulator imports beside the standard library."""

@@ -12,7 +12,7 @@ from bitebyte.telemetry.metrics import Metrics
 from bitebyte.telemetry.reference import write_reference
 from bitebyte.telemetry.registry import Registry
 
-PAGE = Path(__file__).parents[3] / "docs" / "metrics.md"
+PAGE = Path(__file__).parents[3] / "docs" / "reference" / "metrics.md"
 ADDED_BY_PROMETHEUS = {"job", "instance", "pod", "namespace"}
 
 

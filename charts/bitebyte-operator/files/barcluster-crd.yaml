@@ -548,14 +548,14 @@ spec:
                   minimum: 0
                   maximum: 100000
                   description: >-
-                    Scales how fast accounts, bars and uploads may be made (docs/security.md); 0 lifts the limits.
+                    Scales how fast accounts, bars and uploads may be made (docs/operating/security.md); 0 lifts the limits.
                     Left out: 100.
                 sealingSecretName:
                   type: string
                   minLength: 1
                   maxLength: 253
                   description: >-
-                    Secret whose key `sealing-keys` seals the secrets in the database (docs/sealing.md).
+                    Secret whose key `sealing-keys` seals the secrets in the database (docs/operating/encryption.md).
                     It is yours: the operator neither makes nor deletes it, and a restored bar needs it.
                     Left out: they are stored as they are, and what was sealed before cannot be opened.
                 openShift:

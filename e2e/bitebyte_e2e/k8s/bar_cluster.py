@@ -6,8 +6,8 @@ from typing import Any
 import httpx
 
 from bitebyte_cluster.network import in_url
+from bitebyte_e2e.k8s.api import Api, Json, conditions
 from bitebyte_e2e.waiting import WaitExpired, wait_until
-from bitebyte_k8s.api import Api, Json, conditions
 
 APP_IMAGE = "localhost/bitebyte-app:dev"
 POSTGRES_IMAGE = "localhost/bitebyte-postgres:dev"

@@ -6,7 +6,7 @@ from pathlib import Path
 import httpx
 
 from bitebyte_cluster.commands import ClusterError, run
-from bitebyte_k8s.api import Api, Json, Refused
+from bitebyte_e2e.k8s.api import Api, Json, Refused
 
 _KINDS = (
     "BarCluster",

@@ -5,9 +5,9 @@ import signal
 import time
 
 from bitebyte_cluster.machines import Machines, container_pids, kill_marked
+from bitebyte_e2e.k8s.api import Api, conditions
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.api import Api, conditions
-from bitebyte_k8s.bar_cluster import BarCluster
 
 NOT_READY_TIMEOUT_S = 180.0
 READY_TIMEOUT_S = 300.0

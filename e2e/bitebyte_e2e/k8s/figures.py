@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
-from bitebyte_k8s.steps import say
+from bitebyte_e2e.k8s.steps import say
 
 SLACK = float(os.environ.get("BITEBYTE_K8S_SLACK") or 1)
 

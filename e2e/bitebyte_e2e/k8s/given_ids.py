@@ -16,8 +16,8 @@ from typing import Final
 
 from bitebyte_cluster.commands import run
 from bitebyte_cluster.network import IPV6
-from bitebyte_k8s.api import Json
-from bitebyte_k8s.session import Kubernetes
+from bitebyte_e2e.k8s.api import Json
+from bitebyte_e2e.k8s.session import Kubernetes
 
 USER_ID: Final = 1_000_650_000
 _NAME: Final = "given-ids"

@@ -8,11 +8,11 @@ from bitebyte_e2e import checks
 from bitebyte_e2e.bar import open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.history import History
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.observe import node_state
 from bitebyte_e2e.waiting import pause, wait_until
 from bitebyte_e2e.workload import Workload
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.steps import say, step
 
 CUSTOMERS = 4
 """Enough for orders at any moment; more would only starve two cores that carry three machines."""

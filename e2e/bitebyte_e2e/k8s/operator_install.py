@@ -4,8 +4,8 @@ from pathlib import Path
 
 from bitebyte_cluster.commands import run
 from bitebyte_cluster.machines import kill_marked
+from bitebyte_e2e.k8s.api import Api, Json
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.api import Api, Json
 
 NAMESPACE = "bitebyte-system"
 RELEASE = "bitebyte-operator"

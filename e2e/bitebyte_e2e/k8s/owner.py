@@ -7,8 +7,8 @@ from pathlib import Path
 import yaml
 
 from bitebyte_cluster.paths import Paths
+from bitebyte_e2e.k8s.api import Api
 from bitebyte_e2e.walkthrough import REPOSITORY
-from bitebyte_k8s.api import Api
 
 USER = "ann"
 

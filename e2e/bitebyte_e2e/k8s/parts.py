@@ -1,7 +1,7 @@
 """`make e2e-full`: all scenarios, or those that are named, and a record of when each last passed.
 
-A part is a file of `e2e/kubernetes`, without `test_k8s_`, or one of the suites beside it. The one
-that passed longest ago comes first, so a run that is interrupted goes on where it was.
+A part is a file of `e2e/suites/kubernetes`, without `test_k8s_`, or one of the suites beside it.
+The one that passed longest ago comes first, so a run that is interrupted goes on where it was.
 """
 
 import datetime
@@ -15,7 +15,7 @@ import pytest
 
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-RECORD: Final = REPOSITORY / "e2e" / "kubernetes" / "README.md"
+RECORD: Final = REPOSITORY / "e2e" / "suites" / "kubernetes" / "README.md"
 SUITES: Final = ("apiserver", "charts", "ingress")
 HEAD: Final = "| part | last passed, UTC | minutes |\n|---|---|---|\n"
 
@@ -24,7 +24,7 @@ def all_parts() -> dict[str, Path]:
     """By name."""
     files = sorted(RECORD.parent.glob("test_k8s_*.py"))
     scenarios = {file.stem.removeprefix("test_k8s_"): file for file in files}
-    return {name: REPOSITORY / "e2e" / name for name in SUITES} | scenarios
+    return {name: REPOSITORY / "e2e" / "suites" / name for name in SUITES} | scenarios
 
 
 def last_passed(record: Path) -> dict[str, str]:

@@ -13,27 +13,27 @@ from typing import Final, NamedTuple
 from bitebyte_e2e.walkthrough import REPOSITORY, commands
 from bitebyte_operator.decide import remedies
 
-BACKUPS: Final = REPOSITORY / "docs" / "kubernetes-backups.md"
-CERTIFICATES: Final = REPOSITORY / "docs" / "kubernetes-certificates.md"
+BACKUPS: Final = REPOSITORY / "docs" / "operating" / "kubernetes-backups.md"
+CERTIFICATES: Final = REPOSITORY / "docs" / "operating" / "kubernetes-certificates.md"
 WALKED: Final = (
-    BACKUPS,  # by `e2e/apiserver/test_apiserver_backups.py`
-    CERTIFICATES,  # by `e2e/apiserver/test_apiserver_certificates.py`
-    REPOSITORY / "docs" / "kubernetes.md",  # by `e2e/walk`
-    REPOSITORY / remedies.RECOVERY,  # by `e2e/kubernetes/test_k8s_most_volumes_gone.py`
+    BACKUPS,  # by `e2e/suites/apiserver/test_apiserver_backups.py`
+    CERTIFICATES,  # by `e2e/suites/apiserver/test_apiserver_certificates.py`
+    REPOSITORY / "docs" / "installing" / "kubernetes.md",  # by `e2e/suites/kubernetes_guide`
+    REPOSITORY / remedies.RECOVERY,  # by `e2e/suites/kubernetes/test_k8s_most_volumes_gone.py`
 )
 """Pages whose blocks of shell commands a test types, from top to bottom."""
 
 REMEDIES: Final[dict[Callable[..., str], str]] = {
-    remedies.describe_pod: "e2e/apiserver/test_apiserver_remedies.py",
-    remedies.give_a_new_volume: "e2e/apiserver/test_apiserver_remedies.py",
-    remedies.copy_to_more_members: "e2e/apiserver/test_apiserver_remedies.py",
-    remedies.begin_anew: "e2e/apiserver/test_apiserver_remedies.py",
-    remedies.replace_member: "e2e/apiserver/test_apiserver_repairs.py",
-    remedies.acknowledge_recovery: "e2e/apiserver/test_apiserver_repairs.py",
-    remedies.withdraw: "e2e/apiserver/test_apiserver_repairs.py",
-    remedies.ask_for_size: "e2e/apiserver/test_apiserver_repairs.py",
-    remedies.wake: "e2e/apiserver/test_apiserver_repairs.py",
-    remedies.remove_member: "e2e/kubernetes/test_k8s_told_to_type.py",
+    remedies.describe_pod: "e2e/suites/apiserver/test_apiserver_remedies.py",
+    remedies.give_a_new_volume: "e2e/suites/apiserver/test_apiserver_remedies.py",
+    remedies.copy_to_more_members: "e2e/suites/apiserver/test_apiserver_remedies.py",
+    remedies.begin_anew: "e2e/suites/apiserver/test_apiserver_remedies.py",
+    remedies.replace_member: "e2e/suites/apiserver/test_apiserver_repairs.py",
+    remedies.acknowledge_recovery: "e2e/suites/apiserver/test_apiserver_repairs.py",
+    remedies.withdraw: "e2e/suites/apiserver/test_apiserver_repairs.py",
+    remedies.ask_for_size: "e2e/suites/apiserver/test_apiserver_repairs.py",
+    remedies.wake: "e2e/suites/apiserver/test_apiserver_repairs.py",
+    remedies.remove_member: "e2e/suites/kubernetes/test_k8s_told_to_type.py",
 }
 """Where each is typed. The file names the function."""
 
@@ -46,7 +46,7 @@ ON_A_CLUSTER: Final = (
     "kubectl --namespace bar logs -l app.kubernetes.io/name=bitebyte -c node --tail=-1"
     " | grep 4bf92f3577b34da6a3ce929d0e0e4736",
 )
-"""Typed one by one by `e2e/kubernetes/test_k8s_told_to_type.py`."""
+"""Typed one by one by `e2e/suites/kubernetes/test_k8s_told_to_type.py`."""
 
 WITHOUT_AN_OPERATOR: Final = (
     "kubectl --namespace bar patch barcluster night-owl --type merge"
@@ -54,14 +54,15 @@ WITHOUT_AN_OPERATOR: Final = (
     "kubectl --namespace bar delete pvc --selector app.kubernetes.io/instance=night-owl",
     "kubectl delete crd barclusters.bitebyte.io",
 )
-"""Typed in this order by `e2e/apiserver/test_apiserver_remedies.py`, where no operator is."""
+"""Typed in this order by `e2e/suites/apiserver/test_apiserver_remedies.py`, where no operator
+is."""
 
 BACKED_UP: Final = (
     "kubectl --namespace bar create secret generic night-owl-backups --from-env-file=backups.env",
     "helm upgrade night-owl charts/bitebyte --namespace bar --reset-then-reuse-values"
     " --set backup.store=s3://BUCKET/FOLDER,backup.secretName=night-owl-backups",
 )
-"""Typed in this order by `e2e/apiserver/test_apiserver_remedies.py`."""
+"""Typed in this order by `e2e/suites/apiserver/test_apiserver_remedies.py`."""
 
 NEEDS_STORAGE: Final = (
     "kubectl --namespace bar exec night-owl-0 --container node -- bitebyte backup list",
@@ -73,10 +74,10 @@ GIVE_SEALING_KEYS: Final = (
     "kubectl --namespace bar create secret generic night-owl-sealing --from-file=sealing-keys"
     " --dry-run=client -o yaml | kubectl apply --server-side -f -"
 )
-"""Typed by `e2e/kubernetes/test_k8s_sealing.py`."""
+"""Typed by `e2e/suites/kubernetes/test_k8s_sealing.py`."""
 
 KEPT_VOLUMES: Final = "kubectl get persistentvolumes --selector bitebyte.io/kept-for=night-owl"
-"""Typed by `e2e/apiserver/test_apiserver_repairs.py`."""
+"""Typed by `e2e/suites/apiserver/test_apiserver_repairs.py`."""
 
 WITH_THE_PLUGIN: Final = (
     "kubectl bar status --namespace bar",
@@ -85,7 +86,7 @@ WITH_THE_PLUGIN: Final = (
     "kubectl bar restore before-the-rush --until 2026-12-23T21:30:00+01:00 --dry-run"
     " --namespace bar",
 )
-"""Typed by `e2e/apiserver/test_apiserver_kubectl_bar.py`."""
+"""Typed by `e2e/suites/apiserver/test_apiserver_kubectl_bar.py`."""
 
 
 class Recommended(NamedTuple):

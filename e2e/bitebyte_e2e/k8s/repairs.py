@@ -5,11 +5,11 @@ import re
 import time
 from collections.abc import Generator
 
+from bitebyte_e2e.k8s.bar_cluster import CHANGE_TIMEOUT_S, BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.steps import say
 from bitebyte_e2e.waiting import WaitExpired, wait_until
-from bitebyte_k8s.bar_cluster import CHANGE_TIMEOUT_S, BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.steps import say
 
 
 def member_ids(cluster: BarCluster) -> dict[str, str]:

@@ -7,13 +7,13 @@ from pathlib import Path
 from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_cluster.paths import Paths
-from bitebyte_k8s import evidence
-from bitebyte_k8s.api import Api
-from bitebyte_k8s.audit import AuditLog
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.operator_install import NAMESPACE
+from bitebyte_e2e.k8s import evidence
+from bitebyte_e2e.k8s.api import Api
+from bitebyte_e2e.k8s.audit import AuditLog
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.operator_install import NAMESPACE
 
-REPOSITORY = Path(__file__).resolve().parents[2]
+REPOSITORY = Path(__file__).resolve().parents[3]
 ARTIFACTS = REPOSITORY / "build" / "e2e"
 INGRESS_HOST = "bar.test"
 

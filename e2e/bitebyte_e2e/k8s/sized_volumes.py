@@ -9,8 +9,8 @@ import threading
 from collections.abc import Generator
 from concurrent.futures import ThreadPoolExecutor
 
-from bitebyte_k8s.api import Json
-from bitebyte_k8s.session import Kubernetes
+from bitebyte_e2e.k8s.api import Json
+from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_operator.model.quantities import to_bytes
 
 _ROUND_S = 1.0

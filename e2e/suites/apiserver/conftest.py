@@ -13,7 +13,7 @@ from bitebyte_cluster.recipes import LEVELS
 from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.waiting import wait_until
 
-REPOSITORY = Path(__file__).resolve().parents[2]
+REPOSITORY = Path(__file__).resolve().parents[3]
 DEFINITIONS = REPOSITORY / "charts" / "bitebyte-operator" / "files"
 CHART = REPOSITORY / "charts" / "bitebyte-operator"
 BARCLUSTERS = "/apis/bitebyte.io/v1alpha1/namespaces/default/barclusters"

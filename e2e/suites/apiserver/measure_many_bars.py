@@ -1,7 +1,7 @@
 """One operator looks after many bars: what that costs, and how soon it answers.
 
-It takes minutes and compares seconds, so it runs only when it is named. docs/benchmarks.md has the
-command, the method and the figures.
+It takes minutes and compares seconds, so it runs only when it is named.
+docs/reference/benchmarks.md has the command, the method and the figures.
 """
 
 import asyncio

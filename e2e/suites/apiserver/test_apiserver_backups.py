@@ -17,13 +17,13 @@ from test_apiserver_remedies import RBAC, typist
 from bitebyte_e2e.api_server import ApiServer, Refusal
 from bitebyte_e2e.bar import open_bar
 from bitebyte_e2e.client import Client
+from bitebyte_e2e.k8s.recommended import BACKUPS
 from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.played_machines import PlayedMachines
 from bitebyte_e2e.process_machines import ProcessMachines
 from bitebyte_e2e.small_storage import SmallStorage, small_storage
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import blocks, commands
-from bitebyte_k8s.recommended import BACKUPS
 from bitebyte_operator.backups.runner import OUTCOME, BackupRunner
 from bitebyte_operator.connection import Finder, Login
 from bitebyte_operator.events import EventPoster

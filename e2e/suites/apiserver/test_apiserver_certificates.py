@@ -14,13 +14,13 @@ from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.bar import open_bar, register_customers
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.given_authority import given_authority
+from bitebyte_e2e.k8s.recommended import CERTIFICATES
 from bitebyte_e2e.observe import node_state
 from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.process_machines import ProcessMachines
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import commands
 from bitebyte_e2e.workload import Workload
-from bitebyte_k8s.recommended import CERTIFICATES
 from bitebyte_operator.certificates import make_authority, make_leaf
 
 WAIT_S = 120.0

@@ -28,11 +28,11 @@ from test_apiserver_operator import (
 )
 
 from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.k8s.recommended import WITH_THE_PLUGIN
 from bitebyte_e2e.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.played_machines import PlayedMachines
 from bitebyte_e2e.played_storage import VOLUMES
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.recommended import WITH_THE_PLUGIN
 
 NAME = "typed"
 ALONE = "/apis/bitebyte.io/v1alpha1/namespaces/alone"

@@ -1,6 +1,6 @@
 """What the status tells a person to type helps, typed as it stands by whoever may administer the
 namespace, in the situation in which it is told. What needs containers that run is typed in
-`e2e/kubernetes`."""
+`e2e/suites/kubernetes`."""
 
 import subprocess
 from collections.abc import Callable, Iterator
@@ -24,12 +24,12 @@ from test_apiserver_operator import (
 )
 
 from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.k8s.recommended import BACKED_UP, WITHOUT_AN_OPERATOR
 from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.played_bar import PlayedBar
 from bitebyte_e2e.played_machines import PlayedMachines
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY, blocks, commands
-from bitebyte_k8s.recommended import BACKED_UP, WITHOUT_AN_OPERATOR
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.reading import read_cluster
@@ -38,7 +38,7 @@ OWNER = "ann"
 TO_ADMIN = "rbac.authorization.k8s.io/aggregate-to-admin"
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
 CHART = REPOSITORY / "charts" / "bitebyte-operator"
-GUIDE = REPOSITORY / "docs" / "kubernetes.md"
+GUIDE = REPOSITORY / "docs" / "installing" / "kubernetes.md"
 
 Type = Callable[[str], str]
 """Runs a line in the shell of the bar's owner, and returns what it prints."""

@@ -10,11 +10,11 @@ from test_apiserver_operator import CORE, change, condition, create, delete, sta
 from test_apiserver_remedies import Type, bar, typist
 
 from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.k8s.recommended import KEPT_VOLUMES
 from bitebyte_e2e.mortal_operator import ACCOUNT, GROUPS, MortalOperators, mortal_operators
 from bitebyte_e2e.played_machines import PlayedMachines
 from bitebyte_e2e.played_storage import VOLUMES
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.recommended import KEPT_VOLUMES
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.model.orders import FENCE
 from bitebyte_operator.model.quantities import GIB

@@ -1,4 +1,5 @@
-"""What docs/https.md says of browsers, asked in one; and a site with a certificate made by it."""
+"""What docs/installing/https.md says of browsers, asked in one; and a site with a certificate made
+by it."""
 
 import re
 import socket
@@ -19,7 +20,7 @@ from bitebyte_e2e.served_bar import ServedBar
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-PAGE = REPOSITORY / "docs" / "https.md"
+PAGE = REPOSITORY / "docs" / "installing" / "https.md"
 HOST = "bar.home"
 """For the browser this is a machine in the network. It is this one."""
 START_S_MAX = 60

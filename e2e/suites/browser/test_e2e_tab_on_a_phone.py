@@ -1,4 +1,4 @@
-"""The shortest evening with a tab, in a real browser. Longer ones are in e2e/long."""
+"""The shortest evening with a tab, in a real browser. Longer ones are in test_e2e_tab_evenings."""
 
 from pathlib import Path
 

@@ -15,7 +15,7 @@ from bitebyte_e2e.reader import of_page
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY, blocks
 
-PAGE = REPOSITORY / "docs" / "containers.md"
+PAGE = REPOSITORY / "docs" / "installing" / "containers.md"
 THREE = "docker compose --file three-members.yaml"
 USER_ID = 10001
 OPEN_S_MAX = 90.0

@@ -16,7 +16,7 @@ from bitebyte_nemesis.equipment import build_bad_hardware
 from bitebyte_nemesis.machine import Dials
 from bitebyte_nemesis.planted import BUGS, plant
 
-PAGE = REPOSITORY / "docs" / "nemesis.md"
+PAGE = REPOSITORY / "docs" / "internals" / "fault-injection.md"
 NEMESIS = (sys.executable, "-m", "bitebyte_nemesis")
 MAKE_FAILED = 2
 
@@ -64,7 +64,7 @@ def test_every_bug_still_fits_the_source(name: str, tmp_path: Path) -> None:
 
 
 def test_a_run_that_is_killed_leaves_no_disk_and_so_no_member() -> None:
-    environment = child_environment() | {"PYTHONPATH": str(REPOSITORY / "e2e")}
+    environment = child_environment()
     with subprocess.Popen([*NEMESIS, "--seed", "3"], env=environment) as run:
         try:
             wait_until(lambda: len(volumes()) == 3, what="three disks", timeout_s=120)

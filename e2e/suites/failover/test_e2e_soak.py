@@ -9,7 +9,7 @@ from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.reader import of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-PAGE = REPOSITORY / "docs" / "soak.md"
+PAGE = REPOSITORY / "docs" / "internals" / "soak.md"
 MAKE_FAILED = 2
 
 pytestmark = pytest.mark.timeout(900)

@@ -15,7 +15,7 @@ from bitebyte.repository.postgres_launch import find_launch
 from bitebyte.repository.postgres_settings import WAL_SEGMENT_MIB, build_postgresql_conf
 from bitebyte_e2e.earlier_postgres import copy_settings
 
-REPOSITORY = Path(__file__).resolve().parents[2]
+REPOSITORY = Path(__file__).resolve().parents[3]
 IMAGE = REPOSITORY / "images" / "postgres"
 
 

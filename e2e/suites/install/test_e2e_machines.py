@@ -20,7 +20,7 @@ from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_e2e.workload import Workload
 
-AT_HOME = REPOSITORY / "docs" / "at-home.md"
+AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 
 CUSTOMERS = 6
 ENOUGH = 30

@@ -6,7 +6,7 @@ from pathlib import Path
 from bitebyte_e2e.reader import of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-AT_HOME = REPOSITORY / "docs" / "at-home.md"
+AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 
 EXPOSURE_MAX = 25
 """In tenths, of 100: what is left is a network, and a home that can be read."""

@@ -14,7 +14,7 @@ from bitebyte_e2e.reader import of_message, of_page
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-AT_HOME = REPOSITORY / "docs" / "at-home.md"
+AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 
 SHARED = f"{NETWORK}.50"
 KEEPALIVED = (

@@ -15,14 +15,14 @@ from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE, in_url
 from bitebyte_cluster.paths import Paths, default_paths
 from bitebyte_cluster.recipes import LEVELS
+from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.api import Api
+from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, POSTGRES_IMAGE, BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.operator_install import IMAGE, OperatorInstall, ensure_namespace
+from bitebyte_e2e.k8s.session import ARTIFACTS, INGRESS_HOST, REPOSITORY, Kubernetes, NewCluster
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s import faults
-from bitebyte_k8s.api import Api
-from bitebyte_k8s.bar_cluster import APP_IMAGE, POSTGRES_IMAGE, BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.operator_install import IMAGE, OperatorInstall, ensure_namespace
-from bitebyte_k8s.session import ARTIFACTS, INGRESS_HOST, REPOSITORY, Kubernetes, NewCluster
-from bitebyte_k8s.steps import step
 
 NODES = 3
 TEST_TIMEOUT_S = 1800

@@ -4,11 +4,11 @@ import time
 from pathlib import Path
 
 from bitebyte_cluster.machines import container_pids
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.steps import step
 
 
 def test_orders_survive_the_deletion_of_every_pod(night_owl: BarCluster, figures: Figures) -> None:

@@ -5,12 +5,12 @@ import time
 
 from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_cluster.services import KUBE_API_SERVER
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
 
 AWAY_S = float(os.environ.get("BITEBYTE_K8S_API_AWAY_S") or 60)
 

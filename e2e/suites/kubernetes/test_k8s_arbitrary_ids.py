@@ -2,12 +2,12 @@
 
 from pathlib import Path
 
-from bitebyte_k8s.given_ids import USER_ID, given_ids
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.operator_install import NAMESPACE, OperatorInstall
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.session import Kubernetes, NewCluster
-from bitebyte_k8s.steps import step
+from bitebyte_e2e.k8s.given_ids import USER_ID, given_ids
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.operator_install import NAMESPACE, OperatorInstall
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.k8s.steps import step
 
 
 def test_a_bar_opens_and_restarts_as_the_user_of_its_namespace(

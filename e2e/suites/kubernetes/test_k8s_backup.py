@@ -6,15 +6,15 @@ from bitebyte_cluster.network import IPV4
 from bitebyte_e2e import checks
 from bitebyte_e2e.bar import PASSWORD
 from bitebyte_e2e.client import Client
+from bitebyte_e2e.k8s.api import Json, conditions
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import NewCluster
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.observe import node_state
 from bitebyte_e2e.small_storage import small_storage
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.api import Json, conditions
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import NewCluster
-from bitebyte_k8s.steps import step
 
 
 def test_a_lost_bar_comes_back_with_every_order(new_cluster: NewCluster, figures: Figures) -> None:

@@ -1,10 +1,10 @@
 """An image that does not exist stops the rollout at the first pod."""
 
+from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import APP_IMAGE, BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.steps import say, step
 
 BAD_IMAGE = "localhost/bitebyte-app:no-such-tag"
 

@@ -2,11 +2,11 @@
 
 import time
 
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.steps import step
 from bitebyte_operator.rotation.rotator import ROTATE, ROTATED
 
 

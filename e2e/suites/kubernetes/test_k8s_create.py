@@ -8,10 +8,10 @@ from PIL import Image
 
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.client import Client
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import Kubernetes, NewCluster
-from bitebyte_k8s.steps import step
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.k8s.steps import step
 
 FORMATS = ("JPEG", "PNG", "WEBP")
 

@@ -2,13 +2,13 @@
 
 import pytest
 
+from bitebyte_e2e.k8s.api import Api, owned_by
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.operator_install import OperatorInstall
+from bitebyte_e2e.k8s.session import NewCluster
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.api import Api, owned_by
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.operator_install import OperatorInstall
-from bitebyte_k8s.session import NewCluster
-from bitebyte_k8s.steps import step
 
 
 @pytest.mark.parametrize("policy", ["Retain", "Delete"])

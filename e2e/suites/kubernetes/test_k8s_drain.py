@@ -3,11 +3,11 @@
 import time
 
 from bitebyte_cluster.commands import run
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 
 
 def test_draining_the_leaders_machine_fails_no_request(

@@ -4,11 +4,11 @@ import os
 import time
 
 from bitebyte_cluster.commands import run
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures, check_time, percentile
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures, check_time, percentile
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 
 HAND_OVERS = int(os.environ.get("BITEBYTE_K8S_HAND_OVERS") or 9)
 GAP_S_MAX = 0.3

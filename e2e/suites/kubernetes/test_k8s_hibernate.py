@@ -2,14 +2,14 @@
 
 from pathlib import Path
 
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.repairs import healing, member_ids, told_to_type
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
 
 
 def test_a_bar_wakes_with_every_order(

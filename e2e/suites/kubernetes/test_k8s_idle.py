@@ -4,13 +4,13 @@ import os
 
 import pytest
 
+from bitebyte_e2e.k8s.api import Json, owned_by
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.operator_install import USER
+from bitebyte_e2e.k8s.session import INGRESS_HOST, Kubernetes
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
-from bitebyte_k8s.api import Json, owned_by
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.operator_install import USER
-from bitebyte_k8s.session import INGRESS_HOST, Kubernetes
-from bitebyte_k8s.steps import say, step
 
 WATCHED_S = float(os.environ.get("BITEBYTE_K8S_IDLE_S") or 45)
 """Three times the operator's longest pause between two looks."""

@@ -5,11 +5,11 @@ import sys
 import zipfile
 from pathlib import Path
 
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_kubectl.answers import ANSWERS
 from bitebyte_kubectl.bar import read_bar
 from bitebyte_kubectl.explain import commands_of

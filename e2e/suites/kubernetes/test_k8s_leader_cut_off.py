@@ -3,13 +3,13 @@
 import time
 
 from bitebyte_cluster.network import CONTROL_PLANE
+from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s import faults
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
 
 
 def test_a_leader_without_peers_gives_the_service_away(

@@ -7,13 +7,13 @@ import os
 
 import pytest
 
+from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures, check_time, percentile
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.operator_install import OperatorInstall
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s import faults
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures, check_time, percentile
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.operator_install import OperatorInstall
-from bitebyte_k8s.steps import say, step
 
 KILLS = int(os.environ.get("BITEBYTE_K8S_KILLS") or 20)
 RECOVERY_P99_S_MAX = 2.0

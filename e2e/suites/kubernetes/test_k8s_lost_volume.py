@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.session import Kubernetes, NewCluster
-from bitebyte_k8s.steps import step
 
 HEALED_S_MAX = 300.0
 """Mostly PostgreSQL's first start, on a machine that does other things as well."""

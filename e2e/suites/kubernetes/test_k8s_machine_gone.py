@@ -3,15 +3,15 @@
 from pathlib import Path
 
 from bitebyte_cluster.commands import run
-from bitebyte_k8s import faults
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.operator_install import OperatorInstall
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.repairs import healing, member_ids, told_to_type, volume_names, wait_replaced
-from bitebyte_k8s.session import Kubernetes, NewCluster
-from bitebyte_k8s.steps import step
+from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.operator_install import OperatorInstall
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, volume_names, wait_replaced
+from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.k8s.steps import step
 
 PATIENCE = {"machineAwaySeconds": 20}
 

@@ -4,12 +4,12 @@ nobody is left to clear anything up, and nothing waits for that."""
 import time
 
 from bitebyte_cluster.commands import run
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.operator_install import IMAGE, RELEASE, OperatorInstall, ensure_namespace
+from bitebyte_e2e.k8s.session import REPOSITORY, Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.operator_install import IMAGE, RELEASE, OperatorInstall, ensure_namespace
-from bitebyte_k8s.session import REPOSITORY, Kubernetes
-from bitebyte_k8s.steps import step
 
 NAMESPACE = "all-in-one"
 

@@ -5,12 +5,12 @@ import pytest
 from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_cluster.machines import container_pids
 from bitebyte_cluster.services import INFRA_IMAGE
+from bitebyte_e2e.k8s.api import conditions
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.api import conditions
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
 
 STRANGER = {
     "apiVersion": "v1",

@@ -10,12 +10,12 @@ from playwright.sync_api import Browser, expect
 from bitebyte_e2e.bar import PASSWORD, open_bar
 from bitebyte_e2e.browser import PHONE, Person, running_chromium
 from bitebyte_e2e.client import Client
-from bitebyte_k8s import faults
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import ARTIFACTS, INGRESS_HOST, Kubernetes
-from bitebyte_k8s.steps import step
+from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import ARTIFACTS, INGRESS_HOST, Kubernetes
+from bitebyte_e2e.k8s.steps import step
 
 RECOVERY_TIMEOUT_MS = 60_000
 

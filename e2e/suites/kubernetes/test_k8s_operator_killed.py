@@ -12,14 +12,14 @@ import pytest
 
 from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
+from bitebyte_e2e.k8s.audit import AuditLog
+from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.operator_install import USER, OperatorInstall
+from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
-from bitebyte_k8s.audit import AuditLog
-from bitebyte_k8s.bar_cluster import APP_IMAGE, BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.operator_install import USER, OperatorInstall
-from bitebyte_k8s.session import Kubernetes, NewCluster
-from bitebyte_k8s.steps import say, step
 
 CRASH_POINTS_MAX = int(os.environ.get("BITEBYTE_K8S_CRASH_POINTS") or 60)
 NEXT_IMAGE = "localhost/bitebyte-app:next"

@@ -2,13 +2,13 @@
 
 from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.operator_install import IMAGE, OperatorInstall
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import pause
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.operator_install import IMAGE, OperatorInstall
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
 
 NEXT_IMAGE = "localhost/bitebyte-operator:next"
 WATCHED_S = 20

@@ -6,12 +6,12 @@ from ipaddress import ip_network
 import pytest
 
 from bitebyte_cluster.commands import ClusterError, run
-from bitebyte_k8s.api import Refused
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.operator_install import NAMESPACE, OperatorInstall
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import say, step
+from bitebyte_e2e.k8s.api import Refused
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.operator_install import NAMESPACE, OperatorInstall
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import say, step
 
 
 @pytest.mark.smoke

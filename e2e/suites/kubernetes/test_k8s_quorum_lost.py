@@ -2,14 +2,14 @@
 
 from pathlib import Path
 
+from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, volume_names
+from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s import faults
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.repairs import healing, member_ids, told_to_type, volume_names
-from bitebyte_k8s.session import Kubernetes, NewCluster
-from bitebyte_k8s.steps import step
 
 
 def test_the_bar_is_rebuilt_from_its_survivor_and_the_others_stay_out(

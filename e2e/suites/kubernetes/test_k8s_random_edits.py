@@ -9,13 +9,13 @@ from typing import Any
 
 import pytest
 
+from bitebyte_e2e.k8s.api import Json, Refused, owned_by
+from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import NewCluster
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
-from bitebyte_k8s.api import Json, Refused, owned_by
-from bitebyte_k8s.bar_cluster import APP_IMAGE, BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import NewCluster
-from bitebyte_k8s.steps import say, step
 
 EDITS = int(os.environ.get("BITEBYTE_K8S_EDITS") or 30)
 _WATCH_S_MAX = 6.0

@@ -2,13 +2,13 @@
 
 import time
 
+from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures, check_time
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import NewCluster
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s import faults
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures, check_time
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import NewCluster
-from bitebyte_k8s.steps import step
 
 GAP_S_MAX = 1.0
 _KILLS_MAX = 30

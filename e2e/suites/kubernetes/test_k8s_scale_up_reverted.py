@@ -1,10 +1,10 @@
 """A scale-up is taken back before its members vote."""
 
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import NewCluster
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import NewCluster
-from bitebyte_k8s.steps import step
 
 
 def test_a_scale_up_can_be_taken_back(new_cluster: NewCluster, figures: Figures) -> None:

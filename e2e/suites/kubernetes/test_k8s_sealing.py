@@ -1,16 +1,16 @@
-"""A bar that is open begins to seal its secrets, as docs/sealing.md tells."""
+"""A bar that is open begins to seal its secrets, as docs/operating/encryption.md tells."""
 
 import sys
 from pathlib import Path
 
 from bitebyte_e2e.client import Client
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.recommended import GIVE_SEALING_KEYS
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.recommended import GIVE_SEALING_KEYS
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
 
 
 def test_a_table_keeps_its_code_when_it_is_sealed(

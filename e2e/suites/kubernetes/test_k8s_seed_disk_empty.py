@@ -1,10 +1,10 @@
 """The first member's disk is empty when it starts again: it must not begin a second cluster."""
 
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import NewCluster
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import NewCluster
-from bitebyte_k8s.steps import say, step
 
 WATCHED_S = 30
 

@@ -2,12 +2,12 @@
 
 from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
+from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
+from bitebyte_e2e.k8s.figures import Figures
+from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import APP_IMAGE, BarCluster
-from bitebyte_k8s.figures import Figures
-from bitebyte_k8s.guests import Guests
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import say, step
 
 BAD_IMAGE = "localhost/bitebyte-app:no-such-tag"
 NEXT_IMAGE = "localhost/bitebyte-app:next"

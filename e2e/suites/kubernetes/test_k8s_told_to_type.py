@@ -5,12 +5,12 @@ from pathlib import Path
 import httpx
 
 from bitebyte_cluster.commands import run
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.recommended import ON_A_CLUSTER
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.owner import Owner
-from bitebyte_k8s.recommended import ON_A_CLUSTER
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import step
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.reading import read_cluster
 

@@ -2,12 +2,12 @@
 
 import time
 
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.figures import Figures, check_time
+from bitebyte_e2e.k8s.operator_install import NAMESPACE, RELEASE, OperatorInstall
+from bitebyte_e2e.k8s.session import Kubernetes
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_k8s.bar_cluster import BarCluster
-from bitebyte_k8s.figures import Figures, check_time
-from bitebyte_k8s.operator_install import NAMESPACE, RELEASE, OperatorInstall
-from bitebyte_k8s.session import Kubernetes
-from bitebyte_k8s.steps import say, step
 
 TAKE_OVER_S_MAX = 20.0
 

@@ -1,5 +1,6 @@
 """A fresh cluster with an ingress and our images in it, and nothing else: what the reader of
-`docs/kubernetes.md` begins with. It takes the place of a cluster that is up on this machine.
+`docs/installing/kubernetes.md` begins with. It takes the place of a cluster that is up on this
+machine.
 """
 
 import os
@@ -16,8 +17,8 @@ from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_cluster.paths import Paths, default_paths
 from bitebyte_cluster.recipes import LEVELS
+from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.walkthrough import REPOSITORY
-from bitebyte_k8s.steps import step
 
 IMAGES = ("app", "postgres", "operator")
 NODES = 3

@@ -1,5 +1,5 @@
-"""Whoever types what `docs/kubernetes.md` and the README say, from top to bottom, gets what they
-promise. The README is walked second, with Helm 3, on what the page has left behind."""
+"""Whoever types what `docs/installing/kubernetes.md` and the README say, from top to bottom, gets
+what they promise. The README is walked second, with Helm 3, on what the page has left behind."""
 
 from pathlib import Path
 from typing import Any
@@ -7,11 +7,11 @@ from typing import Any
 import httpx
 import pytest
 
+from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY, Command, commands, run_command
-from bitebyte_k8s.steps import say, step
 
-PAGE = REPOSITORY / "docs" / "kubernetes.md"
+PAGE = REPOSITORY / "docs" / "installing" / "kubernetes.md"
 README = REPOSITORY / "README.md"
 HOST = "bar.example.com"
 WALK_TIMEOUT_S = 1800

@@ -1,7 +1,7 @@
 """What an engineer sees of a bar, on real nodes and by a real Prometheus: every query of the boards
 has an answer.
 
-That panels move on their fault, and which alerts fire, is in `e2e/monitoring`.
+That panels move on their fault, and which alerts fire, is in `e2e/suites/monitoring`.
 """
 
 from collections.abc import Iterator

@@ -9,7 +9,7 @@ from bitebyte_e2e.reader import RUNBOOKS, Reader
 from bitebyte_e2e.walkthrough import commands
 
 ONLY_WHEN_TOLD = ("bitebyte member replace", "bitebyte recover")
-"""Change who belongs to the bar: typed by `e2e/tests/test_e2e_told_to_type.py`."""
+"""Change who belongs to the bar: typed by `e2e/suites/monitoring/test_e2e_told_to_type.py`."""
 PAGES = sorted(RUNBOOKS.glob("*.md"))
 COMMANDS = dict.fromkeys(
     command.text

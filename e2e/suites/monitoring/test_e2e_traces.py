@@ -24,7 +24,7 @@ from bitebyte_e2e.reader import of_page
 from bitebyte_e2e.waiting import WaitExpired, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-PAGE = REPOSITORY / "docs" / "traces.md"
+PAGE = REPOSITORY / "docs" / "operating" / "traces.md"
 TRACE_TIMEOUT_S = 15.0
 """Nodes send their spans five times a second; the rest is for a busy machine."""
 

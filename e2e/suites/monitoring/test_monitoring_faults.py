@@ -1,7 +1,7 @@
 """Each fault fires exactly its alerts, and boards tell it from the others.
 
 Whether a change lands does not depend on it: it compares seconds, and a busy machine makes it fail.
-To look at one fault alone: `pytest e2e/monitoring -k LEADER_KILLED`.
+To look at one fault alone: `pytest e2e/suites/monitoring -k LEADER_KILLED`.
 """
 
 from collections.abc import Callable, Iterator

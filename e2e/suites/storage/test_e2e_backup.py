@@ -15,7 +15,7 @@ from bitebyte_e2e.lost_bar import (
 from bitebyte_e2e.reader import of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-PAGE = REPOSITORY / "docs" / "backup.md"
+PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
 LOSS_S_MAX = 10.0
 """What the page promises."""
 PASSWORD = "four horses in a barn"

@@ -15,7 +15,7 @@ from bitebyte_e2e.served_bar import ServedBar
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-PAGE = REPOSITORY / "docs" / "backup.md"
+PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
 PROGRAMS = REPOSITORY / ".venv" / "bin"
 BACKUP_PASSWORD = "four horses in a barn"
 

@@ -33,7 +33,7 @@ from bitebyte_e2e.workload import Workload
 from bitebyte_releases.programs import RELEASES
 from bitebyte_releases.sample import read_store
 
-OWNER = Path(__file__).parents[2] / "app" / "tests" / "repository" / "server_owner_process.py"
+OWNER = Path(__file__).parents[3] / "app" / "tests" / "repository" / "server_owner_process.py"
 AS_17_12_NOTES_IT = """
     UPDATE pg_attribute SET attoptions = '{pg_attver=28954808}'
     WHERE attrelid IN (SELECT oid FROM pg_class WHERE relnamespace = 'public'::regnamespace)

@@ -16,14 +16,14 @@ from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_supply.audit import require_advisories, scan
 from bitebyte_supply.model import Package, SupplyError
 
-PAGE = REPOSITORY / "docs" / "supply-chain.md"
+PAGE = REPOSITORY / "docs" / "internals" / "supply-chain.md"
 SCANNER = REPOSITORY / ".venv" / "bin" / "osv-scanner"
 MAKE_FAILED = 2
 OURS = {
     "PyPI": ("h11", "app, requirements.lock"),
     "npm": ("@lingui/core", "site, web/package-lock.json"),
     "crates.io": ("rustls", "app"),
-    "Go": ("github.com/anishathalye/porcupine", "e2e/porcupine/go.mod"),
+    "Go": ("github.com/anishathalye/porcupine", "e2e/tools/porcupine/go.mod"),
 }
 
 

@@ -1,6 +1,6 @@
 """Every dependency is pinned by a hash, and what is shipped may be, and is written down.
 
-Known vulnerabilities need a scanner: `e2e/long/test_e2e_audit.py`.
+Known vulnerabilities need a scanner: `e2e/suites/supply_chain/test_e2e_audit.py`.
 """
 
 import importlib.metadata
@@ -26,7 +26,7 @@ from bitebyte_supply.locks import read_locks
 from bitebyte_supply.model import Package, SupplyError
 from bitebyte_supply.sbom import build_sbom
 
-PAGE = REPOSITORY / "docs" / "supply-chain.md"
+PAGE = REPOSITORY / "docs" / "internals" / "supply-chain.md"
 
 DPKG_STATUS = """\
 Package: libc6
@@ -68,7 +68,7 @@ def write(file: Path, text: str) -> None:
 
 def test_every_dependency_is_pinned_by_a_hash(locks):
     assert all(locks.values())
-    assert "e2e/porcupine/go.mod" in locks
+    assert "e2e/tools/porcupine/go.mod" in locks
     assert unpinned(locks) == []
 
 
@@ -78,13 +78,17 @@ def test_every_dependency_is_pinned_by_a_hash(locks):
         ("requirements.lock", r"(\nsegno==\S+)(?: \\\n +--hash=\S+)+", "segno"),
         ("web/package-lock.json", r'("node_modules/react": \{[^}]*?)"integrity": "\S+",', "react"),
         ("app/native/Cargo.lock", r'(name = "rmp"\n.*\n.*\n)checksum.*', "rmp"),
-        ("e2e/porcupine/go.sum", r"(^)\S+ v[\d.]+ h1:.*", "github.com/anishathalye/porcupine"),
+        (
+            "e2e/tools/porcupine/go.sum",
+            r"(^)\S+ v[\d.]+ h1:.*",
+            "github.com/anishathalye/porcupine",
+        ),
     ],
 )
 def test_a_dependency_without_its_hash_is_named(tmp_path, file, hash_of_one, name):
     for one in (
         *("requirements.lock", "web/package-lock.json", "app/native/Cargo.lock"),
-        *("app/native/Cargo.toml", "e2e/porcupine/go.mod", "e2e/porcupine/go.sum"),
+        *("app/native/Cargo.toml", "e2e/tools/porcupine/go.mod", "e2e/tools/porcupine/go.sum"),
     ):
         write(tmp_path / one, (REPOSITORY / one).read_text())
     write(tmp_path / file, re.sub(hash_of_one, r"\1", (tmp_path / file).read_text()))

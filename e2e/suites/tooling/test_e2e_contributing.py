@@ -14,12 +14,12 @@ from bitebyte_e2e.walkthrough import REPOSITORY
 CONTRIBUTING = REPOSITORY / "CONTRIBUTING.md"
 DOCS = REPOSITORY / "docs"
 BENCHMARKS = (
-    "PYTHONPATH=e2e .venv/bin/python -m bench.waterfall --beside ../earlier",
-    "PYTHONPATH=e2e .venv/bin/python -m bench.any_node",
-    "PYTHONPATH=e2e .venv/bin/python -m bench.reads --seconds 2",
-    "PYTHONPATH=e2e .venv/bin/python -m bench.listeners --events 10",
-    "PYTHONPATH=e2e .venv/bin/python -m bench.overload",
-    "PYTHONPATH=e2e .venv/bin/python -m bench.phone",
+    ".venv/bin/python -m bench.waterfall --beside ../earlier",
+    ".venv/bin/python -m bench.any_node",
+    ".venv/bin/python -m bench.reads --seconds 2",
+    ".venv/bin/python -m bench.listeners --events 10",
+    ".venv/bin/python -m bench.overload",
+    ".venv/bin/python -m bench.phone",
 )
 
 
@@ -48,18 +48,22 @@ def tracked() -> list[str]:
 
 def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) -> None:
     for name in (
-        *("docs/configuration.md", "docs/metrics.md", "docs/metrics-operator.md"),
+        *(
+            "docs/reference/configuration.md",
+            "docs/reference/metrics.md",
+            "docs/reference/metrics-operator.md",
+        ),
         "dashboards/rules.yaml",
         *("web/openapi.json", "web/src/client/types.gen.ts", "web/src/client/order-states.gen.ts"),
     ):
         (checkout / name).write_text("old\n")
     (checkout / "conftest.py").write_text(f"\n\n\n{(REPOSITORY / 'conftest.py').read_text()}")
-    type_line(of_page(DOCS / "metrics.md", "make reference"), folder=checkout)
+    type_line(of_page(DOCS / "reference" / "metrics.md", "make reference"), folder=checkout)
     type_line(of_page(REPOSITORY / "dashboards" / "README.md", "make dashboards"), folder=checkout)
     type_line(of_page(CONTRIBUTING, "make client"), folder=checkout)
     words = checkout / "web" / "src" / "locales" / "en" / "first.po"
     words.write_text(words.read_text().rpartition("\n#: ")[0])  # Without its last message.
-    type_line(of_page(DOCS / "site.md", "make messages"), folder=checkout)
+    type_line(of_page(DOCS / "internals" / "site.md", "make messages"), folder=checkout)
     type_line(of_page(CONTRIBUTING, "make format"), folder=checkout)
     _, differ, missing = filecmp.cmpfiles(REPOSITORY, checkout, tracked(), shallow=False)
     assert (differ, missing) == ([], [])
@@ -75,11 +79,14 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
         (CONTRIBUTING, ".venv/bin/pytest app/tests/domain", "--collect-only --quiet"),
         (CONTRIBUTING, "make pages", "--dry-run"),
         (REPOSITORY / "README.md", "make images", "--dry-run"),
-        (DOCS / "benchmarks.md", "make bench", "--dry-run"),
-        (DOCS / "benchmarks.md", "make profile", "--dry-run"),
-        *((DOCS / "benchmarks.md", command, "--help") for command in BENCHMARKS),
+        (DOCS / "reference" / "benchmarks.md", "make bench", "--dry-run"),
+        (DOCS / "reference" / "benchmarks.md", "make profile", "--dry-run"),
+        *((DOCS / "reference" / "benchmarks.md", command, "--help") for command in BENCHMARKS),
         (
-            *(DOCS / "benchmarks.md", ".venv/bin/pytest -s e2e/apiserver/measure_many_bars.py"),
+            *(
+                DOCS / "reference" / "benchmarks.md",
+                ".venv/bin/pytest -s e2e/suites/apiserver/measure_many_bars.py",
+            ),
             "--collect-only",
         ),
     ],

@@ -4,13 +4,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+from bitebyte_e2e.k8s.parts import HEAD, last_passed, main
 from bitebyte_e2e.walkthrough import REPOSITORY
-from bitebyte_k8s.parts import HEAD, last_passed, main
 
 RUN = f"""
 import sys, pathlib, pytest
 sys.path.insert(0, {str(REPOSITORY / "e2e")!r})
-from bitebyte_k8s.parts import Recorder
+from bitebyte_e2e.k8s.parts import Recorder
 parts = {{file.stem: file.resolve() for file in pathlib.Path().glob("test_*.py")}}
 pytest.main(["-k", "not left_out"], plugins=[Recorder(parts, pathlib.Path("record.md"))])
 """

@@ -17,7 +17,7 @@ from bitebyte_simulation.history import Operation, read_history, write_history
 from bitebyte_simulation.linearizability import Verdict, check_history
 from bitebyte_simulation.models import MODELS
 
-PROGRAM = Path(__file__).resolve().parents[1] / "porcupine"
+PROGRAM = Path(__file__).resolve().parents[2] / "tools" / "porcupine"
 
 HISTORIES = 3_000
 """Per size of history. Two thirds are damaged once or twice, about half of those beyond repair."""

@@ -1,4 +1,4 @@
-"""What docs/scale.md rests on: its commands, the copied bars, and the model of a move."""
+"""What docs/reference/scale.md rests on: its commands, the copied bars, and the model of a move."""
 
 import asyncio
 from pathlib import Path
@@ -13,15 +13,15 @@ from bitebyte_e2e.cluster import running_cluster
 from bitebyte_e2e.reader import of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 
-PAGE = REPOSITORY / "docs" / "scale.md"
+PAGE = REPOSITORY / "docs" / "reference" / "scale.md"
 
 
 @pytest.mark.parametrize(
     "command",
     [
-        "PYTHONPATH=e2e .venv/bin/python -m bench.large --no-backup",
-        "PYTHONPATH=e2e .venv/bin/python -m bench.many_bars",
-        "PYTHONPATH=e2e .venv/bin/python -m bench.million",
+        ".venv/bin/python -m bench.large --no-backup",
+        ".venv/bin/python -m bench.many_bars",
+        ".venv/bin/python -m bench.million",
     ],
 )
 def test_what_measures_for_minutes_begins(command: str) -> None:
@@ -30,7 +30,7 @@ def test_what_measures_for_minutes_begins(command: str) -> None:
 
 
 def test_the_page_says_what_the_simulation_prints() -> None:
-    printed = type_line(of_page(PAGE, "PYTHONPATH=e2e .venv/bin/python -m bench.saturday"))
+    printed = type_line(of_page(PAGE, ".venv/bin/python -m bench.saturday"))
     assert "10,000 bars" in printed
     assert " ".join(printed.split()) in " ".join(PAGE.read_text().split())
 

@@ -1,4 +1,4 @@
-"""Runs the comparison: `python -m bench [--quick]`, with `e2e` on PYTHONPATH (`make bench`).
+"""Runs the comparison: `python -m bench [--quick]` (`make bench`).
 
 Writes `orders.json` and `orders.md` to --out. Exit codes: 0 measured, 1 a run did not count or a
 demanded ratio (--ratio-min, --tuned-ratio-min) was not reached, 2 wrong usage.

@@ -1,4 +1,4 @@
-"""What growth costs: `python -m bench.large`, with `e2e` on PYTHONPATH.
+"""What growth costs: `python -m bench.large`.
 
 Three nodes with many past orders, products and accounts (`bench.grown`) are started again and take
 orders beside three that are empty; then a fourth node joins by a snapshot while customers go on,

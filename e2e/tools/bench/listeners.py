@@ -1,4 +1,4 @@
-"""How soon each of many listeners is told: `python -m bench.listeners`, with `e2e` on PYTHONPATH.
+"""How soon each of many listeners is told: `python -m bench.listeners`.
 
 All listen at one follower of three nodes, signed in. A delay runs from before the command is sent
 to when this program has read the event, so it has the command's replication in it. Exit codes:

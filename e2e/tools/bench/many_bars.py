@@ -1,4 +1,4 @@
-"""How many bars one cluster carries: `python -m bench.many_bars`, with `e2e` on PYTHONPATH.
+"""How many bars one cluster carries: `python -m bench.many_bars`.
 
 Three nodes hold many bars (`bench.grown`), of which more and more open (`bench.open_bars`). Told
 for each number are CPU, memory, how long answers took and what failed. Exit codes: 0 measured,

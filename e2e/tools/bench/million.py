@@ -1,4 +1,4 @@
-"""What a million orders leave behind: `python -m bench.million`, with `e2e` on PYTHONPATH.
+"""What a million orders leave behind: `python -m bench.million`.
 
 They are placed through the API in one rush and stay open, so no vacuum has seen them; those of
 `bench.large` are tidy copies. Then the cluster is loaded at the same time as a new one, is started

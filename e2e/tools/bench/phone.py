@@ -1,5 +1,4 @@
-"""How fast a menu of 700 drinks answers a slow phone: `python -m bench.phone`, with `e2e` on
-PYTHONPATH.
+"""How fast a menu of 700 drinks answers a slow phone: `python -m bench.phone`.
 
 Chromium runs the site four times slower than this machine (`Emulation.setCPUThrottlingRate`), while
 a guest types in the search, adds drinks and opens them. Told is the time from each touch or key to
@@ -154,7 +153,7 @@ def main() -> int:
         url = options.url
         if url is None:
             folder = Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            site = Path(__file__).resolve().parents[2] / "web" / "dist"
+            site = Path(__file__).resolve().parents[3] / "web" / "dist"
             cluster = stack.enter_context(running_cluster(folder, seed=1, site_dir=site))
             url = cluster.urls[cluster.wait_leader().name]
         with Client(url) as client:

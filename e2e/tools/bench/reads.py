@@ -1,4 +1,4 @@
-"""Reads beside the obvious alternative: `python -m bench.reads`, with `e2e` on PYTHONPATH.
+"""Reads beside the obvious alternative: `python -m bench.reads`.
 
 The systems take turns in one run, at 64 connections. BiteByte is asked at its leader, and at all
 three nodes at once; the alternative with one worker and with two, of which the better counts. It

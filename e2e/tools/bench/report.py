@@ -149,7 +149,7 @@ def document(
     method: dict[str, Any],
     memory: Mapping[str, NodeMemory],
 ) -> str:
-    """The section for docs/benchmarks.md."""
+    """The section for docs/reference/benchmarks.md."""
     machine_line = ", ".join(f"{name} {value}" for name, value in machine.items())
     return f"""## Confirmed orders per second
 

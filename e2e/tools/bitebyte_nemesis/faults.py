@@ -22,7 +22,8 @@ from bitebyte_nemesis.torn_writes import draw_tear, flushes_stalled, let_some_ar
 Injection = Callable[[Stage, list[str], random.Random], Iterator[str]]
 
 _CLOCK_OFFSETS_S: Final = (2, 60, 3600)
-"""After four hours sessions end, and after a day keys: docs/nemesis.md has that limit."""
+"""After four hours sessions end, and after a day keys: docs/internals/fault-injection.md has that
+limit."""
 
 
 def kill(stage: Stage, names: list[str], _: random.Random) -> Iterator[str]:

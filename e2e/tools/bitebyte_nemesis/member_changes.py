@@ -55,7 +55,7 @@ def lost_volume(stage: Stage, names: list[str], _: random.Random) -> Iterator[st
 
 def old_volume(stage: Stage, names: list[str], _: random.Random) -> Iterator[str]:
     """A member goes on with its disk as it was some seconds ago; then it is replaced, which is what
-    docs/damaged-disks.md asks for."""
+    docs/operating/damaged-disks.md asks for."""
     [name] = names
     machine = stage.machines[name]
     stage.may_be_damaged.add(name)

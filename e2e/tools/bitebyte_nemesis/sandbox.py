@@ -29,7 +29,7 @@ _SCRATCH: Final = Path("/run")
 
 def play_in_sandbox(plan: Plan) -> Result:
     """Raises ClusterError if the round comes to no verdict."""
-    environment = child_environment() | {"PYTHONPATH": str(Path(__file__).resolve().parents[1])}
+    environment = child_environment()
     command = [*_UNSHARE, sys.executable, "-m", "bitebyte_nemesis.sandbox"]
     try:
         subprocess.run(

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-CORRECTIONS: Final = Path(__file__).parents[1] / "corrections.toml"
+CORRECTIONS: Final = Path(__file__).parents[2] / "releases" / "corrections.toml"
 
 
 @dataclass(frozen=True)

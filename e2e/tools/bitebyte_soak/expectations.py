@@ -1,5 +1,5 @@
 """What each series may do under the load of `steady_bar`. A table that is not named here may not
-grow: whoever adds one that does says here by how much, and in docs/soak.md."""
+grow: whoever adds one that does says here by how much, and in docs/internals/soak.md."""
 
 from typing import Final
 

@@ -1,1 +1,1 @@
-"""What BiteByte is made of, and what is known of that: docs/supply-chain.md."""
+"""What BiteByte is made of, and what is known of that: docs/internals/supply-chain.md."""

@@ -18,7 +18,7 @@ from bitebyte_supply.locks import read_locks
 from bitebyte_supply.model import PURL_TYPES, Package, SupplyError
 from bitebyte_supply.sbom import build_sbom
 
-REPOSITORY: Final = Path(__file__).resolve().parents[2]
+REPOSITORY: Final = Path(__file__).resolve().parents[3]
 AGE_DAYS_MAX: Final = 14
 """Each ecosystem gets advisories every week; the second is for holidays."""
 

@@ -1,6 +1,6 @@
 """Every command that a condition recommends, to be pasted as it is.
 
-Each is typed by a test, where it is recommended: `e2e/bitebyte_k8s/recommended.py`
+Each is typed by a test, where it is recommended: `e2e/bitebyte_e2e/k8s/recommended.py`
 says by which. It is the only place of the operator that names kubectl, and a test sees to both.
 """
 
@@ -9,7 +9,7 @@ from typing import Final
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.model.orders import RECOVER, REPLACE
 
-RECOVERY: Final = "docs/kubernetes-recovery.md"
+RECOVERY: Final = "docs/operating/kubernetes-recovery.md"
 """Where it says what a person has to decide, and then to type."""
 
 

@@ -3,7 +3,7 @@
 definitions    the words in which a metric is defined
 catalogue      all metrics of an operator
 recording      counts, and writes out
-page           docs/metrics-operator.md, written from the catalogue
+page           docs/reference/metrics-operator.md, written from the catalogue
 """
 
 from bitebyte_operator.metrics.catalogue import Outcome

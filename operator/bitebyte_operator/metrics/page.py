@@ -1,4 +1,4 @@
-"""docs/metrics-operator.md, written from the catalogue: `make reference`."""
+"""docs/reference/metrics-operator.md, written from the catalogue: `make reference`."""
 
 from collections.abc import Iterable
 from typing import Final

@@ -1,9 +1,9 @@
 """Measures as recipes say them, read to a base quantity or refused with a reason.
 
 `1 1/2 oz`, `2–3 dashes`, `juice of ½`, `70ml/2fl oz`, `1 (12 oz) can`, `2 EL`: what is understood,
-and how large every measure is taken to be, is in `docs/menu-files.md`. Nothing is guessed in
-silence: a reading carries notes on all that a person might have meant otherwise, and what has no
-size of its own (a shot, a part, a bottle) is refused until the bar says one.
+and how large every measure is taken to be, is in `docs/running-a-bar/menu-files.md`. Nothing is
+guessed in silence: a reading carries notes on all that a person might have meant otherwise, and
+what has no size of its own (a shot, a part, a bottle) is refused until the bar says one.
 """
 
 import re

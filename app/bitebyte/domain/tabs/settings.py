@@ -15,7 +15,8 @@ CASH_STEP_MINOR_MAX: Final = 100_000
 """A thousand rupiah."""
 
 CERTIFYING_COUNTRIES: Final = frozenset({"AT", "DE", "FR", "IT"})
-"""Known to ask for a certified till, which BiteByte is not. Others do, too: docs/till.md."""
+"""Known to ask for a certified till, which BiteByte is not. Others do, too:
+docs/running-a-bar/till.md."""
 
 
 class TaxClass(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -1,4 +1,5 @@
-"""Keys that seal secrets (AES-256-GCM), and the form of their file: docs/sealing.md."""
+"""Keys that seal secrets (AES-256-GCM), and the form of their file:
+docs/operating/encryption.md."""
 
 import base64
 import hashlib

@@ -1,5 +1,6 @@
 """The port for payment providers: a page of theirs at which a guest pays, and what became of it.
-Card data goes from the guest to the provider. docs/tabs.md says how another one is added."""
+Card data goes from the guest to the provider. docs/running-a-bar/tabs.md says how another one is
+added."""
 
 from typing import Literal, Protocol
 

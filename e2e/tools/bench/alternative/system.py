@@ -78,7 +78,6 @@ class Alternative:
                 self._folder / f"{self.name}-{workers}.log",
                 BENCH_DSN=self._postgres.dsn(self.name),
                 BENCH_POOL=str(POOL_BY_WORKERS[workers]),
-                PYTHONPATH=str(_HERE.parents[1]),
             )
         )
         return f"http://127.0.0.1:{port}"

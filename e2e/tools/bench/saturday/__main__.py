@@ -1,4 +1,4 @@
-"""Many bars on many clusters, simulated: `python -m bench.saturday`, with `e2e` on PYTHONPATH.
+"""Many bars on many clusters, simulated: `python -m bench.saturday`.
 
 Exit codes: 0 every move kept every order, 1 one did not, 2 wrong usage.
 """

@@ -14,7 +14,7 @@ from bench.saturday.protocol import Directory, Home, Step
 COMMAND_S: Final = 0.05
 """Assumed, with the way between clusters."""
 ELECTION_S: Final = 1.0
-"""Measured: the longest after the death of a leader, in docs/benchmarks.md."""
+"""Measured: the longest after the death of a leader, in docs/reference/benchmarks.md."""
 OUTAGE_S: Final = 30.0
 """Assumed: a whole cluster is out of reach. A late message is as late at most."""
 COPY_S: Final = 5.0
