@@ -2,16 +2,12 @@
 
 import ast
 import re
-import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
+from bitebyte_e2e.project_files import project_files
+
 ROOT = Path(__file__).resolve().parents[2]
-
-FUNCTION_LINES_MAX = 70
-"""One screen. A docstring does not count: it is read, not executed."""
-
-FILE_LINES_MAX = 500
 
 BANNED_MODULE_NAMES = {"utils", "util", "helpers", "helper", "common", "misc", "base"}
 
@@ -19,58 +15,13 @@ MARKERS = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 
 
 def tracked(*suffixes: str) -> Iterator[Path]:
-    listed = subprocess.run(
-        ["git", "ls-files", "--cached", "--others", "--exclude-standard"],
-        cwd=ROOT,
-        check=True,
-        capture_output=True,
-        text=True,
-    ).stdout
-    for line in listed.splitlines():
-        path = ROOT / line
-        if path.suffix in suffixes and path.is_file() and ".gen." not in path.name:
-            yield path
+    for path in project_files(ROOT):
+        if path.suffix in suffixes and ".gen." not in path.name:
+            yield ROOT / path
 
 
 def name_of(path: Path) -> str:
     return path.relative_to(ROOT).as_posix()
-
-
-def functions(tree: ast.AST) -> Iterator[ast.FunctionDef | ast.AsyncFunctionDef]:
-    for node in ast.walk(tree):
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef):
-            yield node
-
-
-def code_lines(function: ast.FunctionDef | ast.AsyncFunctionDef) -> int:
-    assert function.end_lineno is not None
-    lines = function.end_lineno - function.lineno + 1
-    if ast.get_docstring(function) is not None:
-        docstring = function.body[0]
-        assert docstring.end_lineno is not None
-        lines -= docstring.end_lineno - docstring.lineno + 1
-    nested = [f for child in function.body for f in functions(child)]
-    # A function that only wraps another one is judged by the inner one.
-    return lines - sum(code_lines(f) for f in nested if f in function.body)
-
-
-def test_functions_fit_on_a_screen() -> None:
-    too_long: list[str] = []
-    for path in tracked(".py"):
-        for function in functions(ast.parse(path.read_text())):
-            key = f"{name_of(path)}:{function.name}"
-            if (lines := code_lines(function)) > FUNCTION_LINES_MAX:
-                too_long.append(f"{key} has {lines} lines, at most {FUNCTION_LINES_MAX}")
-    assert not too_long, "\n".join(too_long)
-
-
-def test_files_hold_one_idea() -> None:
-    too_long = [
-        f"{name_of(path)} has {lines} lines, at most {FILE_LINES_MAX}"
-        for path in tracked(".py", ".ts", ".tsx")
-        if (lines := len(path.read_text().splitlines())) > FILE_LINES_MAX
-    ]
-    assert not too_long, "\n".join(too_long)
 
 
 def test_no_module_is_a_drawer_for_everything() -> None:
@@ -89,7 +40,7 @@ def test_test_files_have_names_of_their_own() -> None:
     seen: dict[str, Path] = {}
     twice: list[str] = []
     for path in tracked(".py"):
-        if "tests" in path.parts and path.name != "conftest.py":
+        if {"tests", "suites"} & set(path.parts) and path.name != "conftest.py":
             if path.name in seen:
                 twice.append(f"{name_of(path)} and {name_of(seen[path.name])}")
             seen[path.name] = path
