@@ -1,4 +1,4 @@
-# An example of who is told of what. Put your own receivers in; the routes and the inhibitions are
+# Example Alertmanager configuration. Substitute your own receivers; the routes and inhibit rules are
 # tested as they stand (dashboards/tests/test_monitoring_alertmanager.py).
 route:
   receiver: tickets
@@ -13,7 +13,7 @@ route:
     - matchers: [team="bar"]
       receiver: bar
 
-# One trouble, one message: what follows from a worse alert about the same bar is kept back.
+# One notification per incident: suppress symptoms of a more severe alert on the same cluster.
 inhibit_rules:
   - source_matchers: [alertname=~"BarDown|RaftNoLeader"]
     target_matchers:

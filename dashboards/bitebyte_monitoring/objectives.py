@@ -84,14 +84,14 @@ _READS: Final = f'bitebyte_http_responses_total{{job="{NODES}",kind="read"'
 
 ORDERS_ANSWERED: Final = Objective(
     name="orders_failed",
-    promise="999 of 1000 orders get an answer that stands",
+    promise="99.9% of orders are confirmed or rejected without a server error",
     allowed=0.001,
     bad=f'bitebyte_orders_total{{job="{NODES}",outcome=~"failed|unknown"}}',
     all=_ORDERS,
 )
 ORDERS_FAST: Final = Objective(
     name="orders_slow",
-    promise="99 of 100 answers to orders take at most half a second",
+    promise="99% of orders get a response within 500 ms",
     allowed=0.01,
     bad=f"bitebyte_order_duration_seconds_count{{{_ANSWERED}}}"
     f' - bitebyte_order_duration_seconds_bucket{{{_ANSWERED},le="{ORDER_TIME_BOUND_S}"}}',
@@ -99,7 +99,7 @@ ORDERS_FAST: Final = Objective(
 )
 READS_ANSWERED: Final = Objective(
     name="reads_failed",
-    promise="1999 of 2000 menus and lists are shown",
+    promise="99.95% of reads complete without a server error",
     allowed=0.0005,
     bad=f'{_READS},http_response_status_code=~"5.."}}',
     all=f"{_READS}}}",

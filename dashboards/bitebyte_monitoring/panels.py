@@ -84,7 +84,9 @@ class Panel:
     """A question and its answer."""
 
     title: str
-    """The question, or its subject; short enough for a telephone."""
+    """What is measured; short enough for a phone."""
+    question: str
+    """What the panel answers. It opens the description."""
     bad: str
     """What the picture looks like when something is wrong, and what that means."""
     queries: tuple[Query, ...]
@@ -112,9 +114,9 @@ class Panel:
     def description(self) -> str:
         """What the `i` in the corner of the panel says."""
         if not self.moved_by:
-            return self.bad
+            return f"{self.question} {self.bad}"
         causes = " or when ".join(fault.value for fault in self.moved_by)
-        return f"{self.bad} Moves when {causes}."
+        return f"{self.question} {self.bad} Changes when {causes}."
 
 
 @dataclass(frozen=True)

@@ -192,7 +192,7 @@ CLUSTER = (
         quiet_at=(7, 20),
         fires_at=(30,),
         over_at=(37,),
-        says="node-2 does not answer",
+        says="node-2 is down",
     ),
     Rehearsal(
         alert="MemberDown",
@@ -203,7 +203,7 @@ CLUSTER = (
         },
         quiet_at=(10,),
         fires_at=(18,),
-        says="node-2 does not answer",
+        says="node-2 is down",
     ),
     Rehearsal(
         alert="MemberDown",
@@ -221,7 +221,7 @@ CLUSTER = (
         quiet_at=(4, 15),
         fires_at=(25,),
         over_at=(36,),
-        says="node-2 runs but does not serve",
+        says="node-2 is running but not ready",
     ),
     Rehearsal(
         alert="RaftLeaderFlapping",
@@ -252,7 +252,7 @@ CLUSTER = (
         quiet_at=(29, 40),
         fires_at=(60,),
         over_at=(105,),
-        says="The disk of node-3 is slow",
+        says="High disk latency on node-3",
     ),
     Rehearsal(
         alert="TracesLost",
@@ -266,7 +266,7 @@ CLUSTER = (
         quiet_at=(22, 40, 79, 90),
         fires_at=(110,),
         over_at=(155,),
-        says="Traces of node-2 are lost",
+        says="node-2 is dropping traces",
     ),
     Rehearsal(
         alert="CertificateExpiring",
@@ -275,7 +275,7 @@ CLUSTER = (
         quiet_at=(DAY - 1, DAY + 30),
         fires_at=(DAY + 2 * HOUR,),
         over_at=(2 * DAY + 5,),
-        says="A certificate of node-1 ends soon",
+        says="A TLS certificate on node-1 expires soon",
     ),
 )
 
@@ -313,7 +313,7 @@ PROMISES = (
         quiet_at=(4,),
         fires_at=(5,),
         over_at=(10,),
-        says="node-1 and node-2 hold different states",
+        says="State has diverged between node-1 and node-2",
     ),
     Rehearsal(
         alert="RaftTwoLeaders",
@@ -341,7 +341,7 @@ DATABASE = (
         quiet_at=(4, 6),
         fires_at=(9,),
         over_at=(15,),
-        says="PostgreSQL of node-2 does not answer",
+        says="PostgreSQL on node-2 is not responding",
     ),
     Rehearsal(
         alert="PostgresDown",
@@ -365,7 +365,7 @@ DATABASE = (
         quiet_at=(30, 59, 70),
         fires_at=(85, 119),
         over_at=(121,),
-        says="The volume of node-1 fills up",
+        says="The volume on node-1 is filling up",
     ),
     Rehearsal(
         alert="VolumeFilling",
@@ -383,7 +383,7 @@ DATABASE = (
         quiet_at=(119, 179),
         fires_at=(183, 199),
         over_at=(201,),
-        says="The volume of node-1 is all but full",
+        says="The volume on node-1 is almost full",
     ),
     Rehearsal(
         alert="VolumeFull",
@@ -405,7 +405,7 @@ DATABASE = (
         quiet_at=(14, 18),
         fires_at=(25,),
         over_at=(42,),
-        says="A transaction stays open in PostgreSQL of node-1",
+        says="Long-running PostgreSQL transaction on node-1",
     ),
     Rehearsal(
         alert="PostgresConnectionsShort",

@@ -16,7 +16,7 @@ INVENTORY = (
         quiet_at=(4, 7),
         fires_at=(12,),
         over_at=(20,),
-        says="Gin is low",
+        says="Low stock: Gin",
     ),
     Rehearsal(
         alert="IngredientOutSoon",

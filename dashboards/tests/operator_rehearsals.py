@@ -24,7 +24,7 @@ OPERATORS = (
         quiet_at=(4, 10),
         fires_at=(18, 33),
         over_at=(36,),
-        says="No operator is at work in bar",
+        says="No active operator in bar",
     ),
     Rehearsal(
         alert="OperatorDown",
@@ -41,7 +41,7 @@ OPERATORS = (
         target=OPERATOR,
         quiet_at=(4, 14),
         fires_at=(16, 39),
-        says="No operator is at work in bar",
+        says="No active operator in bar",
     ),
     Rehearsal(
         alert="OperatorDown",
@@ -81,7 +81,7 @@ OPERATORS = (
         quiet_at=(9, 20),
         fires_at=(30,),
         over_at=(41,),
-        says="The operator does not get through with night-owl",
+        says="The operator is failing to reconcile night-owl",
     ),
     Rehearsal(
         alert="OperatorStuck",
@@ -91,7 +91,7 @@ OPERATORS = (
         quiet_at=(4, 19),
         fires_at=(22, 29),
         over_at=(31,),
-        says="The operator does not get through with night-owl",
+        says="The operator is failing to reconcile night-owl",
     ),
     Rehearsal(
         alert="BarClusterUnsettled",
@@ -110,7 +110,7 @@ OPERATORS = (
         quiet_at=(14, 45),
         fires_at=(55,),
         over_at=(61,),
-        says="night-owl is not as it was asked for",
+        says="Cluster night-owl has not reached its desired state",
     ),
     Rehearsal(
         alert="BarClusterUnsettled",
@@ -122,6 +122,6 @@ OPERATORS = (
         target=OPERATOR,
         quiet_at=(14, 34),
         fires_at=(36, 59),
-        says="day is not as it was asked for",
+        says="Cluster day has not reached its desired state",
     ),
 )

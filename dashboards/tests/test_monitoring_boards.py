@@ -97,6 +97,8 @@ def test_the_overview_fits_on_a_screen() -> None:
 @by_title
 def test_a_panel_says_what_it_answers(panel: Panel) -> None:
     assert len(panel.title) <= TITLE_CHARACTERS_MAX
+    assert panel.question.endswith("?")
+    assert panel.description.startswith(panel.question)
     assert panel.bad.endswith((".", "?"))
     assert panel.unit.value in UNITS
     assert panel.moved_by or panel.unmoved_by, "it promises nothing that a test could look at"

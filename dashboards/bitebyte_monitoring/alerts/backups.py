@@ -16,9 +16,9 @@ BACKUPS_GROUP: Final = Group(
             expr=f"time() - max by ({CLUSTER})"
             f" (bitebyte_backup_last_verified_timestamp_seconds{{{_OWN}}}) > 36 * 3600",
             wait="2h",
-            summary="The bar has had no backup that counts for more than a day",
-            description="The newest one that was restored and found right is {{ $value |"
-            " humanizeDuration }} old. What happened since then, the copied log may still tell.",
+            summary="No verified backup in the last 36 hours",
+            description="The latest verified backup is {{ $value | humanizeDuration }} old. "
+            "Later changes may still be recoverable from the log archive.",
             board="bitebyte-postgresql",
         ),
         Alert(
@@ -27,9 +27,9 @@ BACKUPS_GROUP: Final = Group(
             expr=f"time() - max by ({CLUSTER})"
             f" (bitebyte_backup_log_archived_timestamp_seconds{{{_OWN}}}) > 300",
             wait="5m",
-            summary="New orders are not copied to the backups",
-            description="For {{ $value | humanizeDuration }}. If all machines were lost now, the"
-            " orders of that time would be, too.",
+            summary="Log archiving is behind: new orders are not being backed up",
+            description="The log was last archived {{ $value | humanizeDuration }} ago. "
+            "Orders placed since then would be lost if every machine failed.",
             board="bitebyte-postgresql",
         ),
     ),

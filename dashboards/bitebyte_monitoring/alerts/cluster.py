@@ -29,9 +29,9 @@ CLUSTER_GROUP: Final = Group(
             severity=Severity.PAGE,
             expr=f"({_SILENT}) unless on ({CLUSTER}) ({_COMING_OR_GOING})",
             wait="1m",
-            summary="No member of the bar answers",
-            description="All members are down, or cannot start, or Prometheus cannot reach them."
-            " Nobody can order.",
+            summary="Cluster is down: no member is responding",
+            description="All members are down, failing to start or unreachable from "
+            "Prometheus. Guests cannot order.",
             board="bitebyte-overview",
             fires_on=(Fault.ALL_STOPPED,),
         ),
@@ -40,9 +40,9 @@ CLUSTER_GROUP: Final = Group(
             severity=Severity.TICKET,
             expr=f"absent(up{{{_OWN}}})",
             wait="10m",
-            summary="Prometheus does not look at any bar",
-            description="There is no target with the job `bitebyte`. No other alert about a bar can"
-            " fire until there is.",
+            summary="Prometheus is not scraping any BiteByte cluster",
+            description="The `bitebyte` job has no targets. No other cluster alert can fire "
+            "until it has one.",
             board="bitebyte-overview",
         ),
         Alert(
@@ -50,9 +50,9 @@ CLUSTER_GROUP: Final = Group(
             severity=Severity.PAGE,
             expr=f"max by ({CLUSTER}) (bitebyte_raft_has_leader{{{_OWN}}}) == 0",
             wait="1m",
-            summary="The bar has no leader: nobody can order",
-            description="No member that answers knows of a leader. A majority of the members"
-            " is down, or they cannot reach each other.",
+            summary="Cluster has no leader: guests cannot order",
+            description="No reachable member reports a leader. A majority of the members are "
+            "down or cannot reach each other.",
             board="bitebyte-raft",
             fires_on=(Fault.QUORUM_LOST,),
         ),
@@ -63,9 +63,9 @@ CLUSTER_GROUP: Final = Group(
             expr=f"up{{{_OWN}}} == 0"
             f" and on ({CLUSTER}) max by ({CLUSTER}) (max_over_time(up{{{_OWN}}}[2m])) == 1",
             wait="10m",
-            summary="{{ $labels.instance }} does not answer",
-            description="It is down, hangs, or cannot be reached. Guests can order as long as a"
-            " majority of the members is there.",
+            summary="{{ $labels.instance }} is down",
+            description="The member is stopped, hung or unreachable. Guests can order as "
+            "long as the cluster has quorum.",
             board="bitebyte-raft",
             fires_on=(Fault.MEMBER_STOPPED, Fault.QUORUM_LOST),
         ),
@@ -75,9 +75,9 @@ CLUSTER_GROUP: Final = Group(
             expr=f"bitebyte_ready{{{_OWN}}} == 0"
             f" and on ({CLUSTER}) max by ({CLUSTER}) (bitebyte_ready{{{_OWN}}}) == 1",
             wait="15m",
-            summary="{{ $labels.instance }} runs but does not serve",
-            description="It has lost touch with the leader, is too far behind, or waits to be"
-            " added. Its `/readyz` says which.",
+            summary="{{ $labels.instance }} is running but not ready",
+            description="The member has lost contact with the leader, is too far behind or "
+            "is waiting to join. Its `/readyz` endpoint gives the reason.",
             board="bitebyte-raft",
         ),
         Alert(
@@ -86,9 +86,9 @@ CLUSTER_GROUP: Final = Group(
             expr=f"max by ({CLUSTER}) (increase(bitebyte_raft_leader_changes_total{{{_OWN}}}[30m]))"
             " > 6",
             wait="0s",
-            summary="The leader changes again and again",
-            description="{{ $value | humanize }} times in half an hour. Orders wait for about a"
-            " second each time.",
+            summary="Frequent leader changes",
+            description="The leader changed {{ $value | humanize }} times in 30 minutes. "
+            "Each failover delays orders by about a second.",
             board="bitebyte-raft",
         ),
         Alert(
@@ -97,9 +97,9 @@ CLUSTER_GROUP: Final = Group(
             expr=f"histogram_quantile(0.99, sum by (le, {CLUSTER}, instance)"
             f" (rate(bitebyte_raft_append_duration_seconds_bucket{{{_OWN}}}[10m]))) > 0.25",
             wait="15m",
-            summary="The disk of {{ $labels.instance }} is slow",
-            description="One write of the log in a hundred takes {{ $value | humanizeDuration }} or"
-            " longer. Orders wait for the disks of a majority.",
+            summary="High disk latency on {{ $labels.instance }}",
+            description="The p99 log write latency is {{ $value | humanizeDuration }}. An "
+            "order is confirmed only once a majority has written it to disk.",
             board="bitebyte-raft",
         ),
         Alert(
@@ -108,9 +108,9 @@ CLUSTER_GROUP: Final = Group(
             expr=f"sum by ({CLUSTER}, instance) (increase(bitebyte_otel_spans_total"
             f'{{{_OWN},outcome=~"dropped|failed"}}[10m])) > 0',
             wait="15m",
-            summary="Traces of {{ $labels.instance }} are lost",
-            description="{{ $value | humanize }} spans in ten minutes. Guests notice nothing, but"
-            " who looks for a slow order will not find it.",
+            summary="{{ $labels.instance }} is dropping traces",
+            description="{{ $value | humanize }} spans were lost in 10 minutes. Guests are "
+            "not affected, but traces of slow orders may be missing.",
             board="bitebyte-overview",
         ),
         Alert(
@@ -119,10 +119,11 @@ CLUSTER_GROUP: Final = Group(
             expr=f"bitebyte_tls_certificate_expiry_timestamp_seconds{{{_OWN}}} - time()"
             " < 7 * 86400",
             wait="1h",
-            summary="A certificate of {{ $labels.instance }} ends soon",
-            description="The one for `{{ $labels.name }}`, in {{ $value | humanizeDuration }}. Then"
-            " the other members refuse it, or browsers if it is the site's. It should have been"
-            " renewed by itself.",
+            summary="A TLS certificate on {{ $labels.instance }} expires soon",
+            description="The `{{ $labels.name }}` certificate expires in {{ $value | "
+            "humanizeDuration }} and should already have been renewed "
+            "automatically. After that, other members (or browsers, for the site "
+            "certificate) will reject it.",
             board="bitebyte-raft",
         ),
     ),

@@ -20,7 +20,7 @@ DATABASE_GROUP: Final = Group(
             expr=f"bitebyte_pg_up{{{_OWN}}} == 0"
             f" or time() - bitebyte_pg_last_collection_timestamp_seconds{{{_OWN}}} > 120",
             wait="2m",
-            summary="PostgreSQL of {{ $labels.instance }} does not answer",
+            summary="PostgreSQL on {{ $labels.instance }} is not responding",
             description="The member cannot write. Guests can order as long as a majority of the"
             " members can.",
             board="bitebyte-postgresql",
@@ -32,9 +32,9 @@ DATABASE_GROUP: Final = Group(
             expr=f"({_SHARE_LEFT} < 0.05 or {_AVAILABLE} < 2.5e8)"
             f" and {_AVAILABLE} < {_PLENTY_BYTES}",
             wait="1m",
-            summary="The volume of {{ $labels.instance }} is all but full",
-            description="With less than 96 MiB left the member takes no writes."
-            " All members hold the same, so the others may follow soon.",
+            summary="The volume on {{ $labels.instance }} is almost full",
+            description="The member rejects writes when less than 96 MiB is free. All "
+            "members store the same data, so the others may fill up soon.",
             board="bitebyte-postgresql",
         ),
         Alert(
@@ -42,9 +42,9 @@ DATABASE_GROUP: Final = Group(
             severity=Severity.TICKET,
             expr=f"{_SHARE_LEFT} < 0.2 and {_AVAILABLE} < {_PLENTY_BYTES}",
             wait="15m",
-            summary="The volume of {{ $labels.instance }} fills up",
-            description="{{ $value | humanizePercentage }} of it are left. Below 96 MiB"
-            " the member takes no writes.",
+            summary="The volume on {{ $labels.instance }} is filling up",
+            description="{{ $value | humanizePercentage }} of the volume is free. The member "
+            "rejects writes below 96 MiB.",
             board="bitebyte-postgresql",
         ),
         Alert(
@@ -52,9 +52,9 @@ DATABASE_GROUP: Final = Group(
             severity=Severity.TICKET,
             expr=f"bitebyte_pg_longest_transaction_seconds{{{_OWN}}} > 900",
             wait="5m",
-            summary="A transaction stays open in PostgreSQL of {{ $labels.instance }}",
-            description="For {{ $value | humanizeDuration }}. It may hold locks, and old rows"
-            " cannot be cleared away.",
+            summary="Long-running PostgreSQL transaction on {{ $labels.instance }}",
+            description="A transaction has been open for {{ $value | humanizeDuration }}. It "
+            "blocks vacuum and may hold locks.",
             board="bitebyte-postgresql",
         ),
         Alert(
@@ -63,8 +63,8 @@ DATABASE_GROUP: Final = Group(
             expr=f"sum by ({CLUSTER}, instance) (bitebyte_pg_connections{{{_OWN}}})"
             f" / max by ({CLUSTER}, instance) (bitebyte_pg_max_connections{{{_OWN}}}) > 0.8",
             wait="5m",
-            summary="PostgreSQL of {{ $labels.instance }} runs out of connections",
-            description="{{ $value | humanizePercentage }} are taken.",
+            summary="PostgreSQL on {{ $labels.instance }} is running out of connections",
+            description="{{ $value | humanizePercentage }} of max_connections is in use.",
             board="bitebyte-postgresql",
         ),
         Alert(
@@ -72,9 +72,9 @@ DATABASE_GROUP: Final = Group(
             severity=Severity.TICKET,
             expr=f"bitebyte_pg_transaction_id_age{{{_OWN}}} > 5e8",
             wait="1h",
-            summary="PostgreSQL of {{ $labels.instance }} does not clean up",
-            description="Its oldest transaction id is {{ $value | humanize }} transactions old. At"
-            " two billion it stops writing.",
+            summary="Risk of transaction ID wraparound on {{ $labels.instance }}",
+            description="The oldest transaction ID is {{ $value | humanize }} transactions "
+            "old. PostgreSQL stops accepting writes at two billion.",
             board="bitebyte-postgresql",
         ),
     ),

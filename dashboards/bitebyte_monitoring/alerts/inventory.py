@@ -31,8 +31,8 @@ INVENTORY_GROUP: Final = Group(
             severity=Severity.INFO,
             expr=f"{AVAILABLE} <= max by ({_INGREDIENT}) (bitebyte_stock_threshold{{{_OWN}}})",
             wait="5m",
-            summary="{{ $labels.ingredient }} is low",
-            description="{{ $value | humanize }} {{ $labels.unit }} can still be ordered.",
+            summary="Low stock: {{ $labels.ingredient }}",
+            description="{{ $value | humanize }} {{ $labels.unit }} left.",
             board="bitebyte-orders",
             fires_on=(Fault.SOLD_OUT,),
         ),
@@ -43,7 +43,7 @@ INVENTORY_GROUP: Final = Group(
             f" and changes({AVAILABLE}[1h]) >= {CHANGES_MIN}",
             wait="10m",
             summary="{{ $labels.ingredient }} will run out within two hours",
-            description="If guests go on as in the last hour.",
+            description="This estimate is based on consumption in the last hour.",
             board="bitebyte-orders",
         ),
         Alert(
@@ -52,9 +52,9 @@ INVENTORY_GROUP: Final = Group(
             expr=f"max by ({CLUSTER}) (bitebyte_stock_oldest_open_alert_age_seconds{{{_OWN}}})"
             " > 7200",
             wait="5m",
-            summary="Nobody has noticed that something is low",
-            description="The oldest alert about an ingredient has been open for"
-            " {{ $value | humanizeDuration }}.",
+            summary="A low-stock alert has not been acknowledged",
+            description="The oldest low-stock alert has been open for {{ $value | "
+            "humanizeDuration }}.",
             board="bitebyte-orders",
         ),
         Alert(
@@ -64,8 +64,9 @@ INVENTORY_GROUP: Final = Group(
             expr=f"max by ({CLUSTER})"
             f' (bitebyte_oldest_open_order_age_seconds{{{_OWN},status="placed"}}) > 300',
             wait="1m",
-            summary="A guest waits and nobody has accepted the order",
-            description="Since {{ $value | humanizeDuration }}.",
+            summary="An order is waiting to be accepted",
+            description="The oldest new order has been waiting for {{ $value | "
+            "humanizeDuration }}.",
             board="bitebyte-orders",
         ),
         Alert(
@@ -75,8 +76,9 @@ INVENTORY_GROUP: Final = Group(
             expr=f"""{_DELIVERIES % '!="accepted"'} > 0 and {_DELIVERIES % '="accepted"'} == 0""",
             wait="1h",
             summary="No webhook has been delivered for an hour",
-            description="{{ $value | humanize }} attempts in the last half hour, and none was"
-            " accepted. After a day without success webhooks are switched off.",
+            description="All {{ $value | humanize }} delivery attempts in the last 30 "
+            "minutes failed. A webhook is disabled after a day without a "
+            "successful delivery.",
             board="bitebyte-orders",
         ),
     ),

@@ -24,9 +24,9 @@ OPERATOR_GROUP: Final = Group(
             f" unless on ({CLUSTER}) {_LAST_SUCCESS})"
             f" or max by (namespace) (bitebyte_operator_is_leader{{{_OWN}}}) == 0",
             wait="10m",
-            summary="No operator is at work in {{ $labels.namespace }}",
-            description="Bars go on serving, but nothing is repaired, scaled or upgraded, and"
-            " certificates are not renewed.",
+            summary="No active operator in {{ $labels.namespace }}",
+            description="Clusters keep serving, but they are not repaired, scaled or "
+            "upgraded, and certificates are not renewed.",
             board="bitebyte-operator",
             fires_on=(Fault.OPERATOR_STOPPED,),
         ),
@@ -35,8 +35,9 @@ OPERATOR_GROUP: Final = Group(
             severity=Severity.TICKET,
             expr=f"time() - {_LAST_SUCCESS} > 600",
             wait="5m",
-            summary="The operator does not get through with {{ $labels.barcluster }}",
-            description="Its last pass that went through was {{ $value | humanizeDuration }} ago.",
+            summary="The operator is failing to reconcile {{ $labels.barcluster }}",
+            description="The last successful reconciliation was {{ $value | humanizeDuration "
+            "}} ago.",
             board="bitebyte-operator",
         ),
         Alert(
@@ -45,8 +46,8 @@ OPERATOR_GROUP: Final = Group(
             expr=of_barcluster("bitebyte_barcluster_condition", condition="Ready")
             + f" < 1 unless {_HIBERNATED} == 1",
             wait="30m",
-            summary="{{ $labels.barcluster }} is not as it was asked for",
-            description="Its condition Ready has not been True for half an hour.",
+            summary="Cluster {{ $labels.barcluster }} has not reached its desired state",
+            description="Its Ready condition has not been True for 30 minutes.",
             board="bitebyte-operator",
         ),
     ),

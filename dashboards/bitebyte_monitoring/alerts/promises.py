@@ -16,8 +16,9 @@ PROMISES_GROUP: Final = Group(
             expr=f"sum by ({CLUSTER})"
             f" (increase(bitebyte_acknowledged_orders_missing_total{{{_OWN}}}[6h])) > 0",
             wait="0s",
-            summary="An order that was confirmed is not in the database",
-            description="{{ $value | humanize }} in the last 6 hours. Keep everything as it is.",
+            summary="A confirmed order is missing from the database",
+            description="Orders found missing in the last 6 hours: {{ $value | humanize }}. "
+            "Read the runbook before restarting or changing anything.",
             board="bitebyte-overview",
         ),
         Alert(
@@ -25,8 +26,8 @@ PROMISES_GROUP: Final = Group(
             severity=Severity.PAGE,
             expr=f"max by ({CLUSTER}) (bitebyte_stock_oversold_ingredients{{{_OWN}}}) > 0",
             wait="0s",
-            summary="More was promised to guests than there is",
-            description="Of {{ $value }} ingredients more is reserved than is on hand.",
+            summary="Stock has been oversold",
+            description="Reserved stock exceeds stock on hand for {{ $value }} ingredients.",
             board="bitebyte-orders",
         ),
         Alert(
@@ -34,9 +35,9 @@ PROMISES_GROUP: Final = Group(
             severity=Severity.PAGE,
             expr=f"max by ({CLUSTER}, instance, peer) (bitebyte_raft_state_diverged{{{_OWN}}}) > 0",
             wait="0s",
-            summary="{{ $labels.instance }} and {{ $labels.peer }} hold different states",
-            description="After the same entries of the log their hashes differ. Guests may get"
-            " different answers from different members.",
+            summary="State has diverged between {{ $labels.instance }} and {{ $labels.peer }}",
+            description="Their state hashes differ at the same log index. Guests may see "
+            "different data on different members.",
             board="bitebyte-raft",
         ),
         Alert(
@@ -45,9 +46,9 @@ PROMISES_GROUP: Final = Group(
             expr=f'count_values by ({CLUSTER}) ("term", bitebyte_raft_term{{{_OWN}}}'
             f" and bitebyte_raft_is_leader{{{_OWN}}} == 1) > 1",
             wait="0s",
-            summary="Two members lead in the same term",
-            description="{{ $value }} members call themselves leader of term {{ $labels.term }}."
-            " Confirmed orders may be lost.",
+            summary="Split brain: multiple leaders in the same term",
+            description="{{ $value }} members claim to be the leader of term {{ $labels.term "
+            "}}. Confirmed orders may be lost.",
             board="bitebyte-raft",
         ),
     ),

@@ -52,9 +52,9 @@ def _burn(name: str, objective: Objective, burn: Burn) -> Alert:
         f" and {objective.bad_count('increase', burn.long)} >= {BAD_MIN}",
         wait=burn.wait,
         summary=f"{_SUMMARIES[name]} in the last {_SPOKEN[burn.long]}",
-        description=f"{{{{ $value | humanizePercentage }}}} of them. The promise is that"
-        f" {objective.promise}. At this rate, what may fail in a month has failed in {burn.days}"
-        " days.",
+        description="{{ $value | humanizePercentage }} of requests were affected. The SLO is "
+        f"that {objective.promise}. At this rate, the 30-day error budget lasts "
+        f"{burn.days} days.",
         board="bitebyte-overview",
         window=burn.long,
     )
@@ -62,9 +62,9 @@ def _burn(name: str, objective: Objective, burn: Burn) -> Alert:
 
 _SPOKEN: Final = {"1h": "hour", "6h": "6 hours", "1d": "day", "3d": "3 days"}
 _SUMMARIES: Final = {
-    "OrderAvailabilityBurn": "Guests could not order",
-    "OrderLatencyBurn": "Guests waited too long for their orders",
-    "ReadAvailabilityBurn": "Menus and lists could not be shown",
+    "OrderAvailabilityBurn": "High order error rate",
+    "OrderLatencyBurn": "High order latency",
+    "ReadAvailabilityBurn": "High read error rate",
 }
 
 SERVICE_LEVELS_GROUP: Final = Group(

@@ -24,18 +24,22 @@ def _by_member(metric: str) -> Query:
 
 
 UP: Final = Panel(
-    title="Which databases answer?",
-    bad="A member without its database cannot write, and ends itself. Two of three: no orders.",
+    title="PostgreSQL status",
+    question="Which databases are up?",
+    bad="A member that loses its database cannot write and exits. With two of three down, "
+    "orders stop.",
     queries=(_by_member("bitebyte_pg_up"),),
     moved_by=(Fault.MEMBER_STOPPED,),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
     drawing=Drawing.STATES,
-    states=((0, "silent", "red"), (1, "answers", "green")),
+    states=((0, "down", "red"), (1, "up", "green")),
     runbook="PostgresDown",
 )
 AGE: Final = Panel(
-    title="How old are these numbers?",
-    bad="This board, stock and open orders are from then. Above a minute PostgreSQL hangs.",
+    title="Metrics age",
+    question="How fresh are these metrics?",
+    bad="This dashboard, stock levels and open orders are this old. More than a minute means "
+    "PostgreSQL is unresponsive.",
     queries=(Query(f"time() - {_COLLECTED}", MEMBER_NAME),),
     moved_by=(),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
@@ -45,8 +49,9 @@ AGE: Final = Panel(
     runbook="PostgresDown",
 )
 TRANSACTIONS: Final = Panel(
-    title="How much has it to do?",
-    bad="Transactions that ended. Rolled back ones that grow: look into the log of the member.",
+    title="Transaction rate",
+    question="How busy is the database?",
+    bad="Completed transactions by outcome. If rollbacks rise, check the member's logs.",
     queries=(
         Query(
             f"sum by (outcome) ({rate(of_members('bitebyte_pg_transactions_total'))})",
@@ -57,8 +62,10 @@ TRANSACTIONS: Final = Panel(
     unit=Unit.PER_SECOND,
 )
 READS: Final = Panel(
-    title="How long do lists take?",
-    bad="Menus, boards and searches, 99 of 100. Slow and the disks are not: a missing index.",
+    title="Read latency (p99)",
+    question="How long do reads take?",
+    bad="Covers menus, order boards and searches. Slow reads on healthy disks suggest a "
+    "missing index.",
     queries=(
         Query(
             quantile(
@@ -74,12 +81,13 @@ READS: Final = Panel(
     moved_by=(Fault.DISKS_SLOW,),
     unit=Unit.SECONDS,
     thresholds=(orange(0.25), red(1)),
-    nothing="nobody reads",
+    nothing="no reads",
     runbook="ReadAvailabilityBurn",
 )
 CONNECTIONS: Final = Panel(
-    title="Are there connections left?",
-    bad="Share of those that the server allows. At 1 nobody gets in, not even you.",
+    title="Connection usage",
+    question="Are connections running out?",
+    bad="Share of max_connections in use. At 100%, even administrators cannot connect.",
     queries=(
         Query(
             f"sum by ({MEMBER}) ({of_members('bitebyte_pg_connections')})"
@@ -95,8 +103,9 @@ CONNECTIONS: Final = Panel(
     runbook="PostgresConnectionsShort",
 )
 TRANSACTION_AGE: Final = Panel(
-    title="Who keeps a transaction open?",
-    bad="Age of the oldest one. It keeps old rows from being cleared away, and may hold locks.",
+    title="Longest open transaction",
+    question="Is a transaction being held open?",
+    bad="A long transaction blocks vacuum and may hold locks.",
     queries=(_by_member("bitebyte_pg_longest_transaction_seconds"),),
     moved_by=(Fault.DATABASE_LOCKED,),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
@@ -106,8 +115,10 @@ TRANSACTION_AGE: Final = Panel(
     runbook="PostgresTransactionOpen",
 )
 WAITING: Final = Panel(
-    title="Who waits for a lock?",
-    bad="Connections that wait for another one. Above 0 for long: somebody holds a lock.",
+    title="Lock waits",
+    question="Are queries blocked?",
+    bad="Connections waiting for a lock. A sustained value above 0 means another session is "
+    "holding one.",
     queries=(_by_member("bitebyte_pg_backends_waiting"),),
     moved_by=(Fault.DATABASE_LOCKED,),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
@@ -115,8 +126,10 @@ WAITING: Final = Panel(
     runbook="PostgresTransactionOpen",
 )
 FULL: Final = Panel(
-    title="How full is the volume?",
-    bad="Just below 1 the member takes no more writes. All members hold the same, so all fill up.",
+    title="Volume usage",
+    question="How full is the volume?",
+    bad="A member rejects writes just below 100%. All members store the same data, so they "
+    "fill up together.",
     queries=(
         Query(
             f"1 - {of_members('bitebyte_pg_volume_available_bytes')}"
@@ -129,13 +142,14 @@ FULL: Final = Panel(
     scale=1,
     unit=Unit.RATIO,
     thresholds=(orange(0.8), red(0.95)),
-    nothing="not known",
+    nothing="unknown",
     runbook="VolumeFilling",
     width=6,
 )
 SIZES: Final = Panel(
-    title="What takes the space?",
-    bad="The largest tables. `raft_log` should stay where it is; orders grow for ever.",
+    title="Largest tables",
+    question="What is using the disk space?",
+    bad="`raft_log` should stay flat; order tables keep growing.",
     queries=(
         Query(
             f"topk(8, max by (relation) ({of_members('bitebyte_pg_table_size_bytes')}))",
@@ -147,8 +161,9 @@ SIZES: Final = Panel(
     width=6,
 )
 DEAD_ROWS: Final = Panel(
-    title="Is it cleaned up?",
-    bad="Old versions of rows. A line that only climbs: autovacuum does not get through.",
+    title="Dead rows",
+    question="Is autovacuum keeping up?",
+    bad="If a line only rises, dead rows are not being removed from that table.",
     queries=(
         Query(
             f"topk(8, max by (relation) ({of_members('bitebyte_pg_table_dead_rows')}))",
@@ -160,8 +175,9 @@ DEAD_ROWS: Final = Panel(
     width=6,
 )
 WRAPAROUND: Final = Panel(
-    title="Are there numbers left?",
-    bad="Age of the oldest transaction id, as a share of the two billion at which writes stop.",
+    title="Transaction ID wraparound",
+    question="How close is wraparound?",
+    bad="Age of the oldest transaction ID, as a share of the two billion at which writes stop.",
     queries=(Query(f"{of_members('bitebyte_pg_transaction_id_age')} / 2e9", MEMBER_NAME),),
     moved_by=(),
     unmoved_by=(Fault.ORDERS, Fault.SOLD_OUT),
@@ -172,8 +188,9 @@ WRAPAROUND: Final = Panel(
     width=6,
 )
 WRITTEN: Final = Panel(
-    title="How much is written?",
-    bad="To the write-ahead log. Far more than orders explain: somebody rewrites a table.",
+    title="WAL write rate",
+    question="How much goes to the write-ahead log?",
+    bad="Far more than order traffic explains suggests a table rewrite.",
     queries=(Query(rate(of_members("bitebyte_pg_wal_bytes_total")), MEMBER_NAME),),
     moved_by=(),
     unmoved_by=(Fault.BAD_REQUESTS,),
@@ -181,8 +198,9 @@ WRITTEN: Final = Panel(
     unit=Unit.BYTES_PER_SECOND,
 )
 CACHE: Final = Panel(
-    title="Does it fit into memory?",
-    bad="Pages that came from the disk, of all that were needed. Above 5 %: more memory helps.",
+    title="Buffer cache miss ratio",
+    question="Does the working set fit in memory?",
+    bad="Share of pages read from disk. Above 5%, more memory helps.",
     queries=(
         Query(
             f"sum by ({MEMBER}) ({rate(of_members('bitebyte_pg_blocks_total', source='read'))})"
@@ -194,17 +212,19 @@ CACHE: Final = Panel(
     unmoved_by=(Fault.BAD_REQUESTS,),
     unit=Unit.RATIO,
     scale=0.05,
-    nothing="nobody reads",
+    nothing="no reads",
 )
 
 BACKUP_AGE: Final = Panel(
-    title="How old is the newest backup?",
-    bad="Of those that were restored on trial. They are made every night: above 36 hours none was.",
+    title="Latest verified backup age",
+    question="How old is the latest verified backup?",
+    bad="Backups run nightly and are verified by a test restore. More than 36 hours means "
+    "one was missed.",
     queries=(
         Query(
             f"time() - max by ({CLUSTER})"
             f" ({of_members('bitebyte_backup_last_verified_timestamp_seconds')})",
-            "newest",
+            "latest",
         ),
     ),
     moved_by=(),
@@ -212,12 +232,13 @@ BACKUP_AGE: Final = Panel(
     unit=Unit.SECONDS,
     scale=86_400,
     thresholds=(orange(129_600),),
-    nothing="there are none",
+    nothing="no backups",
     runbook="BackupMissing",
 )
 BACKUP_LAG: Final = Panel(
-    title="How much is not copied yet?",
-    bad="Time since the log was copied to the backups. It would be lost if all machines were.",
+    title="Log archive lag",
+    question="How much data would be lost if every machine failed?",
+    bad="Time since the Raft log was last archived to backup storage.",
     queries=(
         Query(
             f"time() - max by ({CLUSTER})"
@@ -230,19 +251,19 @@ BACKUP_LAG: Final = Panel(
     unit=Unit.SECONDS,
     scale=60,
     thresholds=(orange(300),),
-    nothing="nothing is copied",
+    nothing="not archiving",
     runbook="BackupLogBehind",
 )
 
 DATABASE: Final = Board(
     uid="bitebyte-postgresql",
     title="BiteByte / PostgreSQL",
-    question="Does PostgreSQL keep up, and what will trouble it next?",
+    question="Is PostgreSQL keeping up, and is it nearing any limits?",
     rows=(
-        Row("Does it answer?", (UP, AGE, READS)),
-        Row("Who is in the way?", (TRANSACTION_AGE, WAITING, CONNECTIONS)),
-        Row("What will trouble it next?", (FULL, SIZES, DEAD_ROWS, WRAPAROUND)),
-        Row("What does it do?", (TRANSACTIONS, WRITTEN, CACHE)),
-        Row("What if all machines were lost?", (BACKUP_AGE, BACKUP_LAG)),
+        Row("Availability", (UP, AGE, READS)),
+        Row("Locks and connections", (TRANSACTION_AGE, WAITING, CONNECTIONS)),
+        Row("Storage and vacuum", (FULL, SIZES, DEAD_ROWS, WRAPAROUND)),
+        Row("Activity", (TRANSACTIONS, WRITTEN, CACHE)),
+        Row("Backups", (BACKUP_AGE, BACKUP_LAG)),
     ),
 )

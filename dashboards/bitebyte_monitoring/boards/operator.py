@@ -16,18 +16,20 @@ def _of_bars(metric: str, **labels: str) -> str:
 
 
 ACTING: Final = Panel(
-    title="Which operator acts?",
-    bad="Nobody: bars go on serving, but nothing is repaired, scaled or upgraded.",
+    title="Active operator",
+    question="Which operator replica is active?",
+    bad="Without one, clusters keep serving but are not repaired, scaled or upgraded.",
     queries=(Query(f"{of_operators('bitebyte_operator_is_leader')} == 1", "{{instance}}"),),
     moved_by=(Fault.OPERATOR_STOPPED,),
     unmoved_by=(Fault.SPEC_CHANGED,),
     drawing=Drawing.NAME,
-    nothing="nobody",
+    nothing="none",
     runbook="OperatorDown",
 )
 MEMBERS: Final = Panel(
-    title="Is every member there?",
-    bad="`ready` below `desired` for more than minutes: the operator waits for something.",
+    title="Ready and desired members",
+    question="Are all members ready?",
+    bad="If `ready` stays below `desired` for more than a few minutes, the operator is blocked.",
     queries=(
         Query(
             f"max by ({_BAR}, state) ("
@@ -39,15 +41,17 @@ MEMBERS: Final = Panel(
     runbook="BarClusterUnsettled",
 )
 TOLERANCE: Final = Panel(
-    title="How many may fail now?",
-    bad="0: the next machine that dies stops orders.",
+    title="Fault tolerance",
+    question="How many more members can fail?",
+    bad="At 0, the next failure stops orders.",
     queries=(Query(f"min by ({_BAR}) ({_of_bars('bitebyte_barcluster_fault_tolerance')})", _NAME),),
     moved_by=(Fault.SPEC_CHANGED,),
     runbook="BarClusterUnsettled",
 )
 PHASES: Final = Panel(
-    title="What is under way?",
-    bad="A word that stays: `kubectl describe barcluster` says what it waits for.",
+    title="Cluster phase",
+    question="Which operation is in progress?",
+    bad="If one does not finish, `kubectl describe barcluster` shows what it is waiting for.",
     queries=(
         Query(
             f"max by ({_BAR}, phase) ({_of_bars('bitebyte_barcluster_phase')} == 1)",
@@ -56,13 +60,15 @@ PHASES: Final = Panel(
     ),
     moved_by=(Fault.SPEC_CHANGED,),
     drawing=Drawing.STATES,
-    states=((1, "now", "blue"),),
+    states=((1, "active", "blue"),),
     runbook="BarClusterUnsettled",
     width=16,
 )
 PASSES: Final = Panel(
-    title="How do its passes end?",
-    bad="`error`: the API server or a node refuses something. `bug`: the log has a traceback.",
+    title="Reconciliations by outcome",
+    question="Are reconciliations succeeding?",
+    bad="`error` means the API server or a member rejected a request. For `bug`, look for a "
+    "traceback in the logs.",
     queries=(
         Query(
             f"sum by (outcome) ({rate(_of_bars('bitebyte_operator_reconciles_total'))})",
@@ -75,9 +81,10 @@ PASSES: Final = Panel(
     runbook="OperatorStuck",
 )
 SINCE_SUCCESS: Final = Panel(
-    title="When did it last get through?",
-    bad="Time since a pass over the bar went through. It should stay below a minute. A line that"
-    " ends: no operator acts, as when the API server is gone.",
+    title="Time since last reconciliation",
+    question="When did a reconciliation last succeed?",
+    bad="This should stay below a minute. The line ends when no operator is active, for "
+    "example during an API server outage.",
     queries=(
         Query(
             f"time() - max by ({_BAR}) ("
@@ -91,8 +98,9 @@ SINCE_SUCCESS: Final = Panel(
     runbook="OperatorStuck",
 )
 PASS_TIME: Final = Panel(
-    title="How long does a pass take?",
-    bad="99 of 100. Seconds: the API server or a node answers late.",
+    title="Reconciliation duration (p99)",
+    question="How long does a reconciliation take?",
+    bad="Several seconds means the API server or a member is slow to respond.",
     queries=(
         Query(quantile(0.99, of_operators("bitebyte_operator_reconcile_duration_seconds_bucket"))),
     ),
@@ -103,8 +111,10 @@ PASS_TIME: Final = Panel(
     runbook="OperatorStuck",
 )
 CALLS: Final = Panel(
-    title="What does Kubernetes answer?",
-    bad="`forbidden`: the Role lacks a right. `unavailable`: the API server is in trouble.",
+    title="Kubernetes API requests",
+    question="Are API requests succeeding?",
+    bad="`forbidden` means the Role lacks a permission. `unavailable` means the API server "
+    "is unhealthy.",
     queries=(
         Query(
             f"sum by (outcome) ({rate(of_operators('bitebyte_operator_api_requests_total'))})",
@@ -117,8 +127,9 @@ CALLS: Final = Panel(
     runbook="OperatorStuck",
 )
 STEPS: Final = Panel(
-    title="What does it do?",
-    bad="The same step again and again: somebody else changes it back.",
+    title="Operator actions",
+    question="What is the operator changing?",
+    bad="If the same step keeps repeating, something else is reverting it.",
     queries=(
         Query(
             f"sum by (step) ({rate(of_operators('bitebyte_operator_steps_total'))}) > 0",
@@ -127,18 +138,18 @@ STEPS: Final = Panel(
     ),
     moved_by=(Fault.SPEC_CHANGED,),
     unit=Unit.PER_SECOND,
-    nothing="nothing to do",
+    nothing="idle",
     runbook="BarClusterUnsettled",
 )
 
 OPERATOR: Final = Board(
     uid="bitebyte-operator",
     title="BiteByte / Operator",
-    question="Is every bar as it was asked for, and what is the operator doing about it?",
+    question="Does every cluster match its spec, and what is the operator doing?",
     job=OPERATORS,
     rows=(
-        Row("Is every bar as it should be?", (MEMBERS, TOLERANCE, ACTING, PHASES)),
-        Row("Does the operator get through?", (PASSES, SINCE_SUCCESS, PASS_TIME)),
-        Row("What does it do?", (STEPS, CALLS)),
+        Row("Cluster health", (MEMBERS, TOLERANCE, ACTING, PHASES)),
+        Row("Reconciliation", (PASSES, SINCE_SUCCESS, PASS_TIME)),
+        Row("Activity", (STEPS, CALLS)),
     ),
 )

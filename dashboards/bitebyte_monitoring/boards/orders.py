@@ -13,8 +13,9 @@ _NAME: Final = "{{ingredient}} {{bar}} {{barcluster}} {{namespace}}"
 AVAILABLE: Final = per_bar(of_bar("bitebyte_stock_available"), *_INGREDIENT)
 
 ACCEPTED: Final = Panel(
-    title="How many orders come in?",
-    bad="A line that falls to 0 on a busy evening: the site, the network or the menu.",
+    title="Order rate",
+    question="How many orders are coming in?",
+    bad="If this drops to 0 on a busy evening, check the site, the network and the menu.",
     queries=(
         Query(
             f"sum({rate(of_members('bitebyte_orders_total', outcome='accepted'))}) * 60",
@@ -22,15 +23,16 @@ ACCEPTED: Final = Panel(
         ),
         Query(
             f"sum({rate(of_members('bitebyte_orders_total', outcome='~rejected.*'))}) * 60",
-            "refused",
+            "rejected",
         ),
     ),
     moved_by=(Fault.ORDERS, Fault.SOLD_OUT),
     unit=Unit.PER_MINUTE,
 )
 REVENUE: Final = Panel(
-    title="What is sold an hour?",
-    bad="In cents, or what the currency has. Orders that are cancelled later are in it.",
+    title="Sales per hour",
+    question="How much is being sold?",
+    bad="In minor currency units, such as cents. Includes orders that were later cancelled.",
     queries=(
         Query(
             "sum by (currency) ("
@@ -39,11 +41,12 @@ REVENUE: Final = Panel(
         ),
     ),
     moved_by=(Fault.ORDERS,),
-    nothing="nothing sold",
+    nothing="no sales",
 )
 OPEN: Final = Panel(
-    title="What has the bar to do?",
-    bad="Orders that are not finished. `placed` that grows: nobody looks at the board.",
+    title="Open orders",
+    question="How many orders are unfinished?",
+    bad="If `placed` keeps growing, staff are not watching the order board.",
     queries=(
         Query(
             f"sum by (status) ({per_bar(of_bar('bitebyte_open_orders'), 'status')})", "{{status}}"
@@ -54,8 +57,10 @@ OPEN: Final = Panel(
     runbook="OrdersWaiting",
 )
 WAITING: Final = Panel(
-    title="How long do guests wait?",
-    bad="Age of the oldest order in each status. `placed` above 5 minutes: nobody has seen it.",
+    title="Oldest open order",
+    question="How long do guests wait?",
+    bad="Age of the oldest order in each status. More than 5 minutes in `placed` suggests "
+    "that staff have missed it.",
     queries=(
         Query(
             f"max by (status) ({of_bar('bitebyte_oldest_open_order_age_seconds')})", "{{status}}"
@@ -68,8 +73,9 @@ WAITING: Final = Panel(
     width=6,
 )
 KITCHEN: Final = Panel(
-    title="Which step takes long?",
-    bad="Median time that orders spent in a status before they were moved on.",
+    title="Time in status (median)",
+    question="Which step is slowest?",
+    bad="Median time that orders spent in each status.",
     queries=(
         Query(
             quantile(0.5, of_members("bitebyte_order_status_duration_seconds_bucket"), "status"),
@@ -78,12 +84,13 @@ KITCHEN: Final = Panel(
     ),
     moved_by=(Fault.ORDERS,),
     unit=Unit.SECONDS,
-    nothing="none moved on",
+    nothing="no status changes",
     width=6,
 )
 STATES: Final = Panel(
-    title="How full are the shelves?",
-    bad="Ingredients by state. `out`: guests are refused. `low`: somebody has to buy.",
+    title="Ingredients by stock level",
+    question="How well stocked is the bar?",
+    bad="Orders that need an `out` ingredient are rejected. Reorder those that are `low`.",
     queries=(
         Query(
             f"sum by (state) ({per_bar(of_bar('bitebyte_stock_ingredients'), 'state')})",
@@ -97,8 +104,9 @@ STATES: Final = Panel(
     width=6,
 )
 NEXT_OUT: Final = Panel(
-    title="What runs out next?",
-    bad="Hours until nothing is left, if guests go on as in the last hour. Buy the first ones now.",
+    title="Time until out of stock",
+    question="What runs out next?",
+    bad="Hours of stock left at the last hour's rate. Reorder the lowest first.",
     queries=(
         Query(
             f"bottomk(10, {AVAILABLE} / (clamp_min(-deriv({AVAILABLE}[1h:]), 0) > 0) / 3600)",
@@ -108,14 +116,15 @@ NEXT_OUT: Final = Panel(
     moved_by=(Fault.ORDERS,),
     unit=Unit.HOURS,
     drawing=Drawing.BARS,
-    nothing="nothing is being used up",
+    nothing="no consumption",
     runbook="IngredientOutSoon",
     width=6,
 )
 LOWEST: Final = Panel(
-    title="What is low?",
-    bad="What can still be ordered, as a share of the amount at which the staff is told. 0: out."
-    " 300 % stands for more, too.",
+    title="Lowest stock levels",
+    question="What is running low?",
+    bad="Available stock as a share of the low-stock threshold, capped at 300%. 0 means out "
+    "of stock.",
     queries=(
         Query(
             f"clamp_max(bottomk(10, {AVAILABLE}"
@@ -132,8 +141,9 @@ LOWEST: Final = Panel(
     width=6,
 )
 NOTICES: Final = Panel(
-    title="How fast is the staff told?",
-    bad="From an event until browsers have it, 99 of 100. Above 5 s the board lags behind the bar.",
+    title="Notification latency (p99)",
+    question="How quickly are staff notified?",
+    bad="Time from an event to its delivery to browsers. Above 5 s, the order board visibly lags.",
     queries=(
         Query(
             quantile(0.99, of_members("bitebyte_event_delivery_seconds_bucket"), "kind"),
@@ -144,13 +154,14 @@ NOTICES: Final = Panel(
     moved_by=(Fault.ORDERS,),
     unit=Unit.SECONDS,
     thresholds=(red(5),),
-    nothing="nobody follows",
+    nothing="no subscribers",
     runbook="LowStockUnnoticed",
     width=6,
 )
 WEBHOOKS: Final = Panel(
-    title="Do webhooks arrive?",
-    bad="Attempts by what came of them. Without `accepted`, nobody's till or chat hears of orders.",
+    title="Webhook delivery attempts",
+    question="Are webhooks being delivered?",
+    bad="If no attempt is `accepted`, POS and chat integrations are not receiving orders.",
     queries=(
         Query(
             f"sum by (outcome) ({rate(of_members('bitebyte_webhook_attempts_total'))}) * 60",
@@ -160,13 +171,14 @@ WEBHOOKS: Final = Panel(
     moved_by=(),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
     unit=Unit.PER_MINUTE,
-    nothing="none tried",
+    nothing="no attempts",
     runbook="WebhooksUndelivered",
     width=6,
 )
 UNNOTICED: Final = Panel(
-    title="Does anybody react?",
-    bad="Alerts about ingredients. `open` for long: nobody looks, or nobody is told.",
+    title="Low-stock alerts",
+    question="Are staff acknowledging low-stock alerts?",
+    bad="Alerts that stay `open` are being overlooked or are not reaching staff.",
     queries=(
         Query(f"sum by (state) ({per_bar(of_bar('bitebyte_stock_alerts'), 'state')})", "{{state}}"),
     ),
@@ -180,10 +192,10 @@ UNNOTICED: Final = Panel(
 ORDERS: Final = Board(
     uid="bitebyte-orders",
     title="BiteByte / Orders & inventory",
-    question="What does the bar earn, what waits, and what runs out?",
+    question="How are sales, which orders are waiting, and what is running out?",
     rows=(
-        Row("How is business?", (ACCEPTED, REVENUE, OPEN)),
-        Row("Are guests served?", (WAITING, KITCHEN, NOTICES, WEBHOOKS)),
-        Row("What runs out?", (STATES, NEXT_OUT, LOWEST, UNNOTICED)),
+        Row("Sales", (ACCEPTED, REVENUE, OPEN)),
+        Row("Service", (WAITING, KITCHEN, NOTICES, WEBHOOKS)),
+        Row("Inventory", (STATES, NEXT_OUT, LOWEST, UNNOTICED)),
     ),
 )

@@ -23,34 +23,37 @@ _ORDERS: Final = of_members("bitebyte_orders_total")
 _ERRORS: Final = {"http_response_status_code": "~4..|5.."}
 
 LEADER: Final = Panel(
-    title="Who leads?",
-    bad="Nobody: guests cannot order until a majority of the members agrees on a leader.",
+    title="Leader",
+    question="Which member is the leader?",
+    bad="Without one, guests cannot order until a majority elects a new leader.",
     queries=(Query(f"{of_bar('bitebyte_raft_is_leader')} == 1", MEMBER_NAME),),
     moved_by=(Fault.LEADER_KILLED, Fault.QUORUM_LOST),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS, Fault.MEMBER_STOPPED),
     drawing=Drawing.NAME,
-    nothing="nobody",
+    nothing="none",
     runbook="RaftNoLeader",
     width=4,
     height=4,
 )
 SERVING: Final = Panel(
-    title="Members that serve",
-    bad="Fewer than the bar has: the next failure may stop orders. 0: nobody can confirm anything.",
+    title="Ready members",
+    question="How many members are serving?",
+    bad="If any are missing, the next failure may stop orders. At 0, no order can be confirmed.",
     # When all are down there is no `ready`, and 0 to tell. Where Prometheus looks at none: nothing.
     queries=(Query(f"sum({of_bar('bitebyte_ready')}) or 0 * sum({of_bar('up')})"),),
     moved_by=(Fault.LEADER_KILLED, Fault.MEMBER_STOPPED, Fault.QUORUM_LOST),
     drawing=Drawing.NUMBER,
     lowest_color="red",
     thresholds=(green(1),),
-    nothing="not known",
+    nothing="unknown",
     runbook="MemberDown",
     width=4,
     height=4,
 )
 FAILED: Final = Panel(
-    title="Orders that failed",
-    bad="Share of attempts that ended in an error of ours. A refusal for lack of gin is none.",
+    title="Order error rate",
+    question="Are orders failing?",
+    bad="Share of attempts that ended in a server error. Out-of-stock rejections are not errors.",
     queries=(
         Query(
             f"sum({rate(of_members('bitebyte_orders_total', outcome='~failed|unknown'))})"
@@ -68,8 +71,9 @@ FAILED: Final = Panel(
     height=4,
 )
 DURATION: Final = Panel(
-    title="Order time, 99 of 100",
-    bad="Above half a second guests notice. The board Raft says where on the way the time goes.",
+    title="Order latency (p99)",
+    question="How long does it take to confirm an order?",
+    bad="Guests notice more than 500 ms. The Raft dashboard breaks latency down by stage.",
     queries=(Query(quantile(0.99, of_members("bitebyte_order_duration_seconds_bucket"))),),
     moved_by=(Fault.ORDERS, Fault.DISKS_SLOW),
     unit=Unit.SECONDS,
@@ -82,7 +86,8 @@ DURATION: Final = Panel(
 )
 LOW: Final = Panel(
     title="Ingredients low or out",
-    bad="What the bar has to buy. Guests cannot order what needs an ingredient that is out.",
+    question="What needs restocking?",
+    bad="Guests cannot order items that need an out-of-stock ingredient.",
     queries=(
         Query(f"sum({per_bar(of_bar('bitebyte_stock_ingredients', state='~low|out'), 'state')})"),
     ),
@@ -90,15 +95,16 @@ LOW: Final = Panel(
     unmoved_by=(Fault.LEADER_KILLED, Fault.BAD_REQUESTS, Fault.MEMBER_STOPPED),
     drawing=Drawing.NUMBER,
     thresholds=(orange(1),),
-    nothing="not known",
+    nothing="unknown",
     runbook="IngredientLow",
     width=4,
     height=4,
 )
 PROMISES: Final = Panel(
-    title="Broken promises",
-    bad="Anything but 0: a confirmed order is missing, more was promised than there is, or members"
-    " disagree about the state. Read the runbook before you touch anything.",
+    title="Data integrity violations",
+    question="Is the data intact?",
+    bad="Any value above 0 means a confirmed order is missing, stock is oversold, or "
+    "replicas have diverged. Read the runbook before changing anything.",
     queries=(
         Query(
             f"sum(increase({of_bar('bitebyte_acknowledged_orders_missing_total')}[$__range]))"
@@ -110,21 +116,22 @@ PROMISES: Final = Panel(
     unmoved_by=(Fault.LEADER_KILLED, Fault.SOLD_OUT, Fault.MEMBER_STOPPED, Fault.BAD_REQUESTS),
     drawing=Drawing.NUMBER,
     thresholds=(red(1),),
-    nothing="not known",
+    nothing="unknown",
     runbook="StateDivergence",
     width=4,
     height=4,
 )
 BUDGETS: Final = Panel(
-    title="Error budget left",
-    bad="Of what the promises allow to go wrong in thirty days. Below 0 a promise was broken: no"
-    " risks until it recovers. If Prometheus keeps less than thirty days, of what it has.",
+    title="Error budget remaining",
+    question="How much of the 30-day error budget is left?",
+    bad="Below 0 the SLO is missed: avoid risky changes until it recovers. The window is "
+    "shorter if Prometheus retains less than 30 days.",
     queries=tuple(
         Query(objective.budget_left(), legend)
         for objective, legend in (
-            (ORDERS_ANSWERED, "orders answered"),
-            (ORDERS_FAST, "orders in time"),
-            (READS_ANSWERED, "menus shown"),
+            (ORDERS_ANSWERED, "order availability"),
+            (ORDERS_FAST, "order latency"),
+            (READS_ANSWERED, "read availability"),
         )
     ),
     moved_by=(Fault.ORDERS, Fault.QUORUM_LOST),
@@ -138,8 +145,9 @@ BUDGETS: Final = Panel(
     height=4,
 )
 OUTCOMES: Final = Panel(
-    title="How do orders end?",
-    bad="`failed` and `unknown` are errors of ours. `rejected_stock`: something ran out.",
+    title="Orders by outcome",
+    question="Are orders being accepted?",
+    bad="`failed` and `unknown` are server errors. `rejected_stock` means an ingredient ran out.",
     queries=(Query(f"sum by (outcome) ({rate(_ORDERS)}) * 60", "{{outcome}}"),),
     moved_by=(Fault.ORDERS, Fault.SOLD_OUT, Fault.QUORUM_LOST),
     unit=Unit.PER_MINUTE,
@@ -147,9 +155,10 @@ OUTCOMES: Final = Panel(
     runbook="OrderAvailabilityBurn",
 )
 DURATIONS: Final = Panel(
-    title="How long do orders take?",
-    bad="Dark fields that climb: orders get slower. An orange dot is one order, and leads to its"
-    " trace.",
+    title="Order latency distribution",
+    question="How long do orders take?",
+    bad="Dark cells moving up mean that orders are slowing down. Each orange dot is an "
+    "exemplar that links to a trace.",
     queries=(
         Query(
             f"sum by (le) ({rate(of_members('bitebyte_order_duration_seconds_bucket'))})",
@@ -164,8 +173,9 @@ DURATIONS: Final = Panel(
     runbook="OrderLatencyBurn",
 )
 ERRORS: Final = Panel(
-    title="Which answers are errors?",
-    bad="4..: clients send nonsense, or somebody tries doors. 5..: the fault is ours.",
+    title="HTTP errors by status",
+    question="Which requests are failing?",
+    bad="4xx responses point to invalid requests or probing. 5xx responses are server errors.",
     queries=(
         Query(
             "sum by (http_response_status_code) ("
@@ -178,8 +188,9 @@ ERRORS: Final = Panel(
     runbook="ReadAvailabilityBurn",
 )
 ALERTS: Final = Panel(
-    title="Which alerts fire?",
-    bad="Each line is an alert, from its beginning to its end. Begin with those that page.",
+    title="Firing alerts",
+    question="Which alerts are firing?",
+    bad="Each row shows when an alert was active. Start with severity `page`.",
     queries=(
         Query(
             "max by (alertname, severity) (ALERTS{"
@@ -189,13 +200,14 @@ ALERTS: Final = Panel(
     ),
     moved_by=(Fault.QUORUM_LOST, Fault.MEMBER_STOPPED),
     drawing=Drawing.STATES,
-    states=((1, "fires", "red"),),
-    nothing="none fires",
+    states=((1, "firing", "red"),),
+    nothing="no alerts",
     width=12,
 )
 LAG: Final = Panel(
-    title="Who is behind?",
-    bad="Entries that a member has still to apply. From 1000 on it does not serve.",
+    title="Apply lag",
+    question="Which members are behind?",
+    bad="Committed entries that a member has not applied yet. At 1,000 it stops serving.",
     queries=(
         Query(
             f"{per_bar(of_bar('bitebyte_raft_commit_index'))}"
@@ -214,10 +226,10 @@ LAG: Final = Panel(
 OVERVIEW: Final = Board(
     uid="bitebyte-overview",
     title="BiteByte / Overview",
-    question="Can guests order, and if not, where to look next?",
+    question="Can guests order, and if not, where is the problem?",
     rows=(
-        Row("Can guests order?", (LEADER, SERVING, FAILED, DURATION, LOW, PROMISES, BUDGETS)),
-        Row("What do guests get?", (OUTCOMES, DURATIONS, ERRORS)),
-        Row("What is wrong?", (ALERTS, LAG)),
+        Row("Service health", (LEADER, SERVING, FAILED, DURATION, LOW, PROMISES, BUDGETS)),
+        Row("Requests", (OUTCOMES, DURATIONS, ERRORS)),
+        Row("Alerts and lag", (ALERTS, LAG)),
     ),
 )

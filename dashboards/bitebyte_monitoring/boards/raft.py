@@ -27,14 +27,16 @@ from bitebyte_monitoring.panels import (
 
 _ROLES: Final = (
     (0, "down", "red"),
-    (1, "follows", "blue"),
-    (2, "campaigns", "orange"),
-    (3, "leads", "green"),
+    (1, "follower", "blue"),
+    (2, "candidate", "orange"),
+    (3, "leader", "green"),
 )
 
 ROLES: Final = Panel(
-    title="Who has which role?",
-    bad="Orange again and again: elections fail. Two green lines at once: look at their terms.",
+    title="Member roles",
+    question="Which role does each member have?",
+    bad="Repeated orange means elections are failing. If two rows are green at once, compare "
+    "their terms.",
     queries=(
         Query(
             f"3 * sum by ({MEMBER}) ({of_members('bitebyte_raft_role', role='leader')})"
@@ -51,16 +53,18 @@ ROLES: Final = Panel(
     width=16,
 )
 TERM: Final = Panel(
-    title="Which term is it?",
-    bad="Each step is an election. Many steps: members do not hear each other in time.",
+    title="Raft term",
+    question="How often are elections held?",
+    bad="Each step is an election. Frequent steps mean heartbeats are arriving late.",
     queries=(Query(of_members("bitebyte_raft_term"), MEMBER_NAME),),
     moved_by=(Fault.LEADER_KILLED,),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
     runbook="RaftLeaderFlapping",
 )
 LEADERLESS: Final = Panel(
-    title="How long was there no leader?",
-    bad="Share of the time in which a member knew of no leader. Orders wait meanwhile.",
+    title="Time without a leader",
+    question="How long was there no leader?",
+    bad="Share of time in which a member knew of no leader. Orders wait until one is elected.",
     queries=(Query(rate(of_members("bitebyte_raft_leaderless_seconds_total")), MEMBER_NAME),),
     moved_by=(Fault.LEADER_KILLED, Fault.QUORUM_LOST),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
@@ -68,8 +72,10 @@ LEADERLESS: Final = Panel(
     runbook="RaftNoLeader",
 )
 PROPOSALS: Final = Panel(
-    title="How do proposals end?",
-    bad="`no_leader`, `overloaded` and `unknown` reach guests as errors. `refused` is an answer.",
+    title="Proposals by outcome",
+    question="Are writes succeeding?",
+    bad="Guests see `no_leader`, `overloaded` and `unknown` as errors. `refused` is a normal "
+    "rejection.",
     queries=(
         Query(
             f"sum by (outcome) ({rate(of_members('bitebyte_raft_proposals_total'))})",
@@ -82,9 +88,10 @@ PROPOSALS: Final = Panel(
     runbook="OrderAvailabilityBurn",
 )
 STAGES: Final = Panel(
-    title="Where does the time go?",
-    bad="Mean time of a proposal in parts that add up to it. `append` is the disk here, `commit`"
-    " the disks and the network of the others, `queue` a leader that was lost.",
+    title="Proposal latency by stage",
+    question="Where does the time go?",
+    bad="Mean time per stage; the stages add up to the total. `append` is the local disk, "
+    "`commit` is the network and the followers' disks, and `queue` grows during failover.",
     queries=(
         Query(
             mean(of_members("bitebyte_raft_proposal_stage_duration_seconds"), "stage"),
@@ -98,12 +105,14 @@ STAGES: Final = Panel(
     runbook="OrderLatencyBurn",
 )
 PROPOSAL_TIME: Final = Panel(
-    title="How long do proposals take?",
-    bad="A 99 far above the 50: a few wait for something, such as an election or a busy disk.",
+    title="Proposal latency",
+    question="How long do proposals take?",
+    bad="If p99 is far above p50, some proposals are waiting, for example for an election or "
+    "a busy disk.",
     queries=tuple(
         Query(
             quantile(share, of_members("bitebyte_raft_proposal_duration_seconds_bucket")),
-            f"{share * 100:g} of 100",
+            f"p{share * 100:g}",
             has_exemplars=share == 0.99,
         )
         for share in (0.5, 0.99)
@@ -114,8 +123,10 @@ PROPOSAL_TIME: Final = Panel(
     runbook="OrderLatencyBurn",
 )
 PEER_LAG: Final = Panel(
-    title="Whom does the leader wait for?",
-    bad="Entries that are not on a member's disk yet. A line that climbs: down, cut off or slow.",
+    title="Replication lag",
+    question="Which followers are behind?",
+    bad="Entries that a member has not persisted yet. A rising line means it is down, "
+    "partitioned or slow.",
     queries=(Query(of_bar("bitebyte_peer_lag_entries"), PEER_NAME),),
     moved_by=(Fault.MEMBER_STOPPED,),
     unmoved_by=(Fault.SOLD_OUT, Fault.BAD_REQUESTS),
@@ -124,8 +135,9 @@ PEER_LAG: Final = Panel(
     runbook="MemberNotReady",
 )
 ROUND_TRIP: Final = Panel(
-    title="How far apart are members?",
-    bad="From a heartbeat to its answer, 99 of 100. An election begins after 0.6 s of silence.",
+    title="Peer round-trip time (p99)",
+    question="How quickly are heartbeats acknowledged?",
+    bad="An election starts after 0.6 s without a heartbeat.",
     queries=(
         Query(
             quantile(0.99, of_bar("bitebyte_peer_round_trip_seconds_bucket"), CLUSTER, "peer"),
@@ -139,20 +151,24 @@ ROUND_TRIP: Final = Panel(
     runbook="RaftLeaderFlapping",
 )
 CONNECTED: Final = Panel(
-    title="Who hears whom?",
-    bad="Pairs of members without a connection. All pairs of one member: it is down or cut off.",
+    title="Unreachable peers",
+    question="Can the members reach each other?",
+    bad="Number of members that cannot reach each peer. If none can reach it, it is down or "
+    "partitioned.",
     queries=(
         Query(
             f"sum by ({CLUSTER}, peer) ({of_bar('bitebyte_peer_healthy')} == bool 0)",
-            f"{PEER_NAME} unheard",
+            f"{PEER_NAME} unreachable",
         ),
     ),
     moved_by=(Fault.MEMBER_STOPPED, Fault.LEADER_KILLED, Fault.MEMBER_FROZEN),
     runbook="MemberDown",
 )
 APPEND: Final = Panel(
-    title="How fast are the disks?",
-    bad="Time to write the log with its flush, 99 of 100. One slow disk is bearable, two are not.",
+    title="Log write latency (p99)",
+    question="How fast are the disks?",
+    bad="Time to write and flush the Raft log. A three-member cluster tolerates one slow "
+    "disk, but not two.",
     queries=(
         Query(
             quantile(0.99, of_members("bitebyte_raft_append_duration_seconds_bucket"), MEMBER),
@@ -162,13 +178,14 @@ APPEND: Final = Panel(
     moved_by=(Fault.ORDERS, Fault.DISKS_SLOW),
     unit=Unit.SECONDS,
     thresholds=(orange(0.1), red(0.25)),
-    nothing="nothing written",
+    nothing="no writes",
     runbook="DiskSlow",
 )
 LATENESS: Final = Panel(
-    title="Does the process keep up?",
-    bad="How late timers fire, 99 of 100. Above 0.1 s the machine is overloaded, or code blocks; at"
-    " 0.6 s leaders fall.",
+    title="Event loop lag (p99)",
+    question="Is the process keeping up?",
+    bad="Above 0.1 s, the machine is overloaded or code is blocking the loop. At 0.6 s, a "
+    "leader loses leadership.",
     queries=(
         Query(
             quantile(0.99, of_members("bitebyte_event_loop_delay_seconds_bucket"), MEMBER),
@@ -181,9 +198,9 @@ LATENESS: Final = Panel(
     runbook="RaftLeaderFlapping",
 )
 LOG: Final = Panel(
-    title="How long is the log?",
-    bad="Entries that are kept. A line that never falls: compaction does not run, and restarts get"
-    " slower.",
+    title="Raft log length",
+    question="How many entries are retained?",
+    bad="If the line never drops, compaction is not running and restarts will get slower.",
     queries=(
         Query(
             f"{of_members('bitebyte_raft_last_log_index')}"
@@ -194,12 +211,14 @@ LOG: Final = Panel(
     moved_by=(Fault.ORDERS,),
 )
 SNAPSHOTS: Final = Panel(
-    title="Who gets a snapshot?",
-    bad="A member that was away for too long. It should end within minutes; `failed` begins anew.",
+    title="Snapshot transfers",
+    question="Which members are receiving a snapshot?",
+    bad="A member needs one after a long outage. Transfers should finish within minutes; "
+    "failed ones start again.",
     queries=(
         Query(
             f"max by ({MEMBER}) ({of_members('bitebyte_raft_snapshots_in_progress')})",
-            f"{MEMBER_NAME} under way",
+            f"{MEMBER_NAME} in progress",
         ),
         Query(
             f"sum by ({MEMBER}) (increase("
@@ -212,8 +231,10 @@ SNAPSHOTS: Final = Panel(
     runbook="MemberNotReady",
 )
 AGREEMENT: Final = Panel(
-    title="Do members hold the same state?",
-    bad="`different` must never appear. No `equal` any more: nobody compares, as a lone member.",
+    title="Consistency checks",
+    question="Do all members have the same state?",
+    bad="`different` must never appear. If `equal` disappears, no checks are running, for "
+    "example because only one member is up.",
     queries=(
         Query(
             f"sum by (result) ({rate(of_members('bitebyte_raft_state_comparisons_total'))})",
@@ -228,10 +249,10 @@ AGREEMENT: Final = Panel(
 RAFT: Final = Board(
     uid="bitebyte-raft",
     title="BiteByte / Raft",
-    question="Do the members agree, how fast, and who holds them up?",
+    question="Is replication healthy, and which member is slowing it down?",
     rows=(
-        Row("Is there a leader?", (ROLES, TERM, LEADERLESS, PROPOSALS, AGREEMENT)),
-        Row("How fast do they agree?", (STAGES, PROPOSAL_TIME, ROUND_TRIP)),
-        Row("Who holds them up?", (PEER_LAG, CONNECTED, APPEND, LATENESS, LOG, SNAPSHOTS)),
+        Row("Leadership and consensus", (ROLES, TERM, LEADERLESS, PROPOSALS, AGREEMENT)),
+        Row("Latency", (STAGES, PROPOSAL_TIME, ROUND_TRIP)),
+        Row("Replication and resources", (PEER_LAG, CONNECTED, APPEND, LATENESS, LOG, SNAPSHOTS)),
     ),
 )
