@@ -1,4 +1,5 @@
-"""The modules that every order passes through, as mypyc has compiled them (decision 0050).
+"""The modules that every order passes through, as mypyc has compiled them
+(docs/internals/performance.md).
 
 The wheel `bitebyte-compiled` holds them. It is used only beside the very sources that it was built
 from, so it can never run yesterday's code; without it the sources run, more slowly.

@@ -1,4 +1,4 @@
-"""Head and body of an ordinary order, read without a framework (decision 0011).
+"""Head and body of an ordinary order, read without a framework (docs/internals/performance.md).
 
 Nothing is refused here: what is not beyond doubt is left to `orders.place_order`.
 """

@@ -1,5 +1,6 @@
 """The secrets that a member has to read again, where they stand, and the command that stores them
-in another form. Sealed or not, they are texts here: keys are the service's (decision 0047).
+in another form. Sealed or not, they are texts here: keys are the service's
+(docs/internals/accounts.md).
 
 A secret's **place** says whose it is and where it is sent. One that was sealed for a place opens at
 no other, so the form of a place never changes.

@@ -1,4 +1,4 @@
-"""A damaged member makes way for a new one in the same process: decision 0040."""
+"""A damaged member makes way for a new one in the same process: docs/internals/storage.md."""
 
 import asyncio
 import contextlib

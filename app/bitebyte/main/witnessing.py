@@ -1,4 +1,5 @@
-"""A member remembers over its restarts how far the others have come: decision 0046."""
+"""A member remembers over its restarts how far the others have come:
+docs/internals/replication.md."""
 
 import asyncio
 import contextlib

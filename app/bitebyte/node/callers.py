@@ -42,7 +42,7 @@ class GroupCaller:
     """Waits for `count` commands whose numbers follow each other, and goes on when all have ended.
 
     They share nothing but the wait: a new leader may keep some and lose the rest, so each has an
-    outcome of its own (decision 0048).
+    outcome of its own (docs/internals/performance.md).
     """
 
     __slots__ = ("_outcomes", "_sequences", "future", "times")

@@ -1,4 +1,5 @@
-"""How long a leader lets its own commands gather before it writes them (decision 0049).
+"""How long a leader lets its own commands gather before it writes them
+(docs/internals/performance.md).
 
 A batch costs all members and their databases as much as some ten orders do, however few it holds.
 Callers who wait for an answer before they ask again fall into two or three batches that take turns

@@ -237,7 +237,8 @@ class Node:
         or NodeStopped."""
         loop = self._loop
         if index > loop.raw.commit_index and loop.applier.pace.is_rush:
-            # Not for the answer: a leader tells at once whoever has asked (decision 0036).
+            # Not for the answer: a leader tells at once whoever has asked
+            # (docs/internals/performance.md).
             loop.barriers.join(deadline_s=loop.now_s() + timeout_s).cancel()
             loop.schedule_turn()
         await self.progress.wait_applied(index, timeout_s=timeout_s)

@@ -1,4 +1,4 @@
-"""How long work may gather that nobody is known to wait for (decision 0036)."""
+"""How long work may gather that nobody is known to wait for (docs/internals/performance.md)."""
 
 from collections.abc import Callable
 from typing import Final

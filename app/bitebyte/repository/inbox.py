@@ -1,7 +1,7 @@
 """What an account is told, derived from the rows that tell it.
 
 Nothing is written for a notification: the history of an order, an alert and the line that somebody
-joined the staff hold all that it says (`docs/decisions/0027-an-inbox-is-derived.md`).
+joined the staff hold all that it says (`docs/internals/notifications.md`).
 """
 
 from typing import Any, Final

@@ -1,4 +1,5 @@
-"""How entries lie in `raft_log`: a row each, or in a rush many in one, as a run (decision 0052)."""
+"""How entries lie in `raft_log`: a row each, or in a rush many in one, as a run
+(docs/internals/storage.md)."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby

@@ -168,7 +168,7 @@ MUTANTS = (
     ),
     mutant(
         "a change that a snapshot may hold is proposed again",
-        "decision 0004",
+        "docs/internals/replication.md",
         Edit(NodeLoop._on_installed, "self.keeper.changes.lose_sight()", "pass"),
         world="small",
         focus=unheard_answers,

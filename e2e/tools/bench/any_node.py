@@ -1,6 +1,6 @@
 """What it costs not to ask the leader: `python -m bench.any_node`.
 
-One follower is in the leader's quorum and the other is told later (decision 0017), so both are
+One follower is in the leader's quorum and the other is told later, so both are
 asked. Exit codes: 0 measured, 1 a run did not count, 2 wrong usage.
 """
 

@@ -1,6 +1,6 @@
 """Lists BarBackups and their schedules again and again, and does what follows for each.
 
-Lists, not watches: a watch that is refused ends the operator (decision 0041).
+Lists, not watches: a watch that is refused ends the operator (docs/internals/operator.md).
 """
 
 import asyncio

@@ -1,1 +1,1 @@
-"""HTTP below ASGI: connections, their bounds, and the short way (decision 0011)."""
+"""HTTP below ASGI: connections, their bounds, and the short way (docs/internals/performance.md)."""

@@ -1,4 +1,4 @@
-"""Orders that arrive in one turn of the loop are placed as a group (decision 0048).
+"""Orders that arrive in one turn of the loop are placed as a group (docs/internals/performance.md).
 
 They share a task, a wait, and all that is the same for them. None waits for a group to fill, nor
 for another one's session or bar to be looked up, and no refusal waits for those that had room.

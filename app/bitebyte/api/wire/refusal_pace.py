@@ -1,4 +1,4 @@
-"""Keeps a node from spending itself on saying no (decision 0037)."""
+"""Keeps a node from spending itself on saying no (docs/internals/performance.md)."""
 
 from typing import Final
 

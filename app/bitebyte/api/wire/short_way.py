@@ -1,4 +1,5 @@
-"""Ordinary orders and reads, answered straight from the parser to the socket (decision 0011).
+"""Ordinary orders and reads, answered straight from the parser to the socket
+(docs/internals/performance.md).
 
 `Readers` and `HotReads` say which those are. Everything else, and an order whose body turns out
 to be out of the ordinary, goes uvicorn's way, as if it had been there from the start. Both ways

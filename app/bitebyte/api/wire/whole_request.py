@@ -2,7 +2,7 @@
 
 The parser calls back for each part of a request, which costs four times as much. What is read here
 is a narrow part of HTTP/1.1 (RFC 9112), on which no two parsers differ; all else is the parser's.
-A test holds both to the same result (decision 0048).
+A test holds both to the same result (docs/internals/performance.md).
 """
 
 import re

@@ -1,6 +1,6 @@
 """What a guest can choose of a drink: groups of options, which change its price and its recipe.
 
-Groups and options go by their names, in orders and files alike (decision 0043).
+Groups and options go by their names, in orders and files alike (docs/internals/domain.md).
 """
 
 from collections.abc import Callable, Iterable, Mapping

@@ -72,7 +72,7 @@ class OrderLine(msgspec.Struct, frozen=True, array_like=True, gc=False):
     note: str
     terms: int | LineTerms
     """Only the version of the recipe where nothing differs from the product: such a line has the
-    bytes that every release gives it (decision 0043)."""
+    bytes that every release gives it (docs/internals/domain.md)."""
     substitutions: tuple[Substitution, ...] = ()
 
     @property

@@ -1,4 +1,4 @@
-"""Whether a node takes one more order (decision 0037)."""
+"""Whether a node takes one more order (docs/internals/performance.md)."""
 
 import time
 from collections import OrderedDict

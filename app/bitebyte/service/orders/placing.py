@@ -1,4 +1,5 @@
-"""Placing orders: one alone, or a group of those that came together (decision 0048)."""
+"""Placing orders: one alone, or a group of those that came together
+(docs/internals/performance.md)."""
 
 import hashlib
 from collections.abc import Callable, Sequence
