@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.walkthrough import blocks, commands
+from bitebyte_e2e.k8s.recommended import guide_commands
+from bitebyte_e2e.walkthrough import blocks
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.boards import BOARDS
 from bitebyte_monitoring.files import REPOSITORY
@@ -31,11 +32,8 @@ def test_a_page_has_its_five_parts(page: Path) -> None:
 
 @pytest.mark.parametrize("page", [*PAGES, FOLDER / "README.md"], ids=lambda page: page.stem)
 def test_commands_for_kubernetes_are_those_that_its_page_tries(page: Path) -> None:
-    """`docs/installing/kubernetes.md` is typed from top to bottom on a cluster; nothing else is
-    here."""
-    tried = {
-        command.text for command in commands(REPOSITORY / "docs" / "installing" / "kubernetes.md")
-    }
+    """Runbooks use only commands that `e2e/suites/kubernetes_guide` runs on a cluster."""
+    tried = {command.text for command in guide_commands()}
     shown = {line for block in blocks(page) for _, line in block.lines if "kubectl" in line}
     assert shown <= tried
 

@@ -1,5 +1,4 @@
-"""`docs/installing/kubernetes.md` says what the code does: every reason of a condition, and every
-command."""
+"""The Kubernetes pages match the code: every reason of a condition, and every command."""
 
 import ast
 import re
@@ -8,13 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.k8s.recommended import BACKED_UP, NEEDS_STORAGE
+from bitebyte_e2e.k8s.recommended import BACKED_UP, BACKUPS, GUIDE, NEEDS_STORAGE, guide_commands
 from bitebyte_e2e.walkthrough import blocks, commands
 from bitebyte_operator.decide.conditions import REASON_OF_OPERATION
 from bitebyte_operator.model.status import CONDITION_TYPES
 
 ROOT = Path(__file__).resolve().parents[2]
-PAGE = ROOT / "docs" / "installing" / "kubernetes.md"
+CONDITIONS = ROOT / "docs" / "operating" / "conditions.md"
 DECIDE = ROOT / "operator" / "bitebyte_operator" / "decide"
 
 READ_ONLY = {
@@ -54,7 +53,7 @@ def literals(value: ast.expr) -> Iterator[str]:
 
 def rows_of_the_page() -> list[tuple[str, set[str], str]]:
     """Condition, reasons and the rest of each row of the table of conditions."""
-    _, _, section = PAGE.read_text().partition("## What it says of itself")
+    _, _, section = CONDITIONS.read_text().partition("## Conditions")
     table = section.partition("\n## ")[0]
     rows: list[tuple[str, set[str], str]] = []
     condition = ""
@@ -81,19 +80,20 @@ def test_every_row_says_what_it_means() -> None:
 
 def test_every_command_is_in_a_block_that_is_run() -> None:
     """`e2e` runs them from top to bottom on a cluster."""
-    assert {block.language for block in blocks(PAGE)} <= {"sh", "text", ""}
+    assert {block.language for page in GUIDE for block in blocks(page)} <= {"sh", "text", ""}
     shown = {
         line
-        for block in blocks(PAGE)
+        for page in (*GUIDE, BACKUPS)
+        for block in blocks(page)
         if block.language != "sh"
         for _, line in block.lines
         if line.startswith(("kubectl ", "helm ", "make "))
     }
     assert shown == READ_ONLY
-    assert len(commands(PAGE)) > 20
+    assert len(guide_commands()) > 20
 
 
-@pytest.mark.parametrize("page", [PAGE, ROOT / "README.md"], ids=lambda page: page.name)
+@pytest.mark.parametrize("page", [*GUIDE, ROOT / "README.md"], ids=lambda page: page.name)
 def test_what_commands_name_is_there(page: Path) -> None:
     for command in commands(page):
         for word in command.words:
@@ -103,7 +103,7 @@ def test_what_commands_name_is_there(page: Path) -> None:
 
 @pytest.mark.parametrize(
     "page",
-    [PAGE, *sorted((ROOT / "charts").glob("*/README.md"))],
+    [*GUIDE, *sorted((ROOT / "charts").glob("*/README.md"))],
     ids=lambda page: page.relative_to(ROOT).as_posix(),
 )
 def test_links_lead_somewhere(page: Path) -> None:

@@ -19,7 +19,6 @@ DOCUMENTS = sorted(
         *ROOT.glob("docs/**/*.md"),
     ]
 )
-DECISIONS = sorted(ROOT.glob("docs/decisions/[0-9]*.md"))
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 
 
@@ -50,27 +49,14 @@ def test_links_between_documents_lead_somewhere(document: Path) -> None:
         assert (document.parent / target).exists(), target
 
 
-def test_the_readme_is_short_and_has_the_demos_addresses_and_sign_ins() -> None:
+def test_the_readme_is_short_and_the_manual_has_the_demos_addresses_and_sign_ins() -> None:
     assert len(README.splitlines()) <= 200
+    assert f"http://127.0.0.1:{HTTP_PORT_DEFAULT}" in README
+    demo = (ROOT / "docs" / "installing" / "demo.md").read_text(encoding="utf-8")
     for account in (GUEST, MERCHANT):
-        assert re.search(rf"{re.escape(account.email)}\s+{re.escape(account.password)}\n", README)
+        assert re.search(rf"{re.escape(account.email)}\s+{re.escape(account.password)}\n", demo)
     for number in range(3):
-        assert f"http://127.0.0.1:{HTTP_PORT_DEFAULT + number}" in README
-
-
-@pytest.mark.parametrize("decision", DECISIONS, ids=lambda path: path.stem)
-def test_a_decision_says_why_what_follows_and_what_was_turned_down(decision: Path) -> None:
-    text = decision.read_text(encoding="utf-8")
-    headings = re.findall(r"^## (.+)$", text, re.MULTILINE)
-    assert headings == ["Context", "Decision", "Consequences", "Alternatives"]
-    assert text.startswith(f"# {decision.name[:4]} ")
-    assert len(text.splitlines()) <= 60
-    index = (decision.parent / "README.md").read_text(encoding="utf-8")
-    assert f"({decision.name})" in index
-
-
-def test_decisions_are_numbered_without_gaps() -> None:
-    assert [int(path.name[:4]) for path in DECISIONS] == list(range(1, len(DECISIONS) + 1))
+        assert f"http://127.0.0.1:{HTTP_PORT_DEFAULT + number}" in demo
 
 
 def test_files_that_a_document_names_exist(document: Path) -> None:

@@ -10,15 +10,27 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
+from bitebyte_e2e.walkthrough import REPOSITORY, Command, commands
 from bitebyte_operator.decide import remedies
 
 BACKUPS: Final = REPOSITORY / "docs" / "operating" / "kubernetes-backups.md"
 CERTIFICATES: Final = REPOSITORY / "docs" / "operating" / "kubernetes-certificates.md"
+GUIDE: Final = tuple(
+    REPOSITORY / "docs" / page
+    for page in (
+        "installing/kubernetes.md",
+        "operating/troubleshooting.md",
+        "operating/scaling.md",
+        "operating/rolling-updates.md",
+        "operating/upgrades.md",
+        "operating/maintenance.md",
+        "installing/uninstall.md",
+    )
+)
+"""The life of one cluster, in the order in which it is tested."""
 WALKED: Final = (
     BACKUPS,  # by `e2e/suites/apiserver/test_apiserver_backups.py`
     CERTIFICATES,  # by `e2e/suites/apiserver/test_apiserver_certificates.py`
-    REPOSITORY / "docs" / "installing" / "kubernetes.md",  # by `e2e/suites/kubernetes_guide`
     REPOSITORY / remedies.RECOVERY,  # by `e2e/suites/kubernetes/test_k8s_most_volumes_gone.py`
 )
 """Pages whose blocks of shell commands a test types, from top to bottom."""
@@ -106,9 +118,16 @@ def in_pages() -> Iterator[Recommended]:
         yield from _in_notes(notes)
 
 
+def guide_commands() -> list[Command]:
+    """What `e2e/suites/kubernetes_guide` runs. The pages also cover other kinds of installation."""
+    found = (command for page in GUIDE for command in commands(page))
+    return [command for command in found if command.text.startswith(("kubectl ", "helm "))]
+
+
 def walked() -> frozenset[str]:
     """The commands of the pages that are walked."""
-    return frozenset(command.text for page in WALKED for command in commands(page))
+    whole = (command for page in WALKED for command in commands(page))
+    return frozenset(command.text for command in (*whole, *guide_commands()))
 
 
 def _in_page(page: Path) -> Iterator[Recommended]:

@@ -38,7 +38,7 @@ OWNER = "ann"
 TO_ADMIN = "rbac.authorization.k8s.io/aggregate-to-admin"
 RBAC = "/apis/rbac.authorization.k8s.io/v1"
 CHART = REPOSITORY / "charts" / "bitebyte-operator"
-GUIDE = REPOSITORY / "docs" / "installing" / "kubernetes.md"
+GUIDE = REPOSITORY / "docs" / "operating" / "kubernetes-backups.md"
 
 Type = Callable[[str], str]
 """Runs a line in the shell of the bar's owner, and returns what it prints."""

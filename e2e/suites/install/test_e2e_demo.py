@@ -25,7 +25,8 @@ from bitebyte_monitoring.alerts import ALERTS
 
 HEAL_TIMEOUT_S = 45.0
 REMOVED = "removed from the cluster"
-README = REPOSITORY / "README.md"
+DEMO = REPOSITORY / "docs" / "installing" / "demo.md"
+API = REPOSITORY / "docs" / "reference" / "api.md"
 RULES = REPOSITORY / "dashboards" / "rules.yaml"
 
 
@@ -84,7 +85,7 @@ def is_ready(url: str) -> bool:
 
 def kill_node_and_see_it_heal(running: DemoProcess) -> None:
     [first] = running.node_pids("node-2")
-    type_line(of_page(README, "kill -9 5121").replace("5121", str(first)))
+    type_line(of_page(DEMO, "kill -9 5121").replace("5121", str(first)))
     wait_until(lambda: not is_ready(running.urls[1]), what="node-2 is gone", timeout_s=10)
     wait_until(lambda: is_ready(running.urls[1]), what="node-2 is back", timeout_s=HEAL_TIMEOUT_S)
     pids = wait_until(
@@ -111,7 +112,7 @@ def see_it_monitored(running: DemoProcess) -> None:
 
 
 def watch_until_a_leader_shows(urls: str, output: Path) -> None:
-    line = of_page(README, ".venv/bin/bitebyte status --watch")
+    line = of_page(DEMO, ".venv/bin/bitebyte status --watch")
     environment = child_environment() | {"BITEBYTE_URL": urls}
     with (
         output.open("wb") as out,
@@ -127,7 +128,7 @@ def watch_until_a_leader_shows(urls: str, output: Path) -> None:
             watch.send_signal(signal.SIGINT)
 
 
-def type_the_readme(running: DemoProcess) -> None:
+def type_the_manual(running: DemoProcess) -> None:
     """Its commands for the demo, at the addresses of this one."""
     urls = " ".join(running.urls)
 
@@ -136,11 +137,12 @@ def type_the_readme(running: DemoProcess) -> None:
             command = command.replace(f"http://127.0.0.1:{8080 + number}", url)
         return command.replace("http://127.0.0.1:9080", running.admin_url)
 
-    typed = [one.text for one in commands(README) if one.text.startswith((".venv/", "curl "))]
+    listed = [*commands(DEMO), *commands(API)]
+    typed = [one.text for one in listed if one.text.startswith((".venv/", "curl "))]
     said = {command: type_line(here(command)) for command in typed}
     assert all(any(word in text for text in said.values()) for word in ("Daiquiri", "equal"))
     watch_until_a_leader_shows(urls, running.output_path.with_name("watch.out"))
-    assert '"openapi"' in type_line(of_page(README, ".venv/bin/bitebyte openapi"))
+    assert '"openapi"' in type_line(of_page(API, ".venv/bin/bitebyte openapi"))
 
 
 def put_back(running: DemoProcess, number: int, order: str) -> None:
@@ -172,7 +174,7 @@ def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
             queue = merchant.every(f"/bars/{order['bar_id']}/orders", status="placed")
             assert order["id"] in [queued["id"] for queued in queue]
             kill_node_and_see_it_heal(running)
-        type_the_readme(running)
+        type_the_manual(running)
         assert running.interrupt() == 0, running.output
         assert not any(is_ready(url) for url in running.urls)
 
@@ -201,7 +203,7 @@ def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
 
 
 def test_make_demo_is_that_command() -> None:
-    told = of_page(README, "make demo MONITORING=1")
+    told = of_page(DEMO, "make demo MONITORING=1")
     runs = type_line(f"{told} --dry-run").splitlines()[-1]
     assert runs == f"exec .venv/bin/bitebyte demo --monitoring {RULES.relative_to(REPOSITORY)}"
 

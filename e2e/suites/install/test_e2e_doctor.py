@@ -12,7 +12,8 @@ from bitebyte_e2e.reader import of_message, of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 PATH = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
-DOCTOR = of_page(REPOSITORY / "README.md", "~/bitebyte/bin/bitebyte doctor").rpartition("/")[2]
+PAGE = REPOSITORY / "docs" / "operating" / "troubleshooting.md"
+DOCTOR = of_page(PAGE, "~/bitebyte/bin/bitebyte doctor").rpartition("/")[2]
 
 
 def examine(cluster: Cluster, name: str, *more: str) -> list[dict[str, Any]]:

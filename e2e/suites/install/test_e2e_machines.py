@@ -21,6 +21,8 @@ from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_e2e.workload import Workload
 
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
+REPLACE = REPOSITORY / "docs" / "operating" / "replace-a-node.md"
+SCALING = REPOSITORY / "docs" / "operating" / "scaling.md"
 
 CUSTOMERS = 6
 ENOUGH = 30
@@ -58,7 +60,7 @@ def open_former_folder(machine: Machine) -> tuple[Bar, str, list[str]]:
 def invite(host: Machine, guest: Machine, promise: str, line: str = "bitebyte invite") -> Typed:
     """Types on `host` what invites, and on `guest` what that prints."""
     begun_ns = time.monotonic_ns()
-    inviting = host.start(of_page(AT_HOME, line))
+    inviting = host.start(of_page(REPLACE if "--replace" in line else AT_HOME, line))
     joining = guest.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
     inviting.wait_said(promise)
     assert inviting.process.wait(10) == 0
@@ -104,7 +106,7 @@ def test_one_becomes_three_becomes_one(home: House) -> None:
         assert "was removed from its bar" in serving.said
         orders_go_on(workload)
         open_at.pop("kitchen")
-        assert "One machine" in cellar.type(of_page(AT_HOME, "bitebyte machine remove kitchen"))
+        assert "One machine" in cellar.type(of_page(SCALING, "bitebyte machine remove kitchen"))
         orders_go_on(workload)
     state = node_state("cellar", cellar.url, bar, token=merchant, at_least=0)
     broken = checks.check_orders(state, workload.history)

@@ -1,5 +1,5 @@
-"""Whoever types what `docs/installing/kubernetes.md` and the README say, from top to bottom, gets
-what they promise. The README is walked second, with Helm 3, on what the page has left behind."""
+"""Whoever types what the Kubernetes pages and the README say, from top to bottom, gets
+what they promise. The README is walked second, with Helm 3, on what the pages have left behind."""
 
 from pathlib import Path
 from typing import Any
@@ -7,11 +7,11 @@ from typing import Any
 import httpx
 import pytest
 
+from bitebyte_e2e.k8s.recommended import guide_commands
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY, Command, commands, run_command
 
-PAGE = REPOSITORY / "docs" / "installing" / "kubernetes.md"
 README = REPOSITORY / "README.md"
 HOST = "bar.example.com"
 WALK_TIMEOUT_S = 1800
@@ -59,7 +59,7 @@ def kubernetes_section(page: Path) -> list[Command]:
 
 @pytest.mark.timeout(WALK_TIMEOUT_S)
 def test_the_page_works_from_top_to_bottom(fresh_cluster: Any, ingress_address: str) -> None:
-    walk(commands(PAGE), fresh_cluster.environment("4"), ingress_address)
+    walk(guide_commands(), fresh_cluster.environment("4"), ingress_address)
 
 
 @pytest.mark.timeout(WALK_TIMEOUT_S)

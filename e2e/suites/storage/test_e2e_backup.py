@@ -16,6 +16,7 @@ from bitebyte_e2e.reader import of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
+RESTORE_PAGE = PAGE.with_name("restore.md")
 LOSS_S_MAX = 10.0
 """What the page promises."""
 PASSWORD = "four horses in a barn"
@@ -36,7 +37,7 @@ class Owner:
 
     def type(self, command: str, *more: str, folder: str = "data/restored") -> str:
         """A command of the page, with what the owner adds to it, about another `folder`."""
-        line = of_page(PAGE, command)
+        line = of_page(RESTORE_PAGE if command == RESTORE else PAGE, command)
         line = line.replace("data/restored", folder).replace("data/demo/node-1", folder)
         return type_line(
             " ".join((f'PATH="{REPOSITORY}/.venv/bin:$PATH"', line, *more)),

@@ -16,6 +16,7 @@ from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
+RESTORE_PAGE = PAGE.with_name("restore.md")
 PROGRAMS = REPOSITORY / ".venv" / "bin"
 BACKUP_PASSWORD = "four horses in a barn"
 
@@ -56,7 +57,7 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
     bar.end(signal.SIGKILL)
     shutil.rmtree(tmp_path / "counter" / "bar")
 
-    restore = of_page(PAGE, "bitebyte backup restore --store /media/backups/bar")
+    restore = of_page(RESTORE_PAGE, "bitebyte backup restore --store /media/backups/bar")
     told = _type(tmp_path, restore.replace("/media/backups/bar", str(disk)))
     assert of_message(told, "bitebyte serve") == "bitebyte serve"
     bar.start()
