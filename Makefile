@@ -20,7 +20,7 @@ help: ## Show this help
 	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
 
 .PHONY: setup
-setup: .venv/.installed ## Install everything and build the site, start nothing
+setup: .venv/.installed installed-version ## Install everything and build the site, start nothing
 	@$(MAKE) --no-print-directory --silent --jobs 2 .venv/.compiled .venv/.native web/dist/index.html
 
 .PHONY: demo
@@ -115,8 +115,17 @@ soak: .venv/.native .venv/.compiled ## A busy bar at a steady load: what stays f
 # Which Debian the images stand on. That of a registry: `make images BASE_IMAGE=debian:trixie-slim`.
 BASE_IMAGE ?= localhost/debian:trixie-slim
 IMAGE_TAG ?= dev
-# The charts ask for the tag of their version.
-VERSION := $(shell sed -n 's/^version = "\(.*\)"/\1/p' pyproject.toml)
+VERSION = $(or $(shell $(PYTHON) app/source_version.py),$(error Cannot determine the version))
+# An image tag cannot contain "+".
+VERSION_TAG = $(subst +,_,$(VERSION))
+IMAGES := app postgres operator
+CHARTS := bitebyte bitebyte-operator
+DIST ?= build/dist
+HELM ?= $(firstword $(wildcard $(BIN)/helm) helm)
+
+.PHONY: version
+version: ## Print the version of this commit
+	@echo $(VERSION)
 
 .PHONY: base-image
 base-image: .venv/.installed
@@ -124,11 +133,63 @@ base-image: .venv/.installed
 
 .PHONY: images
 images: .venv/.native web/dist/index.html base-image ## Build the images of app, postgres and operator with buildah (root)
-	@for target in app postgres operator; do \
+	@for target in $(IMAGES); do \
 		buildah bud --quiet --isolation chroot --layers --timestamp 0 --build-arg BASE_IMAGE=$(BASE_IMAGE) \
-			--target $$target --tag localhost/bitebyte-$$target:$(IMAGE_TAG) --tag localhost/bitebyte-$$target:$(VERSION) . > /dev/null; \
+			--build-arg BITEBYTE_BUILD_VERSION=$(VERSION) \
+			--target $$target --tag localhost/bitebyte-$$target:$(IMAGE_TAG) --tag localhost/bitebyte-$$target:$(VERSION_TAG) . > /dev/null; \
 	done
+	@$(MAKE) --no-print-directory --silent image-tag VERSION=$(VERSION) > /dev/null
 	@buildah images --format '{{.Name}}:{{.Tag}} {{.Size}}' | grep bitebyte- | sort
+
+.PHONY: image-tag
+image-tag: ## Print this commit's image tag and make it the default of the charts in this checkout
+	@echo $(VERSION_TAG) | tee $(CHARTS:%=charts/%/image-tag)
+
+.PHONY: wheels
+wheels: .venv/.installed web/dist/index.html ## Build the node's and the operator's wheel and sdist into build/dist
+	@for project in . operator; do \
+		BITEBYTE_BUILD_VERSION=$(VERSION) $(BIN)/uv build --quiet --sdist --wheel --no-build-isolation \
+			--python $(BIN)/python --out-dir "$(DIST)" $$project; \
+	done
+
+.PHONY: charts
+charts: ## Package both Helm charts into build/dist (REGISTRY=HOST/PATH: where they pull images from)
+	@staged=$$(mktemp -d); trap 'rm -r "$$staged"' EXIT; \
+	cp -r $(CHARTS:%=charts/%) "$$staged"; rm -f "$$staged"/*/image-tag; \
+	sed -i 's|localhost/bitebyte-|$(or $(REGISTRY),localhost)/bitebyte-|' "$$staged"/*/{values.yaml,README.md}; \
+	$(HELM) package --version $(VERSION) --app-version $(VERSION) --destination "$(DIST)" "$$staged"/*
+
+REQUIRED_REGISTRY = $(or $(REGISTRY),$(error REGISTRY is not set: expected REGISTRY=HOST/PATH))
+
+.PHONY: registry-login
+registry-login: ## Log buildah and Helm in to REGISTRY (environment: REGISTRY_USER, REGISTRY_PASSWORD)
+	@for program in buildah "$(HELM) registry"; do \
+		$$program login --username "$${REGISTRY_USER:?}" --password-stdin \
+			$(firstword $(subst /, ,$(REQUIRED_REGISTRY))) <<< "$${REGISTRY_PASSWORD:?}"; \
+	done
+
+# A version names a commit, so nothing but that commit may be published under it.
+.PHONY: publishable
+publishable:
+	@[ "$$(git rev-parse --is-shallow-repository)" = false ] && [ -z "$$(git status --porcelain)" ] \
+		|| { echo "Publishing needs a full git clone without uncommitted changes." >&2; exit 1; }
+
+.PHONY: publish-images
+publish-images: publishable ## Push the images that `make images` built to REGISTRY (root)
+	@for image in $(IMAGES:%=bitebyte-%:$(VERSION_TAG)); do \
+		buildah push --quiet localhost/$$image docker://$(REQUIRED_REGISTRY)/$$image; \
+	done
+
+.PHONY: publish-charts
+publish-charts: publishable charts ## Package the charts and push them to REGISTRY/charts
+	@for chart in $(CHARTS); do \
+		$(HELM) push "$(DIST)/$$chart-$(VERSION).tgz" oci://$(REQUIRED_REGISTRY)/charts; \
+	done
+
+.PHONY: publish-wheels
+publish-wheels: publishable wheels ## Build the wheels and attach them to a new GitHub release (needs gh)
+	@gh release create v$(VERSION) --target "$$(git rev-parse HEAD)" --title "BiteByte $(VERSION)" \
+		--notes "See CHANGELOG.md for changes and upgrade steps." "$(DIST)"/*-$(VERSION)[-.]*
 
 .PHONY: images-twice
 images-twice: base-image ## Build them twice from nothing, and name the files that differ (root)
@@ -171,6 +232,12 @@ clean: ## Remove what was installed and built; the demo's data stays
 	@$(BIN)/uv pip sync --quiet --require-hashes --python $(BIN)/python requirements.lock
 	@$(BIN)/uv pip install --quiet --no-deps --build-constraints requirements.lock --python $(BIN)/python -e . -e operator -e e2e
 	@touch $@
+
+# An editable install records its version once, so a new commit needs a new record.
+.PHONY: installed-version
+installed-version: .venv/.installed
+	@compgen -G '.venv/lib/python3*/site-packages/bitebyte-$(VERSION).dist-info' > /dev/null \
+		|| $(BIN)/uv pip install --quiet --no-deps --no-build-isolation --reinstall --python $(BIN)/python -e . -e operator
 
 # Without it a node is slower, and nothing else: so a machine that cannot build it goes on.
 # The fixed date keeps the time and a random number out of the wheel's bill of materials.

@@ -8,4 +8,9 @@ the loop that feeds the core, writes its log, applies what is committed and answ
 waits. `service` holds the use cases, `api` the HTTP. `main` puts one node together.
 """
 
-__version__ = "0.1.0"
+import importlib.metadata
+
+try:
+    __version__ = importlib.metadata.version("bitebyte")
+except importlib.metadata.PackageNotFoundError:  # imported from a source tree, not installed
+    __version__ = "unknown"

@@ -2,7 +2,8 @@ apiVersion: v2
 name: bitebyte
 description: A replicated bar. One BarCluster, which the BiteByte operator keeps.
 type: application
-version: 0.1.0
-appVersion: "0.1.0"
+# Placeholders: `make charts` packages the chart with the version of the commit.
+version: 0.2.0+unknown
+appVersion: "0.2.0+unknown"
 kubeVersion: ">=1.33.0-0"
 keywords: [bitebyte, ordering, raft, postgresql]

@@ -17,7 +17,7 @@ services:
     build:
       context: ../..
       target: app
-      args: [BASE_IMAGE]
+      args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
     pull_policy: never
     user: "10001:10001"
     read_only: true

@@ -17,7 +17,7 @@ services:
     build:
       context: ../..
       target: postgres
-      args: [BASE_IMAGE]
+      args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
     environment:
       BITEBYTE_VOLUME: /var/tmp
     # A new volume takes over the rights of the folder that it is mounted on. This is one that
@@ -37,7 +37,7 @@ services:
     build:
       context: ../..
       target: app
-      args: [BASE_IMAGE]
+      args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
     depends_on: [database]
     # The first start draws the number that tells this bar from all others, and has the node begin
     # it. Both are noted beside the database: one that is lost does not begin anew by itself.

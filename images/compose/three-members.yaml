@@ -18,7 +18,7 @@ x-database: &database
   build:
     context: ../..
     target: postgres
-    args: [BASE_IMAGE]
+    args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
   environment:
     BITEBYTE_VOLUME: /var/tmp
   healthcheck:
@@ -34,7 +34,7 @@ x-app: &app
   build:
     context: ../..
     target: app
-    args: [BASE_IMAGE]
+    args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
 
 x-node: &node
   <<: *app

@@ -5,4 +5,9 @@ It looks (`observe`), decides with a pure function (`decide`) and carries out at
 the BarCluster and in the Raft configuration of the bar itself.
 """
 
-__version__ = "0.1.0"
+import importlib.metadata
+
+try:
+    __version__ = importlib.metadata.version("bitebyte-operator")
+except importlib.metadata.PackageNotFoundError:  # imported from a source tree, not installed
+    __version__ = "unknown"

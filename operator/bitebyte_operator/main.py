@@ -1,5 +1,6 @@
 """Puts the operator together, and runs it while its Lease is held."""
 
+import argparse
 import asyncio
 import contextlib
 import os
@@ -39,6 +40,12 @@ USAGE: Final = 2
 def run() -> None:
     """The program. Ends with 0 when told to stop, 1 when it may not or cannot go on (whoever runs
     it starts it again), 2 for settings that cannot be used."""
+    parser = argparse.ArgumentParser(
+        prog="bitebyte-operator",
+        description="The BiteByte operator for Kubernetes. Environment variables configure it.",
+    )
+    parser.add_argument("--version", action="version", version=f"%(prog)s {__version__}")
+    parser.parse_known_args()  # Released versions ignore other arguments.
     try:
         settings = read_settings(os.environ)
     except SettingsProblems as error:

@@ -4,7 +4,6 @@ Nothing here needs Helm. What the templates make of the values is tested in `e2e
 """
 
 import json
-import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -12,6 +11,7 @@ from typing import Any
 import pytest
 import yaml
 from jsonschema import Draft7Validator
+from source_version import UNKNOWN
 
 ROOT = Path(__file__).resolve().parents[2]
 CHARTS = sorted(path.parent for path in (ROOT / "charts").glob("*/Chart.yaml"))
@@ -164,11 +164,10 @@ def test_the_table_in_the_readme_is_true(chart: Path) -> None:
     assert wanted == readme[readme.index("| value |") :].rstrip(), wanted
 
 
-def test_chart_and_project_have_one_version(chart: Path) -> None:
-    project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
+def test_an_unpackaged_chart_has_the_projects_placeholder_version(chart: Path) -> None:
     described = yaml.safe_load((chart / "Chart.yaml").read_text())
-    assert described["version"] == project
-    assert described["appVersion"] == project
+    assert described["version"] == UNKNOWN
+    assert described["appVersion"] == UNKNOWN
 
 
 @pytest.mark.parametrize(

@@ -5,7 +5,6 @@ from typing import Any
 from fastapi import FastAPI
 from pydantic import TypeAdapter
 
-from bitebyte import __version__
 from bitebyte.api.http.answers import ProblemAnswer
 from bitebyte.api.routes import (
     accounts,
@@ -71,7 +70,7 @@ def build_api() -> FastAPI:
     """The routes without anything behind them: `app.state.bitebyte` is set by `create_app`."""
     api = FastAPI(
         title="BiteByte",
-        version=__version__,
+        version="1.0.0",  # of the API; the program's version changes with every commit
         description=DESCRIPTION,
         openapi_url=None,
         docs_url=None,

@@ -1,6 +1,7 @@
 """`bitebyte version`: what runs here."""
 
 import platform
+from typing import Annotated
 
 import typer
 
@@ -8,10 +9,28 @@ from bitebyte import __version__
 
 
 def register(app: typer.Typer) -> None:
-    """Adds the command to the program."""
+    """Adds the command and `--version` to the program."""
     app.command("version")(version)
+    app.callback()(_global_options)
 
 
 def version() -> None:
     """Print the version of BiteByte and of the Python it runs on. Exit code: 0."""
     typer.echo(f"bitebyte {__version__} (Python {platform.python_version()})")
+
+
+def _print_and_exit(is_requested: bool) -> None:
+    if is_requested:
+        version()
+        raise typer.Exit
+
+
+def _global_options(
+    _version: Annotated[
+        bool,
+        typer.Option(
+            "--version", callback=_print_and_exit, is_eager=True, help="Print the version and exit."
+        ),
+    ] = False,
+) -> None:
+    pass

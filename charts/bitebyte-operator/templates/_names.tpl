@@ -23,7 +23,7 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 
 {{- define "bitebyte-operator.labels" -}}
 {{ include "bitebyte-operator.selectorLabels" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/version: {{ include "bitebyte-operator.imageTag" . | quote }}
 app.kubernetes.io/component: operator
 app.kubernetes.io/part-of: bitebyte
 app.kubernetes.io/managed-by: {{ .Release.Service }}
@@ -34,7 +34,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{- if .Values.image.digest -}}
 {{- printf "%s@%s" .Values.image.repository .Values.image.digest -}}
 {{- else -}}
-{{- printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) -}}
+{{- printf "%s:%s" .Values.image.repository (.Values.image.tag | default (include "bitebyte-operator.imageTag" .)) -}}
 {{- end -}}
 {{- end -}}
 
@@ -55,4 +55,12 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{- if not (.root.Capabilities.APIVersions.Has "monitoring.coreos.com/v1") -}}
 {{- fail (printf "%s needs the Prometheus operator (API monitoring.coreos.com/v1), which this cluster has not; when rendering without a cluster, add --api-versions monitoring.coreos.com/v1" .value) -}}
 {{- end -}}
+{{- end -}}
+
+{{/*
+The default image tag: in a checkout the one that `make images` last built, in a packaged chart the
+appVersion. Tags and label values cannot contain "+".
+*/}}
+{{- define "bitebyte-operator.imageTag" -}}
+{{- .Files.Get "image-tag" | trim | default .Chart.AppVersion | replace "+" "_" -}}
 {{- end -}}

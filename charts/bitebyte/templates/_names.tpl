@@ -10,7 +10,7 @@
 {{- define "bitebyte.labels" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ include "bitebyte.name" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/version: {{ include "bitebyte.imageTag" . | quote }}
 app.kubernetes.io/component: barcluster
 app.kubernetes.io/part-of: bitebyte
 app.kubernetes.io/managed-by: {{ .Release.Service }}
@@ -31,4 +31,12 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{- define "bitebyte.authority" -}}
 {{- $named := get (first .).Values.certificates (printf "%sAuthoritySecretName" (last .)) -}}
 {{- $named | default (printf "%s-%s-authority" (include "bitebyte.name" (first .)) (last .)) -}}
+{{- end -}}
+
+{{/*
+The default image tag: in a checkout the one that `make images` last built, in a packaged chart the
+appVersion. Tags and label values cannot contain "+".
+*/}}
+{{- define "bitebyte.imageTag" -}}
+{{- .Files.Get "image-tag" | trim | default .Chart.AppVersion | replace "+" "_" -}}
 {{- end -}}

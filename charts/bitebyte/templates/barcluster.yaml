@@ -13,14 +13,14 @@ spec:
   {{- with .Values.replicas }}
   replicas: {{ . }}
   {{- end }}
-  image: {{ include "bitebyte.image" (list .Values.image .Chart.AppVersion) | quote }}
+  image: {{ include "bitebyte.image" (list .Values.image (include "bitebyte.imageTag" .)) | quote }}
   imagePullPolicy: {{ .Values.image.pullPolicy }}
   {{- with .Values.imagePullSecrets }}
   imagePullSecrets:
     {{- toYaml . | nindent 4 }}
   {{- end }}
   postgres:
-    image: {{ include "bitebyte.image" (list .Values.postgres.image .Chart.AppVersion) | quote }}
+    image: {{ include "bitebyte.image" (list .Values.postgres.image (include "bitebyte.imageTag" .)) | quote }}
     resources:
       {{- toYaml .Values.postgres.resources | nindent 6 }}
   storage:

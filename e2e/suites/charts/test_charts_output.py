@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
+from source_version import UNKNOWN
 
 from bitebyte_e2e.charts.helm import CHARTS, Helm
 
@@ -33,6 +34,8 @@ def is_as_kept(name: str, text: str) -> bool:
 @pytest.mark.parametrize("chart", RELEASES)
 def test_the_default_output_is_as_kept(helm: Helm, chart: str) -> None:
     text = helm.text(chart, values_of(chart), release=RELEASES[chart])
+    if (built := CHARTS / chart / "image-tag").exists():  # `make images` writes it
+        text = text.replace(built.read_text().strip(), UNKNOWN.replace("+", "_"))
     # Empty lines differ between Helm 3 and 4.
     text = "".join(f"{line}\n" for line in text.splitlines() if line)
     assert is_as_kept(f"{chart}.yaml", text), text

@@ -4,7 +4,6 @@ machine.
 """
 
 import os
-import tomllib
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -52,7 +51,7 @@ def fresh_cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FreshClu
     """Gone afterwards, unless BITEBYTE_K8S_KEEP=1."""
     paths = default_paths()
     machines = Machines(paths)
-    version = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())["project"]["version"]
+    version = (REPOSITORY / "charts" / "bitebyte" / "image-tag").read_text().strip()
     with step("a fresh cluster of three machines comes up"):
         if machines.names:
             lifecycle.down(paths)

@@ -50,7 +50,7 @@ def status_after(
         learners=sum(member.role == "Learner" for member in members),
         selector=_selector(situation.desired.name),
         leader=_leader(situation),
-        version=", ".join(sorted({member.version for member in members if member.version})),
+        version=version_range({member.version for member in members if member.version}),
         fault_tolerance=_fault_tolerance(situation),
         members=members,
         operation=operation,
@@ -135,3 +135,11 @@ def _shown_lag(lag: int | None) -> int:
     if lag is None:
         return LAG_UNKNOWN
     return 0 if lag <= LAG_ENTRIES_MAX else 10 ** (len(str(lag)) - 1)
+
+
+def version_range(versions: set[str]) -> str:
+    """The oldest and the newest. Three would exceed the CRD's limit for status.version, and the
+    API server would reject the whole status."""
+    ordered = sorted(versions)
+    del ordered[1:-1]
+    return ", ".join(ordered)

@@ -8,11 +8,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
 spec:
   podSelector:
     matchLabels:
@@ -62,11 +62,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
 spec:
   maxUnavailable: 1
   selector:
@@ -83,11 +83,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
 # The operator's pods ask for the token themselves; nobody else who uses this account gets one.
 automountServiceAccountToken: false
 ---
@@ -101,11 +101,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
 rules:
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
@@ -125,11 +125,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
 rules:
   # The bars themselves. Writing is for the finalizer; what they should be is the user's.
   - apiGroups: [bitebyte.io]
@@ -203,11 +203,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -226,11 +226,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -249,11 +249,11 @@ metadata:
   labels:
     app.kubernetes.io/name: bitebyte-operator
     app.kubernetes.io/instance: bitebyte-operator
-    app.kubernetes.io/version: "0.1.0"
+    app.kubernetes.io/version: "0.2.0_unknown"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: bitebyte-operator-0.1.0
+    helm.sh/chart: bitebyte-operator-0.2.0_unknown
   annotations:
     # container-image-pull-policy: tags of releases do not move, and where one could, a digest is the
     #   answer (image.digest). Always would tie every start to the registry being there.
@@ -278,11 +278,11 @@ spec:
       labels:
         app.kubernetes.io/name: bitebyte-operator
         app.kubernetes.io/instance: bitebyte-operator
-        app.kubernetes.io/version: "0.1.0"
+        app.kubernetes.io/version: "0.2.0_unknown"
         app.kubernetes.io/component: operator
         app.kubernetes.io/part-of: bitebyte
         app.kubernetes.io/managed-by: Helm
-        helm.sh/chart: bitebyte-operator-0.1.0
+        helm.sh/chart: bitebyte-operator-0.2.0_unknown
       annotations:
         kubectl.kubernetes.io/default-container: operator
     spec:
@@ -298,7 +298,7 @@ spec:
           type: RuntimeDefault
       containers:
         - name: operator
-          image: "localhost/bitebyte-operator:0.1.0"
+          image: "localhost/bitebyte-operator:0.2.0_unknown"
           imagePullPolicy: IfNotPresent
           env:
             - name: BITEBYTE_OPERATOR_NAMESPACE
