@@ -108,6 +108,11 @@ nemesis: .venv/.native .venv/.compiled ## Random faults on real processes, judge
 		$(call typed,ONLY,--only) $(call typed,WITHOUT,--without) $(call typed,EPISODES,--episodes) \
 		$(call typed,MIXED,--mixed) $(call typed,PLANT,--plant)
 
+.PHONY: simulate
+simulate: .venv/.installed ## Search random seeds with the simulator, on all cores (SEEDS=200 FIRST=0 SECONDS=)
+	@$(BIN)/python -m bitebyte_simulation --world mixed --jobs $$(nproc) $(call typed,SEEDS,--seeds) \
+		$(call typed,FIRST,--first) $(call typed,SECONDS,--seconds)
+
 .PHONY: soak
 soak: .venv/.native .venv/.compiled ## A busy bar at a steady load: what stays flat, what grows (HOURS=24 SPEED=1)
 	@$(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed)

@@ -1,0 +1,51 @@
+# Runs one make target as root on Debian, which is what `make test-tools` supports.
+name: Make
+
+on:
+  workflow_call:
+    inputs:
+      arguments:
+        description: The target and its variables.
+        type: string
+        required: true
+      tools:
+        description: Install the programs that the longer test tiers need.
+        type: boolean
+        default: true
+
+permissions:
+  contents: read
+
+jobs:
+  make:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    container:
+      image: python:3.11-bookworm
+      # Tests create namespaces, mounts and containers, and keep their databases in memory.
+      options: --privileged --init --shm-size 4g
+      volumes: [/var/lib/containers]
+    env:
+      # The checkout belongs to the runner's user, not to root.
+      GIT_CONFIG_COUNT: "1"
+      GIT_CONFIG_KEY_0: safe.directory
+      GIT_CONFIG_VALUE_0: "*"
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          fetch-depth: 0 # the version depends on the history
+          persist-credentials: false
+      - if: inputs.tools
+        uses: mamba-org/setup-micromamba@v2
+      - if: inputs.tools
+        run: make test-tools
+      - run: make ${{ inputs.arguments }}
+      - if: failure()
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        with:
+          name: ${{ inputs.arguments }}
+          path: |
+            build/e2e
+            build/soak
+            build/tests
+            failing-scenario.txt

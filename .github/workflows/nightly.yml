@@ -1,0 +1,48 @@
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  parts:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+        with:
+          fetch-depth: 0 # the version depends on the history
+          persist-credentials: false
+      # On its own first: installation messages stay out of the list, and a failure fails the job.
+      - run: make test-parts TIER=full
+      - id: list
+        run: echo "names=$(make -s test-parts TIER=full)" >> "$GITHUB_OUTPUT"
+
+  full:
+    needs: parts
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: test-full PARTS=${{ matrix.part }}
+
+  simulation:
+    uses: ./.github/workflows/make.yml
+    with:
+      # Each run gets its own million seeds.
+      arguments: simulate FIRST=${{ github.run_number }}000000 SEEDS=1000000 SECONDS=3600
+      tools: false
+
+  soak:
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: soak HOURS=72 SPEED=120
+      tools: false
