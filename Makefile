@@ -55,6 +55,18 @@ reference: .venv/.installed ## Write the pages of all settings and metrics anew 
 	$(BIN)/python -m bitebyte.telemetry.reference > docs/reference/metrics.md
 	$(BIN)/python -m bitebyte_operator.metrics.page > docs/reference/metrics-operator.md
 
+# Pages are copied with their paths, so that one relative link works in the repository and the site.
+DOCS_BUILD ?= build/docs
+DOCS_SOURCES := docs README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE charts/*/README.md dashboards/README.md e2e/*/*/README.md
+
+.PHONY: docs
+docs: .venv/.installed ## Build the manual as a searchable site in build/docs/site, and check its links
+	@rm -rf "$(DOCS_BUILD)/source" && mkdir -p "$(DOCS_BUILD)/source"
+	@cp --recursive --parents $(DOCS_SOURCES) "$(DOCS_BUILD)/source"
+	@mv "$(DOCS_BUILD)/source/docs/zensical.yml" "$(DOCS_BUILD)"
+	@$(BIN)/zensical build --strict --clean --config-file "$(DOCS_BUILD)/zensical.yml"
+	@echo "Preview: $(PYTHON) -m http.server --bind 127.0.0.1 --directory $(DOCS_BUILD)/site"
+
 .PHONY: client
 client: .venv/.installed web/node_modules/.installed ## Write the API's document and the site's client anew from the routes
 	$(BIN)/bitebyte openapi > web/openapi.json

@@ -1,0 +1,125 @@
+# `make docs` copies this file and the pages into build/docs: see internals/manual.md.
+site_name: BiteByte
+docs_dir: source
+site_dir: site
+
+validation:
+  invalid_links: true
+  invalid_link_anchors: true
+
+theme:
+  font: false # no requests to a font service
+  features: [content.code.copy, navigation.footer, search.highlight]
+  palette:
+    - {media: "(prefers-color-scheme: light)", scheme: default}
+    - {media: "(prefers-color-scheme: dark)", scheme: slate}
+
+plugins:
+  - search
+  - literate-nav # expands the wildcard below
+
+# Only syntax that also renders in the repository.
+markdown_extensions:
+  - tables
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+      # The same anchors as on GitHub.
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
+
+nav:
+  - Overview: README.md
+  - Contents: docs/README.md
+  - Running a bar:
+      - Getting started: docs/running-a-bar/README.md
+      - Orders: docs/running-a-bar/orders.md
+      - Tabs, comps and refunds: docs/running-a-bar/tabs.md
+      - Closing the till: docs/running-a-bar/till.md
+      - Push notifications: docs/running-a-bar/push.md
+      - Menu: docs/running-a-bar/menu.md
+      - Menu import and export: docs/running-a-bar/menu-files.md
+      - Modifiers and happy hours: docs/running-a-bar/choices-and-prices.md
+      - Stock and low-stock alerts: docs/running-a-bar/stock.md
+      - Personal data: docs/running-a-bar/personal-data.md
+  - Installing:
+      - Install on Kubernetes: docs/installing/kubernetes.md
+      - Load balancers, IPv6 and OpenShift: docs/installing/kubernetes-clusters.md
+      - Uninstall: docs/installing/uninstall.md
+      - Demo: docs/installing/demo.md
+      - At home: docs/installing/at-home.md
+      - Docker Compose: docs/installing/containers.md
+      - HTTPS: docs/installing/https.md
+  - Operating:
+      - Availability:
+          - High availability and failover: docs/operating/failover.md
+          - Replace a failed node: docs/operating/replace-a-node.md
+          - Load shedding: docs/operating/load-shedding.md
+      - Routine work:
+          - Scaling: docs/operating/scaling.md
+          - Upgrades: docs/operating/upgrades.md
+          - Rolling updates: docs/operating/rolling-updates.md
+          - Drain, switchover and hibernation: docs/operating/maintenance.md
+          - Storage and full disks: docs/operating/storage.md
+      - Backup and recovery:
+          - Backup: docs/operating/backup.md
+          - Backups on Kubernetes: docs/operating/kubernetes-backups.md
+          - Restore and point-in-time recovery: docs/operating/restore.md
+          - Disaster recovery: docs/operating/disaster-recovery.md
+          - Quorum recovery on Kubernetes: docs/operating/kubernetes-recovery.md
+          - Data corruption: docs/operating/damaged-disks.md
+      - Diagnosis:
+          - Troubleshooting: docs/operating/troubleshooting.md
+          - BarCluster status: docs/operating/conditions.md
+          - Monitoring and alerting: docs/operating/monitoring.md
+          - Dashboards: dashboards/README.md
+          - Logs: docs/operating/logs.md
+          - Tracing: docs/operating/traces.md
+      - Security:
+          - Security overview: docs/operating/security.md
+          - RBAC and network policies: docs/operating/kubernetes-security.md
+          - Certificate rotation: docs/operating/kubernetes-certificates.md
+          - Encryption at rest: docs/operating/encryption.md
+          - Report a vulnerability: SECURITY.md
+  - Runbooks:
+      - docs/runbooks/*.md
+  - Reference:
+      - HTTP API: docs/reference/api.md
+      - Webhooks: docs/reference/webhooks.md
+      - kubectl plugin: docs/reference/kubectl-bar.md
+      - Menu and stock CLI: docs/reference/merchant-commands.md
+      - Node configuration: docs/reference/configuration.md
+      - Cluster Helm values: charts/bitebyte/README.md
+      - Operator Helm values: charts/bitebyte-operator/README.md
+      - Node metrics: docs/reference/metrics.md
+      - Operator metrics: docs/reference/metrics-operator.md
+      - Benchmarks: docs/reference/benchmarks.md
+      - Capacity: docs/reference/scale.md
+      - OWASP ASVS checklist: docs/reference/asvs.md
+      - Changelog: CHANGELOG.md
+  - Internals:
+      - Design:
+          - Architecture: docs/internals/architecture.md
+          - Guarantees: docs/internals/guarantees.md
+          - Raft core: docs/internals/raft.md
+          - Replication: docs/internals/replication.md
+          - Storage: docs/internals/storage.md
+          - Domain model: docs/internals/domain.md
+          - Accounts and secrets: docs/internals/accounts.md
+          - Notifications: docs/internals/notifications.md
+          - Performance: docs/internals/performance.md
+          - Operator: docs/internals/operator.md
+          - Observability: docs/internals/observability.md
+      - Development:
+          - Contributing: CONTRIBUTING.md
+          - Add an API endpoint or command: docs/internals/extending.md
+          - Developing the site: docs/internals/site.md
+          - Editing the manual: docs/internals/manual.md
+          - Releasing: docs/internals/releasing.md
+          - Supply chain: docs/internals/supply-chain.md
+      - Tests:
+          - Test tiers: docs/internals/testing.md
+          - Fault injection: docs/internals/fault-injection.md
+          - Soak test: docs/internals/soak.md
+          - Kubernetes scenarios: e2e/suites/kubernetes/README.md
+          - Test cluster: e2e/tools/bitebyte_cluster/README.md
