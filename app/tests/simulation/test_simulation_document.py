@@ -36,13 +36,11 @@ def test_reach_tells_of_lines_and_pairs(command: list[str], capsys) -> None:
         assert re.search(f"^{line}", out, re.MULTILINE)
 
 
-def test_the_count_of_passed_runs_goes_on_where_it_stands(capsys) -> None:
-    count = int(
-        re.findall(r"^\*\*([\d,]+)\*\* of the million", SECTION, re.MULTILINE)[0].replace(",", "")
-    )
+def test_a_long_search_prints_the_seed_to_continue_from(capsys) -> None:
     (command,) = commands("--seconds")
+    first = int(command[command.index("--first") + 1])
     assert main([*command, "--seeds", "2", "--jobs", "1"]) == 0
-    assert capsys.readouterr().out.endswith(f"go on with --first {count + 2}\n")
+    assert capsys.readouterr().out.endswith(f"go on with --first {first + 2}\n")
 
 
 @pytest.mark.parametrize(
