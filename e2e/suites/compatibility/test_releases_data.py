@@ -2,6 +2,8 @@
 
 import asyncio
 import hashlib
+import json
+import shutil
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
@@ -10,7 +12,12 @@ import asyncpg
 import msgspec
 import pytest
 
+from bitebyte.backup import restoration
+from bitebyte.backup.reading import Until
+from bitebyte.backup.store import BackupStore
+from bitebyte.backup.verification import verify_backup
 from bitebyte.domain.commands import HANDLINGS
+from bitebyte.main.settling import settle
 from bitebyte.raft.types import ConfState, HardState
 from bitebyte.repository.database import BOOTSTRAP_INDEX, Database
 from bitebyte.repository.embedded import EmbeddedPostgres
@@ -18,10 +25,12 @@ from bitebyte.repository.stored_configuration import encode_conf_state
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import Identity
 from bitebyte_e2e.webhook_receiver import receiving
+from bitebyte_releases.bursts import place_orders
 from bitebyte_releases.corrections import uncorrected
-from bitebyte_releases.evening import look
+from bitebyte_releases.evening import PASSWORD, look
 from bitebyte_releases.exchanges import Caller, changed, missing
 from bitebyte_releases.programs import RELEASES
+from bitebyte_releases.providers import providers
 from bitebyte_releases.sample import (
     read_sample,
     read_snapshot,
@@ -69,14 +78,67 @@ async def test_the_store_opens_whole_and_answers_the_same(
     for kinds, found in zip(astuple(sample.known), astuple(stored), strict=True):
         assert kinds <= found, f"the sample lacks {sorted(kinds - found)}"
     with clock_at(sample.end_ms):
-        async with opened(dsn, tmp_path) as (member, client):
+        async with opened(dsn, tmp_path, sealing_keys=sample.sealing_keys) as (member, client):
             hashes = await state_hashes(member)
             answers = await look(client)
     assert sample.state_hashes.items() <= hashes.items()
-    found = {
-        line for name, told in sample.answers.items() for line in changed(name, told, answers[name])
-    }
-    assert not uncorrected(int(folder.name), found)
+    assert not changed_answers(folder, answers)
+
+
+def changed_answers(folder: Path, answers: dict[str, Any]) -> set[str]:
+    recorded = read_sample(folder).answers
+    found = {line for name, told in recorded.items() for line in changed(name, told, answers[name])}
+    return uncorrected(int(folder.name), found)
+
+
+@pytest.mark.parametrize("folder", FOLDERS[1:], ids=lambda folder: f"release-{folder.name}")
+async def test_a_backup_is_verified_and_restored_with_its_archived_log(
+    server: EmbeddedPostgres, folder: Path, tmp_path: Path
+) -> None:
+    """Release 1 had no backups."""
+    sample = read_sample(folder)
+    shutil.unpack_archive(folder / "backup.tar", tmp_path / "backups")
+    store = await BackupStore.open(str(tmp_path / "backups"), PASSWORD)
+    name = await restoration.choose_backup(store, None, Until())
+    await verify_backup(
+        store, name, server_dsn=server.dsn, now_ms=sample.end_ms, program_version="test"
+    )
+    dsn = await restore(server, f"restored_{folder.name}", "")
+    new = Identity(CLUSTER_ID + 1, OWNER_ID + 1, "node-1")
+    with clock_at(sample.end_ms):
+        restored = await restoration.restore(store, name, until=Until(), dsn=dsn, new=new)
+        await settle(dsn)
+        async with opened(dsn, tmp_path, sealing_keys=sample.sealing_keys, identity=new) as (
+            _,
+            client,
+        ):
+            answers = await look(client)
+    assert restored.index > name.index
+    assert not changed_answers(folder, answers)
+
+
+async def test_retrying_an_order_that_the_rust_path_stored_returns_that_order(
+    server: EmbeddedPostgres, tmp_path: Path
+) -> None:
+    """Release 2 had an optional Rust extension that encoded orders and their rows itself."""
+    folder = RELEASES / "2"
+    sample, by_rust = read_sample(folder), json.loads((folder / "rust-path.json").read_bytes())
+    dsn = await restore(server, "retried", read_store(folder))
+    connection = await asyncpg.connect(dsn)
+    in_tables = {order_id for (order_id,) in await connection.fetch("SELECT id::text FROM orders")}
+    for table in ("raft_log", "applied_entry"):
+        assert await connection.fetchval(f"SELECT max(run_length) FROM {table}") > 1, table
+    await connection.close()
+    orders = sample.burst_orders
+    retried_rows = {order["id"] for order in orders.values()} & set(by_rust["copied_order_ids"])
+    assert retried_rows & in_tables, "some rows are as Rust encoded them"
+    assert retried_rows - in_tables, "some orders are only in the log"
+    (product_id,) = {order["lines"][0]["product_id"] for order in orders.values()}
+    with clock_at(sample.end_ms):
+        async with opened(dsn, tmp_path, sealing_keys=sample.sealing_keys) as (_, client):
+            assert not changed(
+                "retry", orders, await place_orders(client, product_id, list(orders))
+            )
 
 
 async def test_each_command_computes_the_state_that_it_computed(
@@ -99,7 +161,7 @@ async def test_each_command_computes_the_state_that_it_computed(
     )
     await connection.close()
     with clock_at(sample.end_ms):
-        async with opened(dsn, tmp_path) as (member, _):
+        async with opened(dsn, tmp_path, sealing_keys=sample.sealing_keys) as (member, _):
             hashes = await state_hashes(member)
     differing = {index for index, value in sample.state_hashes.items() if hashes[index] != value}
     first = min(differing, default=0)
@@ -130,10 +192,15 @@ async def test_a_program_of_that_time_plays_its_evening_again(
     sample = read_sample(folder)
     dsn = await restore(server, f"played_{folder.name}", "")
     found = set[str]()
-    with clock_at(sample.begin_ms) as clock, receiving(unanswered=0) as receiver:
+    with (
+        clock_at(sample.begin_ms) as clock,
+        receiving(unanswered=0) as receiver,
+        providers() as providers_url,
+    ):
         async with opened(dsn, tmp_path, is_new=True) as (_, client):
             caller = Caller(client, clock.pass_time)
             caller.know("receiver", receiver.url)
+            caller.know("providers", providers_url)
             for exchange in sample.exchanges:
                 answer = await caller.ask_again(exchange)
                 name = f"{exchange.method} {exchange.path}"

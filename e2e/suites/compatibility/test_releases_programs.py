@@ -203,6 +203,21 @@ def test_each_kind_of_break_is_named(release: Programs, place: str, value: Any, 
     assert named in found
 
 
+@pytest.mark.parametrize(
+    ("place", "named"),
+    [
+        ("other_crds|BarBackupSchedule", "the CRD BarBackupSchedule is gone"),
+        ("other_crds|BarBackup|spec|versions|0", "BarBackup v1alpha1 is served no more"),
+        ("command_line|kubectl bar fence", "kubectl bar fence is gone"),
+        ("command_line|kubectl bar restore|parameters|-1", "kubectl bar restore --dry-run is gone"),
+        ("command_line|kubectl bar|exit_codes|3", "kubectl bar: exit code 3 is gone"),
+    ],
+)
+def test_a_break_in_the_backup_crds_or_the_kubectl_plugin_is_named(place: str, named: str) -> None:
+    release = kept(RELEASES / "2")
+    assert named in breaks(release, edited(release, (place, GONE)))
+
+
 def test_additions_pass(release: Programs) -> None:
     operation = release.http_api["paths"]["/api/v1/bars/{bar}/orders"]["get"]
     optional = {"typed": ["--new"], "is_required": False}

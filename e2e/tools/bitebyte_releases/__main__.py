@@ -10,10 +10,13 @@ from pathlib import Path
 from bitebyte_releases.programs import RELEASES, REPOSITORY, keep, today
 from bitebyte_releases.sample import keep_sample
 
+SOURCES = ("app/bitebyte", "web", "pyproject.toml", "README.md", "LICENSE")
+"""Enough for `pip install`."""
+
 
 def keep_program(folder: Path) -> None:
     """The sources as they are committed. Not left to the history: a shallow clone has none."""
-    command = ["git", "archive", "--format=tar", "HEAD", "app/bitebyte"]
+    command = ["git", "archive", "--format=tar", "HEAD", *SOURCES]
     sources = subprocess.check_output(command, cwd=REPOSITORY)
     (folder / "program.tar.xz").write_bytes(lzma.compress(sources, preset=9))
 
@@ -25,7 +28,7 @@ def main() -> None:
     folder = RELEASES / sys.argv[1]
     if folder.exists():
         sys.exit(f"{folder} is there already. What a release promised is never written anew.")
-    commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=RELEASES, text=True)
+    commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=REPOSITORY, text=True)
     folder.mkdir()
     (folder / "commit").write_text(commit)
     keep_program(folder)

@@ -1,5 +1,6 @@
 """The command line as data, and what a script written against an older one would miss."""
 
+import argparse
 import re
 from collections.abc import Iterator
 from pathlib import Path
@@ -19,17 +20,52 @@ def describe_command_line(app: typer.Typer) -> Json:
 def _commands(name: str, command: Any) -> Iterator[tuple[str, Json]]:
     inner: dict[str, Any] = getattr(command, "commands", {})
     if not inner:
-        # Every command's help names its exit codes: "Exit codes: 0 done; 1 refused, and ...".
-        told = re.search(r"Exit codes?:(.*)", command.help or "", re.DOTALL)
         yield (
             name,
             {
-                "exit_codes": re.findall(r"(?<![\w.])\d\b", told[1]) if told else [],
+                "exit_codes": _exit_codes(command.help),
                 "parameters": [_parameter(param) for param in command.params],
             },
         )
     for part, one in sorted(inner.items()):
         yield from _commands(f"{name} {part}", one)
+
+
+def _exit_codes(help_text: str | None) -> list[str]:
+    # Every command's help names its exit codes: "Exit codes: 0 done; 1 refused, and ...".
+    told = re.search(r"Exit codes?:(.*)", help_text or "", re.DOTALL)
+    return re.findall(r"(?<![\w.])\d\b", told[1]) if told else []
+
+
+def describe_parser(parser: argparse.ArgumentParser) -> Json:
+    """Like `describe_command_line`, for a program that uses argparse."""
+    commands: Json = {}
+    parameters: list[Json] = []
+    for action in parser._actions:  # pyright: ignore[reportPrivateUsage]  there is no public list
+        if isinstance(action.choices, dict):
+            for subparser in action.choices.values():
+                commands |= describe_parser(subparser)
+        else:
+            parameters.append(_action(action))
+    own = {"exit_codes": _exit_codes(parser.epilog), "parameters": parameters}
+    return commands | {parser.prog: own}
+
+
+def _action(action: argparse.Action) -> Json:
+    schema: Json = {"type": "boolean" if action.nargs == 0 else "string"}
+    if action.choices:
+        schema["enum"] = list(action.choices)
+    if action.default not in (None, False, argparse.SUPPRESS):
+        schema["default"] = action.default
+    return {
+        "typed": sorted(action.option_strings),
+        "name": action.dest,
+        "environment": None,
+        "is_flag": action.nargs == 0,
+        "is_repeatable": type(action).__name__ == "_AppendAction",
+        "is_required": action.required,
+        "schema": schema,
+    }
 
 
 def _parameter(parameter: Any) -> Json:

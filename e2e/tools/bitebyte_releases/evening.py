@@ -8,9 +8,11 @@ import httpx
 from PIL import Image
 
 from bitebyte.domain.webhooks.webhook import WebhookEvent
+from bitebyte.service.push.keys import make_key_pair, to_text
 from bitebyte_releases.exchanges import ONE_TIME_CODE, Caller
 
 BAR: Final = "/api/v1/bars/night-owl"
+BUSY_BAR: Final = "/api/v1/bars/corner"
 PASSWORD: Final = "stirred-not-shaken-71"
 """Of everybody in the evening."""
 HOUR_S: Final = 3600
@@ -25,8 +27,9 @@ Long,Highball,,8.00,Whisky,40,ml
 class Evening:
     """Who is there, and what they do."""
 
-    def __init__(self, caller: Caller, receiver_url: str) -> None:
-        """`receiver_url` takes what webhooks send."""
+    def __init__(self, caller: Caller, receiver_url: str, providers_url: str) -> None:
+        """`receiver_url` takes what webhooks send, `providers_url` payments and push messages."""
+        self._providers_url = providers_url
         self._caller = caller
         self._receiver_url = receiver_url
         self._keys = 0
@@ -45,6 +48,13 @@ class Evening:
         await self._orders()
         await self._tables()
         await self._count()
+        await self._branding()
+        await self._menu_editing()
+        await self._price_rules()
+        await self._push_and_recall()
+        await self._open_till()
+        await self._choices()
+        await self._tabs()
         await self._look_after_accounts()
         await self._members()
         await self._last_orders()
@@ -156,10 +166,7 @@ class Evening:
             self.products[name] = made["id"]
         martini = f"/api/v1/products/{self.products['Martini']}"
         await self.ask("PATCH", martini, {"recipe": [self._takes("Gin", "55"), vermouth]})
-        picture = io.BytesIO()
-        Image.new("RGB", (32, 32), (120, 160, 90)).save(picture, "PNG")
-        png = {"Content-Type": "image/png"}
-        await self.ask("PUT", f"{martini}/image", picture.getvalue().decode("latin-1"), headers=png)
+        await self._upload_picture(f"{martini}/image")
         csv = {"Content-Type": "text/csv"}
         uploaded = await self.ask("POST", f"{BAR}/menu-imports", MENU, headers=csv)
         await self.ask("POST", f"{BAR}/menu-imports/{uploaded['id']}/commit")
@@ -213,6 +220,118 @@ class Evening:
         await self.ask("POST", f"{path}/counts", {"counts": [vermouth]})
         await self.ask("POST", f"{path}/finish")
 
+    async def _upload_picture(self, path: str) -> None:
+        picture = io.BytesIO()
+        Image.new("RGB", (32, 32), (120, 160, 90)).save(picture, "PNG")
+        png = {"Content-Type": "image/png"}
+        await self.ask("PUT", path, picture.getvalue().decode("latin-1"), headers=png)
+
+    async def _post_once(self, path: str, **body: Any) -> Any:
+        """Posts to a route of the bar with a new idempotency key."""
+        self._keys += 1
+        key = {"Idempotency-Key": f"request-{self._keys}"}
+        return await self.ask("POST", f"{BAR}/{path}", body, headers=key)
+
+    async def _import(self, document: Any) -> None:
+        uploaded = await self.ask("POST", f"{BAR}/menu-imports", document)
+        await self.ask("POST", f"{BAR}/menu-imports/{uploaded['id']}/commit")
+
+    async def _branding(self) -> None:
+        await self.ask("PATCH", BAR, {"accent_color": "#336699", "language": "en"})
+        await self.ask("PATCH", BAR, {"day_begins_at": "04:00"})
+        await self._upload_picture(f"{BAR}/pictures/logo")
+        long = {"text": "Long", "translations": [{"locale": "de", "name": "Longdrinks"}]}
+        await self.ask("PUT", f"{BAR}/translations", {"items": [long]})
+
+    async def _menu_editing(self) -> None:
+        rum = {"name": "Rum", "unit": "ml", "tracking": "ample", "barcodes": ["4006381333931"]}
+        await self.ask("POST", f"{BAR}/ingredients", rum)
+        recipe = [{"ingredient": "Cola", "amount": "200", "unit": "ml"}]
+        cola = await self._post_once(
+            "products", name="Cola", section="Long", price_minor=300, recipe=recipe
+        )
+        sections = [{"name": "Soft", "product_ids": [cola["id"]]}]
+        await self.ask("PUT", f"{BAR}/menu-order", {"sections": sections})
+        await self.ask("PUT", f"/api/v1/me/favourites/{cola['id']}", token=self.guest)
+        daiquiri = {"name": "Daiquiri", "recipeIngredient": ["60 ml Rum", "20 ml Lime"]}
+        await self._import({"@context": "https://schema.org", "@type": "Recipe"} | daiquiri)
+
+    async def _price_rules(self) -> None:
+        for name in ("ada", "rolf"):
+            await self.ask("POST", f"{BAR}/club-members", {"email": f"{name}@night-owl.example"})
+        rolf = await self.ask("GET", "/api/v1/me", token=self.regular)
+        await self.ask("DELETE", f"{BAR}/club-members/{rolf['id']}")
+        rule = {"name": "Club", "kind": "percent_off", "percent": 10, "audience": "members"}
+        await self.ask("PUT", f"{BAR}/price-rules", {"rules": [rule]})
+
+    async def _push_and_recall(self) -> None:
+        await self.ask("GET", "/api/v1/push-key", token=self.guest)
+        keys = {"p256dh": make_key_pair()[0], "auth": to_text(bytes(16))}
+        browser = {"endpoint": f"{self._providers_url}/push", "keys": keys}
+        path = "/api/v1/me/push-subscriptions"
+        subscription = await self.ask("POST", path, browser, token=self.guest)
+        order = await self.order("Gin & Tonic")
+        await self.move(order, "accepted", "preparing", "ready")
+        recall = f"/api/v1/orders/{order['id']}/recall"
+        order = await self.ask("POST", recall, {"reason": "No ice."}, headers={"If-Match": '"4"'})
+        await self.move(order, "ready", "completed")
+        # A node that opens the sample later must have no reason to call this port.
+        await self.ask("DELETE", f"{path}/{subscription['id']}", token=self.guest)
+
+    async def _open_till(self) -> None:
+        vat = {"name": "Standard", "taxes": [{"name": "VAT", "rate_ppm": 190_000}]}
+        settings = {
+            "is_on": True,
+            "tax_classes": [vat],
+            "deposits": [{"name": "Glass", "price_minor": 100, "sections": ["Long"]}],
+            "seller": {"name": "Night Owl", "country": "DE"},
+        }
+        await self.ask("PUT", f"{BAR}/tab-settings", settings)
+        stripe = {"provider": "stripe", "api_url": self._providers_url, "secret": "rk_test_sample"}
+        await self.ask("PUT", f"{BAR}/payment-provider", stripe)
+        await self._post_once("till/opening", float_minor=10_000)
+        await self._post_once("till/movements", amount_minor=-500, reason="Ice")
+
+    async def _choices(self) -> None:
+        product_id = self.products["Gin & Tonic"]
+        more_gin = {"kind": "scale", "ingredient": "Gin", "percent": 200}
+        options = [
+            {"name": "Single", "default": True},
+            {"name": "Double", "price_minor": 300, "changes": [more_gin]},
+        ]
+        choices = {
+            "choices": [{"name": "Size", "min": 1, "max": 1, "options": options}],
+            "contents": [{"ingredient": "Gin", "abv_permille": 400}],
+        }
+        await self.ask("PUT", f"/api/v1/products/{product_id}/choices", choices)
+        await self._import(await self.ask("GET", f"{BAR}/menu-export"))
+        double = [{"group": "Size", "options": ["Double"]}]
+        lines = [{"product_id": product_id, "quantity": 2, "choices": double}]
+        order = await self._post_once("orders", lines=lines)
+        await self.move(order, "accepted", "preparing", "ready", "completed")
+
+    async def _tabs(self) -> None:
+        (drinks,) = (await self.ask("GET", f"{BAR}/tabs"))["items"]
+        party = await self._post_once("tabs", name="Party")
+        tab = f"tabs/{party['id']}"
+        await self.ask("PATCH", f"{BAR}/{tab}", {"name": "Birthday"})
+        await self._post_once(f"tabs/{drinks['id']}/moves", to_tab_id=party["id"])
+        await self._post_once(f"{tab}/charges", kind="extra", name="Cake", price_minor=1500)
+        await self._post_once(
+            f"{tab}/corrections", kind="discount", amount_minor=200, reason="Late"
+        )
+        party = await self.ask("GET", f"{BAR}/{tab}")
+        await self._post_once(f"{tab}/splits", by="even", parts=2, version=party["version"])
+        cash = {"method": "cash", "amount_minor": 700, "tip_minor": 100, "tendered_minor": 1000}
+        await self._post_once(f"{tab}/payments", payments_seen=0, **cash)
+        (paid,) = (await self.ask("GET", f"{BAR}/receipts"))["items"]
+        receipt = f"receipts/{paid['id']}"
+        await self.ask("PUT", f"{BAR}/{receipt}/certification", {"text": "Signature 1"})
+        await self._post_once(f"{receipt}/refunds", amount_minor=100, reason="Spilled")
+        link = await self._post_once(f"{tab}/payment-links", amount_minor=500)
+        await self.ask("POST", f"{BAR}/payment-links/{link['id']}/check", until={"status": "paid"})
+        await self._post_once("till/reports", number=1, counted_minor=10_200)
+
     async def _look_after_accounts(self) -> None:
         await self.ask("GET", "/api/v1/me", passed_s=2 * HOUR_S)
         gone = await self._sign_up("Dora", "customer")
@@ -258,25 +377,37 @@ LOOKS: Final = {
             "/queue", "/ingredients", "/products", "/stock", "/stock-movements", "/stocktakes",
             "/alerts", "/audit", "/staff", "/tables", "/guests", "/webhooks", "/reports/sales",
             "/reports/stock-use", "/reports/waste", "/reports/menu",
-            "/stock-forecast", "/shopping-list",
+            "/stock-forecast", "/shopping-list", "/club-members", "/price-rules", "/translations",
+            "/pickup", "/tab-settings", "/tab-terms", "/tabs", "/receipts", "/till",
+            "/till/reports", "/reports/choices", "/reports/sales-by-hour",
         )),
+        f"{BUSY_BAR}/orders?limit=200", f"{BUSY_BAR}/stock",
         "/api/v1/bars", "/api/v1/me", "/api/v1/notifications",
     ),
-    "ada": ("/api/v1/me", "/api/v1/me/orders", "/api/v1/notifications"),
+    "ada": (
+        "/api/v1/me", "/api/v1/me/orders", "/api/v1/notifications", "/api/v1/me/favourites",
+        f"{BAR}/my-tabs",
+    ),
 }  # fmt: skip
 """What people are shown afterwards, by who they are."""
+
+
+async def sign_in(client: httpx.AsyncClient, name: str) -> dict[str, str]:
+    """Returns the headers of a new session."""
+    who = {"email": f"{name}@night-owl.example", "password": PASSWORD}
+    token = (await client.post("/api/v1/session", json=who)).json()["token"]
+    return {"Authorization": f"Bearer {token}"}
 
 
 async def look(client: httpx.AsyncClient) -> dict[str, Any]:
     """Everything in LOOKS, and each thing that has a page of its own."""
     seen: dict[str, Any] = {}
     for name, paths in LOOKS.items():
-        who = {"email": f"{name}@night-owl.example", "password": PASSWORD}
-        token = (await client.post("/api/v1/session", json=who)).json()["token"]
+        headers = await sign_in(client, name)
         waiting = list(paths)
         while waiting:
             path = waiting.pop()
-            answer = await client.get(path, headers={"Authorization": f"Bearer {token}"})
+            answer = await client.get(path, headers=headers)
             is_json = "json" in answer.headers["Content-Type"]
             seen[f"{name} {path}"] = body = answer.json() if is_json else answer.text
             waiting += _pages(path, body)
@@ -290,3 +421,6 @@ def _pages(path: str, body: Any) -> Iterator[str]:
         yield from (f"/api/v1/{of}/{one['id']}" for one in body["items"])
     if of == "products":
         yield from (f"/api/v1/products/{one['id']}/recipes" for one in body["items"])
+        yield from (f"/api/v1/products/{one['id']}/choices" for one in body["items"])
+    if of in ("tabs", "receipts", "reports"):
+        yield from (f"{path}/{one['id']}" for one in body["items"])

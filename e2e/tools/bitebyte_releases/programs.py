@@ -3,25 +3,33 @@ from itself."""
 
 import json
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
 
 import yaml
 
+import bitebyte
 from bitebyte.api.http.errors import PROBLEMS
 from bitebyte.api.openapi import openapi_document
 from bitebyte.cli import app
 from bitebyte.telemetry.metrics import Metrics
-from bitebyte_releases.command_line import command_line_breaks, describe_command_line
+from bitebyte_kubectl.main import _parser  # pyright: ignore[reportPrivateUsage]
+from bitebyte_operator.metrics.catalogue import CATALOGUE
+from bitebyte_releases.command_line import (
+    command_line_breaks,
+    describe_command_line,
+    describe_parser,
+)
 from bitebyte_releases.http_api import http_api_breaks
 from bitebyte_releases.kubernetes import chart_breaks, crd_breaks
 from bitebyte_releases.schemas import Json
 
-REPOSITORY: Final = Path(__file__).parents[3]
-RELEASES: Final = REPOSITORY / "e2e" / "releases"
+REPOSITORY: Final = Path(bitebyte.__file__).parents[2]
+"""The checkout of the installed program, which may be older than this tool."""
+RELEASES: Final = Path(__file__).parents[2] / "releases"
 """A folder for each release, by its number."""
-CRD: Final = "charts/bitebyte-operator/files/barcluster-crd.yaml"
+CRDS: Final = "charts/bitebyte-operator/files/*-crd.yaml"
 CHARTS: Final = ("bitebyte", "bitebyte-operator")
 
 
@@ -39,22 +47,27 @@ class Programs:
     crd: Json
     problems: Json
     metrics: Json
+    other_crds: dict[str, Json] = field(default_factory=dict[str, Json])
+    """All but BarCluster, by kind. Release 1 had none."""
 
 
 def today() -> Programs:
     """Of the checked-out program."""
+    documents = (yaml.safe_load(path.read_text("utf-8")) for path in REPOSITORY.glob(CRDS))
+    crds = {crd["spec"]["names"]["kind"]: crd for crd in documents}
     return Programs(
         http_api=openapi_document(),
-        command_line=describe_command_line(app),
+        command_line=describe_command_line(app) | describe_parser(_parser()),
         charts={name: _read_chart(REPOSITORY / "charts" / name) for name in CHARTS},
-        crd=yaml.safe_load((REPOSITORY / CRD).read_text("utf-8")),
+        crd=crds.pop("BarCluster"),
+        other_crds=crds,
         problems={code: status for code, (status, _) in PROBLEMS.items()},
         metrics={
             metric.name: {
                 "type": str(metric.kind),
                 "labels": [label.name for label in metric.labels],
             }
-            for metric in Metrics().registry.metrics
+            for metric in (*Metrics().registry.metrics, *CATALOGUE)
         },
     )
 
@@ -68,11 +81,11 @@ def keep(programs: Programs, folder: Path) -> None:
 
 def kept(folder: Path) -> Programs:
     """What `keep` wrote."""
+    files = {
+        name: folder / f"{name.replace('_', '-')}.json" for name in Programs.__dataclass_fields__
+    }
     return Programs(
-        **{
-            name: json.loads((folder / f"{name.replace('_', '-')}.json").read_text("utf-8"))
-            for name in Programs.__dataclass_fields__
-        }
+        **{name: json.loads(path.read_bytes()) for name, path in files.items() if path.exists()}
     )
 
 
@@ -90,6 +103,11 @@ def _breaks(old: Programs, new: Programs) -> Iterator[str]:
         else:
             yield f"chart {name} is gone"
     yield from crd_breaks(old.crd, new.crd)
+    for kind, crd in old.other_crds.items():
+        if kind in new.other_crds:
+            yield from crd_breaks(crd, new.other_crds[kind])
+        else:
+            yield f"the CRD {kind} is gone"
     for code, status in old.problems.items():
         if new.problems.get(code) != status:
             yield f"problem {code} had status {status}, and has {new.problems.get(code, 'none')}"

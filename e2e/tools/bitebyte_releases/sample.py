@@ -2,41 +2,65 @@
 
 store.sql.xz      the database of a member, with the end of its log not yet in its tables
 snapshot.xz       the state, as this member sends it to one that joins
+backup.tar        a backup store: one backup, and the archived log that continues it
 sample.json       see `Sample`
 """
 
+import asyncio
 import json
 import lzma
 import re
+import tarfile
 import tempfile
 from pathlib import Path
-from typing import Any, Final, get_args
+from typing import Any, Final
 from unittest import mock
 
 import asyncpg
+import httpx
 import msgspec
+from structlog.testing import capture_logs
 
+from bitebyte import __version__
+from bitebyte.backup.creation import create_backup
+from bitebyte.backup.log_archive import LogArchive
+from bitebyte.backup.store import BackupStore
 from bitebyte.domain.cluster.roster import LEVEL_NEWEST
 from bitebyte.domain.commands import HANDLINGS
-from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.webhooks.webhook import WebhookEvent
 from bitebyte.main import OpenMember
 from bitebyte.node import applier
 from bitebyte.repository.applied_entries import kept_in
+from bitebyte.repository.backup_source import BackupSource
 from bitebyte.repository.embedded import EmbeddedPostgres
 from bitebyte.repository.log_rows import entries_in
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import SnapshotMeta
+from bitebyte.service.kernel.sealing_keys import SealingKey, SealingKeys, format_keys
 from bitebyte_e2e.webhook_receiver import receiving
-from bitebyte_releases.evening import Evening, look
+from bitebyte_releases.bursts import burst, open_busy_bar
+from bitebyte_releases.evening import PASSWORD, Evening, look
 from bitebyte_releases.exchanges import Caller, Exchange
 from bitebyte_releases.programs import REPOSITORY
-from bitebyte_releases.store import clock_at, dump, opened, restore, state_hashes
+from bitebyte_releases.providers import providers
+from bitebyte_releases.store import (
+    CALL_S_MAX,
+    CLUSTER_ID,
+    KEYS_FILE,
+    clock_at,
+    dump,
+    opened,
+    restore,
+    state_hashes,
+)
 
 BEGIN_MS: Final = 1_797_613_200_000
 """Friday, 2026-12-18, 18:00 in Berlin."""
 FLUSH_INTERVAL_S: Final = 20.0
 """So that the last orders are in the log and not yet in the tables when the database is written."""
+_KEY: Final = SealingKey(bytes(range(32)))
+_KEY_UNUSED: Final = format_keys(SealingKeys((_KEY,))).decode()
+_KEY_IN_USE: Final = format_keys(SealingKeys((_KEY,), _KEY)).decode()
 _COMMAND_TAG: Final = re.compile(rb"\xa1c[\xa0-\xbf]([a-z_]+)")
 """In msgpack: the key `c`, and a short text."""
 
@@ -73,6 +97,10 @@ class Sample(msgspec.Struct, frozen=True):
     """What `evening.look` was told afterwards."""
     level: int = 2
     """Up to which its members read commands. The first release did not write it down."""
+    sealing_keys: str = ""
+    """The key file that decrypts its secrets."""
+    burst_orders: dict[str, Any] = {}
+    """The responses to the concurrent orders, by idempotency key."""
 
 
 def known_kinds() -> Kinds:
@@ -81,7 +109,7 @@ def known_kinds() -> Kinds:
     source = "".join(path.read_text("utf-8") for path in domain.rglob("*.py"))
     emitted = re.findall(r"changes\.emit\(\s*\"([a-z._]+)\"", source)
     return Kinds(
-        entities=frozenset(arg.KIND for arg in get_args(Entity)),
+        entities=frozenset(TABLES),
         commands=frozenset(str(one.__struct_config__.tag) for one in HANDLINGS),
         events=frozenset({*emitted, *(one.value for one in WebhookEvent)}),
     )
@@ -125,17 +153,28 @@ async def stored_commands(connection: asyncpg.Connection) -> dict[int, str]:
 
 async def keep_sample(folder: Path) -> None:
     """Plays the evening with the checked-out program and writes the files."""
-    with tempfile.TemporaryDirectory() as scratch, receiving(unanswered=0) as receiver:
+    with (
+        tempfile.TemporaryDirectory() as scratch,
+        receiving(unanswered=0) as receiver,
+        providers() as providers_url,
+    ):
         server = await EmbeddedPostgres.start(Path(scratch) / "database")
         try:
             with clock_at(BEGIN_MS) as clock:
                 dsn = await restore(server, "evening", "")
                 with mock.patch.object(applier, "FLUSH_INTERVAL_S", FLUSH_INTERVAL_S):
-                    async with opened(dsn, Path(scratch), is_new=True) as (_, client):
+                    async with opened(
+                        dsn, Path(scratch), is_new=True, sealing_keys=_KEY_UNUSED
+                    ) as (member, client):
                         caller = Caller(client, clock.pass_time)
                         caller.know("receiver", receiver.url)
-                        await Evening(caller, receiver.url).play()
-                        text, end_ms = dump(dsn), clock.at_ms
+                        caller.know("providers", providers_url)
+                        await Evening(caller, receiver.url, providers_url).play()
+                        await _encrypt_secrets(Path(scratch))
+                        end_ms, backups = clock.at_ms, Path(scratch) / "backups"
+                        text, orders = await _back_up_under_load(
+                            member, client, dsn, backups, end_ms
+                        )
             dsn = await restore(server, "afterwards", text)
             known, stored = known_kinds(), await stored_kinds(dsn)
             missing = [
@@ -145,12 +184,14 @@ async def keep_sample(folder: Path) -> None:
             ]
             assert not missing, f"the evening lacks {sorted(missing)}"
             with clock_at(end_ms):
-                async with opened(dsn, Path(scratch)) as (member, client):
+                async with opened(dsn, Path(scratch), sealing_keys=_KEY_IN_USE) as (member, client):
                     hashes = await state_hashes(member)
                     snapshot = await _snapshot(member)
                     answers = await look(client)
         finally:
             await server.stop()
+        with tarfile.open(folder / "backup.tar", "w") as archive:
+            archive.add(backups, ".")
     sample = Sample(
         known=known,
         begin_ms=BEGIN_MS,
@@ -160,12 +201,41 @@ async def keep_sample(folder: Path) -> None:
         state_hashes=hashes,
         answers=answers,
         level=LEVEL_NEWEST,
+        sealing_keys=_KEY_IN_USE,
+        burst_orders=orders,
     )
     (folder / "store.sql.xz").write_bytes(lzma.compress(text.encode()))
     (folder / "snapshot.xz").write_bytes(lzma.compress(msgspec.msgpack.encode(snapshot)))
     plain = msgspec.to_builtins(sample, str_keys=True, order="deterministic")
     text = json.dumps(plain, indent=1, ensure_ascii=False)
     (folder / "sample.json").write_text(f"{text}\n", "utf-8")
+
+
+async def _encrypt_secrets(folder: Path) -> None:
+    """Switches encryption on, so that the log holds secrets in both forms."""
+    with capture_logs() as lines:
+        (folder / KEYS_FILE).write_text(_KEY_IN_USE)
+        async with asyncio.timeout(CALL_S_MAX):
+            while not any(line["event"] == "sealing.done" for line in lines):
+                await asyncio.sleep(0.05)
+
+
+async def _back_up_under_load(
+    member: OpenMember, client: httpx.AsyncClient, dsn: str, backups: Path, at_ms: int
+) -> tuple[str, dict[str, Any]]:
+    """Returns a database dump and the orders of two bursts. In the dump and in the backup, the
+    first burst is in the tables and the second only in the log."""
+    node, source = member.node, BackupSource(dsn)
+    store = await BackupStore.open(str(backups), PASSWORD, may_begin=True)
+    product_id = await open_busy_bar(member, client, at_ms)
+    orders = await burst(client, product_id, "flushed")
+    await node.progress.wait_flushed(node.applied_index, timeout_s=CALL_S_MAX)
+    await create_backup(source, store, now_ms=at_ms, program_version=__version__)
+    orders |= await burst(client, product_id, "logged")
+    text = dump(dsn)
+    await node.progress.wait_flushed(node.applied_index, timeout_s=CALL_S_MAX)
+    await LogArchive(source, store, CLUSTER_ID).copy()
+    return text, orders
 
 
 def read_sample(folder: Path) -> Sample:

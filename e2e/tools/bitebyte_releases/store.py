@@ -16,14 +16,17 @@ from bitebyte.config import Member, load_node_config
 from bitebyte.main import OpenMember, open_member
 from bitebyte.repository.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres_launch import find_launch
+from bitebyte.repository.types import Identity
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.outbound.pace import DispatchPace
 
 CLUSTER_ID: Final = 4242
 OWNER_ID: Final = 17
 """Of the only member."""
+IDENTITY: Final = Identity(CLUSTER_ID, OWNER_ID, "node-1")
 CALL_S_MAX: Final = 60.0
 PROMPT: Final = DispatchPace(look_every_s=0.05, record_every_s=0.1, retry_s_min=0.05)
+KEYS_FILE: Final = "sealing-keys"
 ADMIN_PREFIX: Final = "/admin/"
 
 
@@ -49,18 +52,26 @@ def clock_at(at_ms: int) -> Generator[HandClock]:
 
 @contextlib.asynccontextmanager
 async def opened(
-    dsn: str, folder: Path, *, is_new: bool = False
+    dsn: str,
+    folder: Path,
+    *,
+    is_new: bool = False,
+    sealing_keys: str = "",
+    identity: Identity = IDENTITY,
 ) -> AsyncGenerator[tuple[OpenMember, httpx.AsyncClient]]:
     """The member, leading, and a client of its API and its admin API."""
     dsn_file = folder / "dsn"
     dsn_file.write_text(dsn)
+    keys_file = folder / KEYS_FILE
+    keys_file.write_text(sealing_keys)
     config = load_node_config(
-        name="node-1",
-        cluster_id=CLUSTER_ID,
-        member=(Member.parse(f"node-1={OWNER_ID}@127.0.0.1:0"),),
+        name=identity.name,
+        cluster_id=identity.cluster_id,
+        member=(Member.parse(f"{identity.name}={identity.member_id}@127.0.0.1:0"),),
         bootstrap=is_new,
         database_dsn_file=dsn_file,
         peer_listen="127.0.0.1:0",
+        sealing_keys_file=keys_file if sealing_keys else None,
         insecure_cookie=True,
         webhooks_to_loopback=True,
     )
