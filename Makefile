@@ -223,7 +223,7 @@ audit: .venv/.native $(BIN)/osv-scanner ## Look for known vulnerabilities (ADVIS
 		$(call typed,ECOSYSTEMS,--ecosystems) $(call typed,AGE_DAYS,--age-days)
 
 .PHONY: cluster-up
-cluster-up: .venv/.installed ## Start a Kubernetes of three nodes on this machine (root; the first time builds it)
+cluster-up: .venv/.installed ## Start a Kubernetes of three nodes on this machine (root)
 	@$(BIN)/python -m bitebyte_cluster up
 
 .PHONY: cluster-down

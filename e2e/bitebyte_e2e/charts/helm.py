@@ -10,10 +10,10 @@ from typing import Any
 
 import yaml
 
+from bitebyte_cluster.programs import KUBERNETES_VERSION
+
 CHARTS = Path(__file__).resolve().parents[3] / "charts"
 
-KUBERNETES_VERSION = "1.35.4"
-"""Rendered for, since Helm's own default changes with every Helm."""
 
 _TIMEOUT_S = 60
 
@@ -45,6 +45,7 @@ class Helm:
     ) -> str:
         """What `helm template` prints for a chart of this repository. Raises HelmRefused."""
         command = ["template", release, str(CHARTS / chart), "--namespace", namespace]
+        # Helm's default version changes with every Helm release.
         command += ["--kube-version", KUBERNETES_VERSION, "--values", "-"]
         for version in api_versions:
             command += ["--api-versions", version]

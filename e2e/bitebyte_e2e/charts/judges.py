@@ -9,6 +9,7 @@ from typing import Any
 
 import yaml
 
+from bitebyte_cluster.programs import KUBERNETES_VERSION
 from bitebyte_e2e.charts.schemas import FILE_NAME_TEMPLATE
 
 Json = dict[str, Any]
@@ -46,7 +47,8 @@ def low_scores(
 ) -> list[Finding]:
     """What kube-score finds critical or worth a warning. Without waivers: also what the annotation
     `kube-score/ignore` of an object waives."""
-    command = [str(binary), "score", "--output-format", "json", "--kubernetes-version", "v1.35"]
+    version = f"v{KUBERNETES_VERSION.rpartition('.')[0]}"
+    command = [str(binary), "score", "--output-format", "json", "--kubernetes-version", version]
     if not with_waivers:
         command.append("--disable-ignore-checks-annotations")
     return sorted(_findings(json.loads(_run([*command, "-"], objects))))

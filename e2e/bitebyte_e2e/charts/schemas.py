@@ -1,12 +1,11 @@
 """JSON schemas of Kubernetes' own kinds and of ours, strict, for kubeconform.
 
 The published collections of such schemas are on the network. Here they come from the OpenAPI
-document in the Go module of Kubernetes (which the e2e cluster is built from, too) and from the
-definition of BarCluster in the chart, so that they are those of the version that is tested.
+document that the API server serves and from the CRDs in the chart, so they match the versions
+under test.
 """
 
 import json
-import subprocess
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any
@@ -14,7 +13,6 @@ from typing import Any
 Json = dict[str, Any]
 
 _PREFIX = "#/definitions/"
-_DOWNLOAD_TIMEOUT_S = 600
 
 _ALSO_NUMBERS = {
     "io.k8s.apimachinery.pkg.util.intstr.IntOrString",
@@ -24,19 +22,6 @@ _ALSO_NUMBERS = {
 
 FILE_NAME_TEMPLATE = "{{.Group}}-{{.ResourceAPIVersion}}-{{.ResourceKind}}.json"
 """How kubeconform finds the schema of an object in the folder."""
-
-
-def openapi_of_kubernetes(version: str) -> Json:
-    """The OpenAPI 2 document of that version (`v1.35.4`), from its Go module."""
-    told = subprocess.run(
-        ["go", "mod", "download", "-json", f"k8s.io/kubernetes@{version}"],
-        check=True,
-        capture_output=True,
-        text=True,
-        timeout=_DOWNLOAD_TIMEOUT_S,
-    )
-    folder = Path(json.loads(told.stdout)["Dir"])
-    return json.loads((folder / "api" / "openapi-spec" / "swagger.json").read_text())
 
 
 def write_schemas(folder: Path, openapi: Json, definitions: Iterable[Json]) -> None:

@@ -7,9 +7,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.paths import default_paths
-from bitebyte_cluster.recipes import LEVELS
+from bitebyte_cluster.programs import LEVELS, find_programs
 from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.waiting import wait_until
 
@@ -40,8 +39,8 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 
 @pytest.fixture(scope="session")
 def programs() -> dict[str, Path]:
-    """The API server's and Helm, built where they are not yet."""
-    return build_all(default_paths(), (*LEVELS["apiserver"], *LEVELS["helm"]))
+    """etcd, the API server, kubectl and Helm."""
+    return find_programs(default_paths(), (*LEVELS["apiserver"], *LEVELS["helm"]))
 
 
 @pytest.fixture(scope="session")

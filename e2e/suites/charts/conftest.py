@@ -4,17 +4,17 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.paths import default_paths
-from bitebyte_cluster.recipes import KUBERNETES_VERSION, LEVELS
+from bitebyte_cluster.programs import LEVELS, find_programs
+from bitebyte_e2e.api_server import running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, parsed
-from bitebyte_e2e.charts.schemas import openapi_of_kubernetes, write_schemas
+from bitebyte_e2e.charts.schemas import write_schemas
 
 
 @pytest.fixture(scope="session")
 def tools() -> dict[str, Path]:
-    """Helm, kubeconform and kube-score, built from their Go modules where they are not yet."""
-    return build_all(default_paths(), LEVELS["charts"])
+    """Helm 3 and 4, kubeconform, kube-score and the API server."""
+    return find_programs(default_paths(), LEVELS["charts"])
 
 
 @pytest.fixture(scope="session", params=["helm", "helm3"])
@@ -30,11 +30,13 @@ def helm4(tools: dict[str, Path]) -> Helm:
 
 
 @pytest.fixture(scope="session")
-def schemas(tmp_path_factory: pytest.TempPathFactory) -> Path:
+def schemas(tmp_path_factory: pytest.TempPathFactory, tools: dict[str, Path]) -> Path:
     """A folder with the strict schemas of every kind of Kubernetes and of BarCluster."""
     folder = tmp_path_factory.mktemp("schemas")
     files = sorted((CHARTS / "bitebyte-operator" / "files").glob("*.yaml"))
     ours = [item for file in files for item in parsed(file.read_text())]
     definitions = [item for item in ours if item["kind"] == "CustomResourceDefinition"]
-    write_schemas(folder, openapi_of_kubernetes(KUBERNETES_VERSION), definitions)
+    with running_api_server(tmp_path_factory.mktemp("openapi"), tools) as server:
+        openapi = server.call("GET", "/openapi/v2")
+    write_schemas(folder, openapi, definitions)
     return folder

@@ -9,9 +9,8 @@ from typing import Any
 import pytest
 import yaml
 
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.paths import default_paths
-from bitebyte_cluster.recipes import LEVELS
+from bitebyte_cluster.programs import LEVELS, find_programs
 from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only
 from bitebyte_e2e.charts.operands import operands
@@ -30,7 +29,7 @@ Json = dict[str, Any]
 
 @pytest.fixture(scope="module")
 def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApiServer]:
-    programs = build_all(default_paths(), LEVELS["apiserver"])
+    programs = find_programs(default_paths(), LEVELS["apiserver"])
     with running_api_server(tmp_path_factory.mktemp("apiserver"), programs) as running:
         for name in ("bar", "other"):
             running.call("POST", "/api/v1/namespaces", {"metadata": {"name": name}})

@@ -1,4 +1,4 @@
-"""A bar behind Traefik with its defaults. Part of `make e2e-full`: Traefik is built from source."""
+"""A bar behind Traefik with its defaults."""
 
 import asyncio
 from collections.abc import Iterator
@@ -7,16 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.paths import default_paths
-from bitebyte_cluster.recipes import TRAEFIK
+from bitebyte_cluster.programs import find_programs
 from bitebyte_e2e.bar import Bar, open_bar, register_customers
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.proxied_orders import order_in_rounds
 from bitebyte_e2e.reverse_proxy import traefik
-
-BUILD_TIMEOUT_S = 3600
 
 
 @dataclass(frozen=True)
@@ -31,7 +28,7 @@ class Scene:
 
 @pytest.fixture(scope="module")
 def scene(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Scene]:
-    binary: Path = build_all(default_paths(), [TRAEFIK])[TRAEFIK.name]
+    binary: Path = find_programs(default_paths(), ["traefik"])["traefik"]
     folder = tmp_path_factory.mktemp("traefik")
     with traefik(folder, binary, cluster.urls.values()) as url, Client(url) as client:
         bar = open_bar(client, slug="traefik")
@@ -39,7 +36,6 @@ def scene(cluster: Cluster, tmp_path_factory: pytest.TempPathFactory) -> Iterato
         yield Scene(url, bar, guest_token)
 
 
-@pytest.mark.timeout(BUILD_TIMEOUT_S)
 def test_no_order_meets_a_connection_that_a_node_has_closed(scene: Scene) -> None:
     seen = asyncio.run(order_in_rounds(scene.url, scene.bar, scene.guest_token))
     assert set(seen) == {201}, seen

@@ -10,11 +10,10 @@ from pathlib import Path
 import pytest
 
 from bitebyte_cluster import cgroups, images, kind, lifecycle
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE, in_url
 from bitebyte_cluster.paths import Paths, default_paths
-from bitebyte_cluster.recipes import LEVELS
+from bitebyte_cluster.programs import LEVELS, find_programs
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.api import Api
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, POSTGRES_IMAGE, BarCluster
@@ -49,7 +48,7 @@ def kubernetes(request: pytest.FixtureRequest) -> Iterator[Kubernetes]:
     with step("a cluster of three machines comes up"):
         level = "ingress" if needs_ingress else "cluster"
         lifecycle.up(paths, level=level, node_count=NODES)
-        helm = build_all(paths, LEVELS["helm"])["helm"]
+        helm = find_programs(paths, LEVELS["helm"])["helm"]
     cluster = Kubernetes(paths, machines, Api(paths.kubeconfig), helm)
     with cgroups.as_much_cpu_as_machines():
         yield cluster
@@ -61,7 +60,7 @@ def kubernetes(request: pytest.FixtureRequest) -> Iterator[Kubernetes]:
 def _by_kind(paths: Paths, *, keep: bool) -> Iterator[Kubernetes]:
     with step("kind brings up a cluster of three workers"):
         kind.up(paths, workers=NODES)
-        helm = build_all(paths, LEVELS["helm"])["helm"]
+        helm = find_programs(paths, LEVELS["helm"])["helm"]
     cluster = Kubernetes(paths, kind.KindMachines(paths), Api(paths.kubeconfig), helm)
     yield cluster
     cluster.api.close()

@@ -11,11 +11,10 @@ from pathlib import Path
 import pytest
 
 from bitebyte_cluster import images, lifecycle
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_cluster.paths import Paths, default_paths
-from bitebyte_cluster.recipes import LEVELS
+from bitebyte_cluster.programs import find_programs
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.walkthrough import REPOSITORY
 
@@ -56,7 +55,7 @@ def fresh_cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FreshClu
         if machines.names:
             lifecycle.down(paths)
         lifecycle.up(paths, level="ingress", node_count=NODES)
-        tools = build_all(paths, LEVELS["charts"])
+        tools = find_programs(paths, ["helm", "helm3"])
     with step("the images are loaded into every machine"):
         for image in IMAGES:
             images.load_image(machines, f"localhost/bitebyte-{image}:{version}")

@@ -6,7 +6,9 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_cluster import build
+from bitebyte_cluster import programs
+from bitebyte_cluster.__main__ import main
+from bitebyte_cluster.commands import ClusterError
 from bitebyte_cluster.network import (
     CONTROL_PLANE,
     IPV4,
@@ -15,7 +17,13 @@ from bitebyte_cluster.network import (
     hardware_address_of,
     node_names,
 )
-from bitebyte_cluster.recipes import CLUSTER_LEVELS, KUBERNETES_VERSION, LEVELS, Recipe
+from bitebyte_cluster.paths import Paths, default_paths
+from bitebyte_cluster.programs import (
+    CLUSTER_LEVELS,
+    LEVELS,
+    cache_path,
+    find_programs,
+)
 from bitebyte_cluster.services import control_plane_services, node_files, node_services
 
 MACHINES = ["host", CONTROL_PLANE, *node_names(NODES_MAX)]
@@ -28,17 +36,61 @@ def test_no_two_machines_share_an_address(network) -> None:
     assert len({hardware_address_of(machine) for machine in MACHINES}) == len(MACHINES)
 
 
-def test_every_recipe_has_a_pinned_module() -> None:
-    for recipe in {recipe for recipes in LEVELS.values() for recipe in recipes}:
-        pinned = (build.TOOLS / recipe.module / "go.mod").read_text()
-        assert (build.TOOLS / recipe.module / "go.sum").exists()
-        if not recipe.package.startswith("."):
-            assert f"\t{recipe.package}" in pinned or f"tool {recipe.package}" in pinned
+@pytest.fixture
+def paths(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Paths:
+    """An empty cache, on a machine without any program."""
+    monkeypatch.setenv("BITEBYTE_CLUSTER_CACHE", str(tmp_path / "cache"))
+    monkeypatch.setenv("PATH", str(tmp_path / "system"))
+    monkeypatch.delenv("BITEBYTE_CLUSTER_BIN", raising=False)
+    return default_paths()
 
 
-def test_the_version_that_is_told_is_the_one_that_is_built() -> None:
-    pinned = (build.TOOLS / "k8s" / "go.mod").read_text()
-    assert f"k8s.io/kubernetes {KUBERNETES_VERSION}" in pinned
+def test_every_program_is_pinned() -> None:
+    module = (programs.GO_MODULE / "go.mod").read_text()
+    assert (programs.GO_MODULE / "go.sum").exists()
+    for name in {name for names in LEVELS.values() for name in names}:
+        if package := programs.GO_PACKAGES.get(name):
+            assert package == f"./{name}" or f"\t{package}\n" in module
+        else:
+            for package in programs.CONDA_PACKAGES[name]:
+                assert re.fullmatch(r"[\w-]+=\d+\.\d+\.\d+", package)
+
+
+def test_a_supplied_program_wins_over_the_cache_and_the_cache_over_path(
+    paths: Paths, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("BITEBYTE_CLUSTER_BIN", str(tmp_path))
+    for file in (tmp_path / "system" / "helm", cache_path(paths, "helm"), tmp_path / "helm"):
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.touch(mode=0o755)
+        assert find_programs(paths, ["helm"]) == {"helm": file}
+        assert main(["install", "helm"]) == main(["build", "helm"]) == 0
+
+
+def test_missing_programs_are_named_with_the_command_that_installs_them(paths: Paths) -> None:
+    with pytest.raises(ClusterError, match=r"etcd, nodeagent\..*-m bitebyte_cluster install"):
+        find_programs(paths, ["etcd", "nodeagent"])
+
+
+@pytest.mark.usefixtures("paths")
+@pytest.mark.parametrize(
+    ("level", "given", "error"),
+    [
+        ("helm", "", "micromamba is not on PATH"),
+        ("helm", "no-such", "BITEBYTE_CLUSTER_BIN: no-such is not a directory"),
+        ("hlem", "", "unknown level hlem: choose from apiserver"),
+    ],
+)
+def test_install_explains_why_it_fails(
+    level: str,
+    given: str,
+    error: str,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setenv("BITEBYTE_CLUSTER_BIN", given)
+    assert main(["install", level]) == 1
+    assert error in capsys.readouterr().err
 
 
 def test_each_level_holds_the_one_below() -> None:
@@ -46,17 +98,19 @@ def test_each_level_holds_the_one_below() -> None:
     assert all(lower < higher for lower, higher in pairwise(levels))
 
 
-def test_a_changed_source_is_built_again(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    module = tmp_path / "own"
-    module.mkdir()
-    for name, text in (("go.mod", "module own\n"), ("go.sum", ""), ("main.go", "package main\n")):
-        (module / name).write_text(text)
-    monkeypatch.setattr(build, "TOOLS", tmp_path)
-    recipe = Recipe("own", "own", ".")
-    before = build.source_hash(recipe)
-    assert build.source_hash(recipe) == before
-    (module / "main.go").write_text("package main // changed\n")
-    assert build.source_hash(recipe) != before
+def test_a_changed_source_is_built_again(
+    paths: Paths, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "own").mkdir()
+    sources = [tmp_path / name for name in ("go.mod", "go.sum", "own/main.go")]
+    for source in sources:
+        source.touch()
+    monkeypatch.setattr(programs, "GO_MODULE", tmp_path)
+    for source in sources:
+        before = cache_path(paths, "own")
+        assert cache_path(paths, "own") == before
+        source.write_text("// changed\n")
+        assert cache_path(paths, "own") != before
 
 
 def test_a_service_finds_the_files_that_it_is_told_of() -> None:

@@ -4,11 +4,11 @@ import argparse
 import sys
 
 from bitebyte_cluster import debian, images, lifecycle
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.commands import ClusterError
+from bitebyte_cluster.install import install_programs
 from bitebyte_cluster.machines import Machines
-from bitebyte_cluster.paths import default_paths
-from bitebyte_cluster.recipes import CLUSTER_LEVELS, LEVELS
+from bitebyte_cluster.paths import Paths, default_paths
+from bitebyte_cluster.programs import CLUSTER_LEVELS, LEVELS
 
 _NODE_ACTIONS = """
   exec COMMAND...     run inside it          kill | start        power cut | boot
@@ -36,8 +36,12 @@ def _parser() -> argparse.ArgumentParser:
     up.add_argument("--nodes", type=int, default=3)
     commands.add_parser("down", help="stop it and remove every trace; the cache stays")
     commands.add_parser("status", help="machines and their state")
-    build = commands.add_parser("build", help="only build what a level needs")
-    build.add_argument("level", choices=LEVELS, nargs="+")
+    install = commands.add_parser(
+        "install", aliases=["build"], help="install the pinned programs that the tests need"
+    )
+    install.add_argument(
+        "level", nargs="*", help=f"only the programs for these levels: {', '.join(LEVELS)}"
+    )
     base = commands.add_parser("base-image", help=f"make {images.BASE_IMAGE}")
     base.add_argument("--again", action="store_true", help="even if it is there")
     load = commands.add_parser("load-image", help="copy an image of buildah's into the nodes")
@@ -59,15 +63,15 @@ def _run(options: argparse.Namespace) -> None:
     paths = default_paths()
     match options.command:
         case "up":
+            debian.require_root()
+            install_programs(paths, LEVELS[options.level])
             lifecycle.up(paths, level=options.level, node_count=options.nodes)
         case "down":
             lifecycle.down(paths)
         case "status":
             print(lifecycle.status(paths))
-        case "build":
-            for level in options.level:
-                for name, path in build_all(paths, LEVELS[level]).items():
-                    print(f"{name} {path}")
+        case "install" | "build":
+            _install(paths, options.level)
         case "base-image":
             debian.require_root()
             debian.install_for_base_image()
@@ -76,6 +80,17 @@ def _run(options: argparse.Namespace) -> None:
             images.load_image(Machines(paths), options.image, options.node or None)
         case _:
             _act_on(Machines(paths), options.name, options.action, options.rest)
+
+
+def _install(paths: Paths, levels: list[str]) -> None:
+    for level in levels:
+        if level not in LEVELS:
+            raise ClusterError(f"unknown level {level}: choose from {', '.join(LEVELS)}")
+    names = [name for level in levels or LEVELS for name in LEVELS[level]]
+    for name, path in install_programs(paths, names).items():
+        print(f"{name} {path}")
+    if not levels:
+        debian.install_for_tests()
 
 
 def _act_on(machines: Machines, name: str, action: str, rest: list[str]) -> None:

@@ -38,6 +38,12 @@ def install_for_base_image() -> None:
     _install(_missing(_NEEDED_BY_BASE_IMAGE))
 
 
+def install_for_tests() -> None:
+    """The above, and the Prometheus that scrapes the operator in the API server tests."""
+    install_for_machines()
+    _install(_missing(_NEEDED_BY_BASE_IMAGE | {"prometheus": "prometheus"}))
+
+
 def _missing(needed: dict[str, str]) -> list[str]:
     path = f"{os.environ.get('PATH', '')}:/usr/sbin:/sbin"
     return [name for name, command in needed.items() if shutil.which(command, path=path) is None]
@@ -47,6 +53,8 @@ def _install(packages: Iterable[str]) -> None:
     names = list(packages)
     if not names:
         return
+    if os.geteuid() != 0:
+        raise ClusterError(f"Packages are missing. As root, run: apt-get install {' '.join(names)}")
     quiet = {"DEBIAN_FRONTEND": "noninteractive"}
     run("apt-get", "update", "-qq", env=quiet)
     run("apt-get", "install", "-y", "-qq", "--no-install-recommends", *names, env=quiet)

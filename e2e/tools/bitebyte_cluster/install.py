@@ -1,59 +1,79 @@
-"""Building binaries into the cache: each once, until its sources change."""
+"""Fills the cache with pinned programs: conda-forge's builds, and a few small Go programs."""
 
-import hashlib
-import os
+import fcntl
 import shutil
-import time
-from collections.abc import Iterable
+import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 from bitebyte_cluster.commands import ClusterError, run
-from bitebyte_cluster.paths import PACKAGE, Paths
-from bitebyte_cluster.recipes import Recipe
+from bitebyte_cluster.paths import Paths
+from bitebyte_cluster.programs import (
+    CONDA_PACKAGES,
+    GO_MODULE,
+    GO_PACKAGES,
+    cache_path,
+    find_programs,
+    given_or_cached,
+)
 
-TOOLS = PACKAGE / "tools"
-_BUILD_TIMEOUT_S = 3600.0
-_HASH_CHARS = 16
+_TIMEOUT_S = 1800.0
 
 
-def build_all(paths: Paths, recipes: Iterable[Recipe]) -> dict[str, Path]:
-    """Every binary by name, built where the cache lacks it; says what it builds."""
-    return {recipe.name: _build(paths, recipe) for recipe in recipes}
+def install_programs(paths: Paths, names: Sequence[str]) -> dict[str, Path]:
+    """Installs the programs that are neither supplied nor cached, and returns all their paths.
 
-
-def _build(paths: Paths, recipe: Recipe) -> Path:
-    target = paths.store / f"{recipe.name}-{source_hash(recipe)}"
-    if target.exists():
-        return target
-    if shutil.which("go") is None:
-        raise ClusterError("Go is not installed (Debian: golang-go); it is needed to build")
+    A program appears in the cache only once it is complete, so an interrupted run can be repeated.
+    """
     paths.store.mkdir(parents=True, exist_ok=True)
-    began_s = time.monotonic()
-    unfinished = target.with_suffix(f".{os.getpid()}.part")
+    with (paths.cache / "install.lock").open("w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        for name in names:
+            _install(paths, name)
+    return find_programs(paths, names)
+
+
+def _install(paths: Paths, name: str) -> None:
+    if given_or_cached(paths, name):
+        return
+    if name in GO_PACKAGES:
+        _build(paths, name)
+    elif shutil.which("micromamba"):
+        _download(paths, name)
+    elif not shutil.which(name):
+        raise ClusterError(
+            f"Cannot install {name}: micromamba is not on PATH. Install micromamba, or get"
+            f" {' '.join(CONDA_PACKAGES[name])} from conda-forge another way and set"
+            f" BITEBYTE_CLUSTER_BIN to the directory that contains {name}."
+        )
+
+
+def _download(paths: Paths, name: str) -> None:
+    packages, directory = CONDA_PACKAGES[name], cache_path(paths, name).parent
+    print(f"Installing {' '.join(packages)} ...", file=sys.stderr)
+    shutil.rmtree(directory, ignore_errors=True)
     run(
-        *("go", "build", "-trimpath", "-buildvcs=false"),
-        *("-ldflags", f"-s -w {recipe.link_flags}".strip()),
-        *("-o", unfinished, recipe.package),
-        env={"CGO_ENABLED": "0"},
-        cwd=TOOLS / recipe.module,
-        timeout_s=_BUILD_TIMEOUT_S,
+        *("micromamba", "create", "--quiet", "--yes", "--prefix", (directory / "env").absolute()),
+        *("--override-channels", "--channel", "conda-forge", *packages),
+        timeout_s=_TIMEOUT_S,
+    )
+    for program, its_packages in CONDA_PACKAGES.items():
+        if its_packages == packages:
+            packaged_name = "helm" if program == "helm3" else program
+            (directory / program).symlink_to(f"env/bin/{packaged_name}")
+
+
+def _build(paths: Paths, name: str) -> None:
+    _install(paths, "go")
+    print(f"Building {name} ...", file=sys.stderr)
+    target = cache_path(paths, name).absolute()
+    unfinished = target.with_suffix(".part")
+    run(
+        *(find_programs(paths, ["go"])["go"], "build", "-trimpath", "-buildvcs=false"),
+        # These programs do little work, so compile time matters more than inlining.
+        *("-gcflags=all=-l -dwarf=false", "-ldflags=-s -w", "-o", unfinished, GO_PACKAGES[name]),
+        env={"CGO_ENABLED": "0", "GOROOT": "", "GOGC": "400"},
+        cwd=GO_MODULE,
+        timeout_s=_TIMEOUT_S,
     )
     unfinished.rename(target)
-    print(f"built {recipe.name} in {time.monotonic() - began_s:.1f} s", flush=True)
-    for other in paths.store.glob(f"{recipe.name}-{'?' * _HASH_CHARS}"):
-        if other != target:  # of older sources
-            other.unlink()
-    return target
-
-
-def source_hash(recipe: Recipe) -> str:
-    """Changes with the recipe, the pinned versions, our own sources and the compiler."""
-    folder = TOOLS / recipe.module
-    sources = [folder / "go.mod", folder / "go.sum"]
-    if recipe.package.startswith("."):
-        sources += sorted((folder / recipe.package).glob("*.go"))
-    digest = hashlib.sha256(repr(recipe).encode())
-    digest.update(run("go", "version").encode() if shutil.which("go") else b"")
-    for source in sources:
-        digest.update(source.read_bytes())
-    return digest.hexdigest()[:_HASH_CHARS]

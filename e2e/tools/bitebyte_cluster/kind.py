@@ -8,12 +8,11 @@ import json
 import shutil
 from pathlib import Path
 
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.commands import ClusterError, run, succeeds
 from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_cluster.paths import Paths
-from bitebyte_cluster.recipes import LEVELS
+from bitebyte_cluster.programs import find_programs
 
 CLUSTER = "bitebyte"
 _KUBECTL = ("kubectl", "--kubeconfig=/etc/kubernetes/admin.conf")
@@ -84,7 +83,7 @@ def up(paths: Paths, *, workers: int) -> None:
         create = ("create", "cluster", "--name", CLUSTER, "--config", "-", "--wait", "180s")
         run("kind", *create, stdin=configuration(audit_folder, workers=workers), timeout_s=900)
     run("kind", "export", "kubeconfig", "--name", CLUSTER, "--kubeconfig", paths.kubeconfig)
-    kubectl = shutil.which("kubectl") or build_all(paths, LEVELS["apiserver"])["kubectl"]
+    kubectl = find_programs(paths, ["kubectl"])["kubectl"]
     (paths.bin / "kubectl").unlink(missing_ok=True)
     (paths.bin / "kubectl").symlink_to(kubectl)
 

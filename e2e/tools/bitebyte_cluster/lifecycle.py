@@ -9,12 +9,11 @@ from pathlib import Path
 from string import Template
 
 from bitebyte_cluster import certificates, cgroups, debian, images, switch
-from bitebyte_cluster.build import build_all
 from bitebyte_cluster.commands import ClusterError, run, succeeds, wait_for
 from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE, NODES_MAX, node_names
 from bitebyte_cluster.paths import PACKAGE, Paths
-from bitebyte_cluster.recipes import CLUSTER_LEVELS, LEVELS
+from bitebyte_cluster.programs import CLUSTER_LEVELS, LEVELS, find_programs
 from bitebyte_cluster.services import BIN, INFRA_IMAGE
 
 _HOST_SETTINGS = (
@@ -29,7 +28,7 @@ _HOST_SETTINGS = (
 
 
 def up(paths: Paths, *, level: str, node_count: int) -> None:
-    """Starts a cluster, or whatever is missing of the one that runs; builds what it lacks."""
+    """Starts a cluster, or whatever is missing of the one that runs."""
     if level not in CLUSTER_LEVELS:
         raise ClusterError(f"{level} is no level of a cluster: {', '.join(CLUSTER_LEVELS)}")
     if not 1 <= node_count <= NODES_MAX:
@@ -37,7 +36,7 @@ def up(paths: Paths, *, level: str, node_count: int) -> None:
     debian.require_root()
     cgroups.hierarchies()
     debian.install_for_machines()
-    binaries = build_all(paths, LEVELS[level])
+    binaries = find_programs(paths, LEVELS[level])
     nodes = [] if level == "apiserver" else node_names(node_count)
     told = _stopwatch()
     _prepare_state(paths, binaries, nodes)
@@ -72,7 +71,7 @@ def _prepare_state(paths: Paths, binaries: dict[str, Path], nodes: list[str]) ->
     if nodes:
         binaries = {**binaries, "infra.tar": images.infra_image(paths)}
     for name, source in binaries.items():
-        _place(source, paths.bin / name)
+        _place(source.resolve(), paths.bin / name)
     saved = paths.state / "sysctl.conf"
     if not saved.exists():
         saved.write_text(run("sysctl", "-e", *_HOST_SETTINGS))

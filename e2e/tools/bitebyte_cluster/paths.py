@@ -1,4 +1,4 @@
-"""Where the cluster keeps what it builds and what runs, and at which addresses."""
+"""Where the cluster keeps its programs and what runs, and at which addresses."""
 
 import os
 from dataclasses import dataclass
@@ -15,14 +15,14 @@ class Paths:
     time, so these are not made for many."""
 
     cache: Path
-    """Built binaries and images; may be thrown away at any time, and costs minutes to fill."""
+    """Binaries and images; may be thrown away at any time, and costs minutes to fill."""
     state: Path
     """Of the running cluster: its machines' disks, keys and logs. `down` removes it."""
     network: Network
 
     @property
     def store(self) -> Path:
-        """Built files, each named by what it was built from."""
+        """Installed files, in directories named for their version."""
         return self.cache / "store"
 
     @property

@@ -1,68 +1,88 @@
-"""What each level of the cluster is built from. Versions are those of the go.mod of each tool: one
-module a tool, since each wants its own versions of the same libraries."""
+"""The programs that the cluster and the chart tests run: pinned versions, and where to look."""
 
-from dataclasses import dataclass
+import hashlib
+import os
+import shutil
+from collections.abc import Iterable
+from pathlib import Path
 
-KUBERNETES_VERSION = "v1.35.4"
+from bitebyte_cluster.commands import ClusterError
+from bitebyte_cluster.paths import PACKAGE, Paths
 
+KUBERNETES_VERSION = "1.34.3"
+GO_MODULE = PACKAGE / "tools"
 
-@dataclass(frozen=True)
-class Recipe:
-    """One binary."""
-
-    name: str
-    module: str
-    """Folder below `tools/`, with a go.mod and a go.sum."""
-    package: str
-    link_flags: str = ""
-
-
-def _version_flags() -> str:
-    _, minor, _ = KUBERNETES_VERSION.split(".")
-    values = {
-        "k8s.io/component-base/version.gitVersion": KUBERNETES_VERSION,
-        "k8s.io/component-base/version.gitMajor": "1",
-        "k8s.io/component-base/version.gitMinor": minor,
-        "k8s.io/client-go/pkg/version.gitVersion": KUBERNETES_VERSION,
-    }
-    return " ".join(f"-X {name}={value}" for name, value in values.items())
-
-
-def _kubernetes(name: str) -> Recipe:
-    return Recipe(name, "k8s", f"k8s.io/kubernetes/cmd/{name}", _version_flags())
-
-
-_API_SERVER = (
-    Recipe("etcd", "etcd", "go.etcd.io/etcd/server/v3"),
-    _kubernetes("kube-apiserver"),
-    _kubernetes("kubectl"),
+_KUBERNETES = tuple(
+    f"kubernetes-{part}={KUBERNETES_VERSION}" for part in ("server", "node", "client")
 )
-_CLUSTER = (
-    *_API_SERVER,
-    _kubernetes("kube-controller-manager"),
-    _kubernetes("kube-scheduler"),
-    _kubernetes("kubelet"),
-    _kubernetes("kube-proxy"),
-    Recipe("nodeagent", "k8s", "./nodeagent"),
-    Recipe("dns", "dns", "."),
-)
-TRAEFIK = Recipe("traefik", "traefik", "github.com/traefik/traefik/v3/cmd/traefik")
-_HELM = Recipe("helm", "helm", "helm.sh/helm/v4/cmd/helm")
+CONDA_PACKAGES: dict[str, tuple[str, ...]] = {
+    "kube-apiserver": _KUBERNETES,
+    "kube-controller-manager": _KUBERNETES,
+    "kube-scheduler": _KUBERNETES,
+    "kube-proxy": _KUBERNETES,
+    "kubelet": _KUBERNETES,
+    "kubectl": _KUBERNETES,
+    "etcd": ("etcd=3.4.16",),
+    "coredns": ("coredns=1.8.4",),
+    "traefik": ("traefik=3.7.1",),
+    "helm": ("kubernetes-helm=4.2.0",),
+    "helm3": ("kubernetes-helm=3.19.0",),
+    "go": ("go-nocgo=1.26.3",),
+}
+"""By program. Each set gets its own environment, so that two Helm versions can coexist."""
 
-LEVELS: dict[str, tuple[Recipe, ...]] = {
+GO_PACKAGES = {
+    "nodeagent": "./nodeagent",
+    "kubeconform": "github.com/yannh/kubeconform/cmd/kubeconform",
+    "kube-score": "github.com/zegl/kube-score/cmd/kube-score",
+}
+"""The programs that are built from source. `tools/go.mod` pins their versions."""
+
+_API_SERVER = ("etcd", "kube-apiserver", "kubectl")
+_NODES = ("kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy")
+_CLUSTER = (*_API_SERVER, *_NODES, "nodeagent", "coredns")
+
+LEVELS: dict[str, tuple[str, ...]] = {
     "apiserver": _API_SERVER,
     "cluster": _CLUSTER,
-    "ingress": (*_CLUSTER, TRAEFIK),
-    "helm": (_HELM,),
-    "charts": (
-        _HELM,
-        Recipe("helm3", "helm3", "helm.sh/helm/v3/cmd/helm"),
-        Recipe("kubeconform", "kubeconform", "github.com/yannh/kubeconform/cmd/kubeconform"),
-        Recipe("kube-score", "kubescore", "github.com/zegl/kube-score/cmd/kube-score"),
-    ),
+    "ingress": (*_CLUSTER, "traefik"),
+    "helm": ("helm",),
+    "charts": (*_API_SERVER, "helm", "helm3", "kubeconform", "kube-score"),
 }
 """`apiserver`: the API without nodes. `cluster`: nodes, volumes, DNS, network policies. `ingress`:
 Traefik too. `helm` and `charts` are programs beside a cluster."""
 
 CLUSTER_LEVELS = ("apiserver", "cluster", "ingress")
-"""Those that `up` can start, from little to all."""
+"""The levels that `up` can start, smallest first."""
+
+
+def find_programs(paths: Paths, names: Iterable[str]) -> dict[str, Path]:
+    """Each program's path: from $BITEBYTE_CLUSTER_BIN, else from the cache, else from $PATH.
+
+    Raises ClusterError, which names every missing program and says how to get it.
+    """
+    found = {name: given_or_cached(paths, name) or shutil.which(name) for name in names}
+    if missing := [name for name, path in found.items() if path is None]:
+        raise ClusterError(
+            f"Not found: {', '.join(missing)}. Run `.venv/bin/python -m bitebyte_cluster install`,"
+            " or set BITEBYTE_CLUSTER_BIN to a directory with your own binaries."
+        )
+    return {name: Path(path).absolute() for name, path in found.items() if path is not None}
+
+
+def given_or_cached(paths: Paths, name: str) -> str | None:
+    """The program, if the user supplied it or the pinned version is installed."""
+    given = os.environ.get("BITEBYTE_CLUSTER_BIN", "")
+    for directory in filter(None, given.split(os.pathsep)):
+        if not Path(directory).is_dir():
+            raise ClusterError(f"BITEBYTE_CLUSTER_BIN: {directory} is not a directory")
+    return shutil.which(name, path=given) or shutil.which(cache_path(paths, name))
+
+
+def cache_path(paths: Paths, name: str) -> Path:
+    """Where `install` puts a program. The path changes with the pinned version or the sources."""
+    if name in CONDA_PACKAGES:
+        return paths.store / CONDA_PACKAGES[name][0].replace("=", "-") / name
+    sources = [GO_MODULE / "go.mod", GO_MODULE / "go.sum", *sorted(GO_MODULE.glob(f"{name}/*.go"))]
+    digest = hashlib.sha256(b"".join(source.read_bytes() for source in sources))
+    return paths.store / f"go-{digest.hexdigest()[:16]}" / name

@@ -69,7 +69,7 @@ spec:
         - name: coredns
           image: $INFRA_IMAGE
           imagePullPolicy: Never
-          command: [/host/dns, -conf, /etc/coredns/Corefile]
+          command: [/host/coredns, -conf, /etc/coredns/Corefile]
           ports: [{name: dns, containerPort: 53, protocol: UDP}, {name: dns-tcp, containerPort: 53}]
           readinessProbe: {httpGet: {path: /ready, port: 8181}, periodSeconds: 2}
           resources: {requests: {cpu: 20m, memory: 32Mi}, limits: {memory: 170Mi}}

@@ -11,7 +11,6 @@ import (
 	netv1 "k8s.io/api/networking/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/client-go/informers"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	netlisters "k8s.io/client-go/listers/networking/v1"
 )
@@ -32,12 +31,17 @@ type firewall struct {
 	inForce    string // to log changes only
 }
 
-func newFirewall(node string, isIPv6 bool, factory informers.SharedInformerFactory) *firewall {
-	pods, namespaces := factory.Core().V1().Pods(), factory.Core().V1().Namespaces()
-	policies := factory.Networking().V1().NetworkPolicies()
+func newFirewall(node string, isIPv6 bool, api clients) *firewall {
+	pods := watch(api.core, "pods", &corev1.Pod{})
+	namespaces := watch(api.core, "namespaces", &corev1.Namespace{})
+	policies := watch(api.networking, "networkpolicies", &netv1.NetworkPolicy{})
 	return &firewall{
-		node: node, isIPv6: isIPv6, pods: pods.Lister(), namespaces: namespaces.Lister(), policies: policies.Lister(),
-		changed: signalOn(pods.Informer(), namespaces.Informer(), policies.Informer()),
+		node:       node,
+		isIPv6:     isIPv6,
+		pods:       corelisters.NewPodLister(pods.GetIndexer()),
+		namespaces: corelisters.NewNamespaceLister(namespaces.GetIndexer()),
+		policies:   netlisters.NewNetworkPolicyLister(policies.GetIndexer()),
+		changed:    signalOn(pods, namespaces, policies),
 	}
 }
 

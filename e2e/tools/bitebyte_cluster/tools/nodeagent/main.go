@@ -9,8 +9,6 @@ import (
 	"os"
 	"time"
 
-	"k8s.io/client-go/informers"
-	"k8s.io/client-go/kubernetes"
 	"k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/tools/clientcmd"
 )
@@ -29,12 +27,9 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	client := kubernetes.NewForConfigOrDie(config)
-	factory := informers.NewSharedInformerFactory(client, 0)
-	firewall := newFirewall(os.Args[2], os.Args[4] == "IPv6", factory)
-	volumes := newVolumes(os.Args[2], os.Args[3], client, factory)
-	factory.Start(nil)
-	factory.WaitForCacheSync(nil)
+	api := newClients(config)
+	firewall := newFirewall(os.Args[2], os.Args[4] == "IPv6", api)
+	volumes := newVolumes(os.Args[2], os.Args[3], api)
 	go loop(volumes.changed, func() { volumes.reconcile(context.Background()) })
 	loop(firewall.changed, firewall.reconcile)
 }

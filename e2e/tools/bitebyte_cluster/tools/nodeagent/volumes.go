@@ -8,13 +8,13 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/client-go/informers"
-	"k8s.io/client-go/kubernetes"
 	corelisters "k8s.io/client-go/listers/core/v1"
 	storagelisters "k8s.io/client-go/listers/storage/v1"
+	"k8s.io/client-go/rest"
 )
 
 const (
@@ -29,19 +29,23 @@ const (
 // this node, and removes both when the claim is gone and the class says Delete.
 type volumes struct {
 	node, root string
-	client     kubernetes.Interface
+	client     rest.Interface
 	claims     corelisters.PersistentVolumeClaimLister
 	made       corelisters.PersistentVolumeLister
 	classes    storagelisters.StorageClassLister
 	changed    <-chan struct{}
 }
 
-func newVolumes(node, root string, client kubernetes.Interface, factory informers.SharedInformerFactory) *volumes {
-	claims, made := factory.Core().V1().PersistentVolumeClaims(), factory.Core().V1().PersistentVolumes()
-	classes := factory.Storage().V1().StorageClasses()
+func newVolumes(node, root string, api clients) *volumes {
+	claims := watch(api.core, "persistentvolumeclaims", &corev1.PersistentVolumeClaim{})
+	made := watch(api.core, "persistentvolumes", &corev1.PersistentVolume{})
+	classes := watch(api.storage, "storageclasses", &storagev1.StorageClass{})
 	return &volumes{
-		node, root, client, claims.Lister(), made.Lister(), classes.Lister(),
-		signalOn(claims.Informer(), made.Informer(), classes.Informer()),
+		node, root, api.core,
+		corelisters.NewPersistentVolumeClaimLister(claims.GetIndexer()),
+		corelisters.NewPersistentVolumeLister(made.GetIndexer()),
+		storagelisters.NewStorageClassLister(classes.GetIndexer()),
+		signalOn(claims, made, classes),
 	}
 }
 
@@ -81,7 +85,7 @@ func (v *volumes) provision(ctx context.Context, claim *corev1.PersistentVolumeC
 	if err := os.Chmod(folder, folderMode); err != nil { // MkdirAll is subject to the umask
 		return err
 	}
-	_, err = v.client.CoreV1().PersistentVolumes().Create(ctx, &corev1.PersistentVolume{
+	err = v.client.Post().Resource("persistentvolumes").Body(&corev1.PersistentVolume{
 		ObjectMeta: metav1.ObjectMeta{Name: name, Annotations: map[string]string{provisionedBy: provisioner}},
 		Spec: corev1.PersistentVolumeSpec{
 			StorageClassName:              class.Name,
@@ -98,7 +102,7 @@ func (v *volumes) provision(ctx context.Context, claim *corev1.PersistentVolumeC
 				MatchExpressions: []corev1.NodeSelectorRequirement{{Key: hostnameNodeLabel, Operator: corev1.NodeSelectorOpIn, Values: []string{v.node}}},
 			}}}},
 		},
-	}, metav1.CreateOptions{})
+	}).Do(ctx).Error()
 	if apierrors.IsAlreadyExists(err) {
 		return nil
 	}
@@ -117,5 +121,5 @@ func (v *volumes) remove(ctx context.Context, volume *corev1.PersistentVolume) e
 	if err := os.RemoveAll(volume.Spec.Local.Path); err != nil {
 		return err
 	}
-	return v.client.CoreV1().PersistentVolumes().Delete(ctx, volume.Name, metav1.DeleteOptions{})
+	return v.client.Delete().Resource("persistentvolumes").Name(volume.Name).Do(ctx).Error()
 }
