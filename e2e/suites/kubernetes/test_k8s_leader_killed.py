@@ -1,6 +1,6 @@
 """The leader's process is killed, again and again, while there is no operator at all.
 
-Kills: BITEBYTE_K8S_KILLS (default 20).
+Kills: BITEBYTE_K8S_KILLS (default 20), and five in the smoke test.
 """
 
 import os
@@ -19,16 +19,22 @@ KILLS = int(os.environ.get("BITEBYTE_K8S_KILLS") or 20)
 RECOVERY_P99_S_MAX = 2.0
 
 
-@pytest.mark.smoke
+@pytest.mark.parametrize(
+    "kills", [pytest.param(5, marks=pytest.mark.smoke, id="short"), pytest.param(KILLS, id="full")]
+)
 def test_customers_order_on_when_the_leader_is_killed_without_an_operator(
-    night_owl: BarCluster, operator: OperatorInstall, figures: Figures
+    night_owl: BarCluster,
+    operator: OperatorInstall,
+    figures: Figures,
+    kills: int,
+    request: pytest.FixtureRequest,
 ) -> None:
-    guests = Guests(night_owl, "leader-killed")
+    guests = Guests(night_owl, f"leader-killed-{request.node.callspec.id}")
     with step("the operator is scaled to nothing"):
         operator.scale(0)
     recoveries_s: list[float] = []
-    with guests, step(f"the leader is killed {KILLS} times"):
-        for number in range(1, KILLS + 1):
+    with guests, step(f"the leader is killed {kills} times"):
+        for number in range(1, kills + 1):
             wait_three_nodes(night_owl)
             guests.wait_more(5)
             victim = night_owl.wait_leader()
@@ -40,7 +46,7 @@ def test_customers_order_on_when_the_leader_is_killed_without_an_operator(
     p50_s, p99_s = percentile(recoveries_s, 50), percentile(recoveries_s, 99)
     figures.record(
         "leader killed, no operator",
-        kills=KILLS,
+        kills=kills,
         p50_s=round(p50_s, 2),
         p99_s=round(p99_s, 2),
         max_s=round(max(recoveries_s), 2),
