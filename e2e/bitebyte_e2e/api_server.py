@@ -7,7 +7,7 @@ watches are the real ones. What it lacks: nothing creates pods, so a test plays 
 import contextlib
 import datetime
 import ipaddress
-import signal
+import os
 import ssl
 import subprocess
 from collections.abc import Generator, Mapping
@@ -26,7 +26,6 @@ from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import wait_until
 
 START_S_MAX = 300.0
-STOP_S_MAX = 15.0
 CALL_S_MAX = 10.0
 VALID_FOR = datetime.timedelta(days=2)
 
@@ -127,7 +126,7 @@ class ApiServer:
     ) -> dict[str, Any]:
         """The answer's object. Raises Refusal."""
         client = self.client() if user is None else self.client(user, _groups_of(user))
-        text = yaml.safe_dump(body) if content_type.endswith("yaml") else None
+        text = yaml.dump(body, Dumper=yaml.CSafeDumper) if content_type.endswith("yaml") else None
         answer = client.request(
             method,
             path,
@@ -335,17 +334,14 @@ def _running(log_file: Path, command: list[str | Path]) -> Generator["subprocess
             stdin=subprocess.DEVNULL,
             stdout=log,
             stderr=subprocess.STDOUT,
+            env=os.environ | {"GOGC": "400"},  # trades memory for CPU
             start_new_session=True,
         )
     try:
         yield process
     finally:
-        process.send_signal(signal.SIGTERM)
-        try:
-            process.wait(STOP_S_MAX)
-        except subprocess.TimeoutExpired:
-            process.kill()
-            process.wait()
+        process.kill()  # its data is thrown away, and a graceful shutdown takes seconds
+        process.wait()
 
 
 def _groups_of(user: str) -> tuple[str, ...]:

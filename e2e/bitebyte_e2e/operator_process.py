@@ -43,7 +43,10 @@ class OperatorProcess:
     def metric(self, name: str) -> float | None:
         """The value of a metric without labels; None if nobody answers."""
         try:
-            text = httpx.get(f"http://127.0.0.1:{self.port}/metrics", timeout=2.0).text
+            # Plain HTTP: loading the CA bundle for every poll would keep a core busy.
+            text = httpx.get(
+                f"http://127.0.0.1:{self.port}/metrics", timeout=2.0, verify=False
+            ).text
         except httpx.TransportError:
             return None
         lines = (line.split() for line in text.splitlines())

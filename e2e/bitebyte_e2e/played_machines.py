@@ -35,7 +35,8 @@ class PlayedMachines:
         self._sets = f"/apis/apps/v1/namespaces/{namespace}/statefulsets"
         self._name = name
         self._network = network
-        """The pods' addresses are 127.1.NETWORK.1 and on: loopback, and each its own."""
+        """The pods' addresses are 127.1.NETWORK.1 and on: loopback, and each its own.
+        Test files run in parallel, so no two may use the same number."""
         self._servers: dict[str, AdminServer] = {}
         self._folder = tempfile.TemporaryDirectory()
         self.bar = PlayedBar()
@@ -104,11 +105,12 @@ class PlayedMachines:
 
     def round(self) -> None:
         """Once what controllers and kubelets do all the time."""
-        for name in self._servers.keys() - {pod["metadata"]["name"] for pod in self.pods()}:
+        pods = self.pods()
+        for name in self._servers.keys() - {pod["metadata"]["name"] for pod in pods}:
             self._stop(name)  # its pod was deleted by force
-        self._let_claims_go()
+        self._let_claims_go(pods)
         stateful_set = self._api.find(f"{self._sets}/{self._name}")
-        for pod in self.pods():
+        for pod in pods:
             if "deletionTimestamp" in pod["metadata"]:
                 self._end(pod)
         if stateful_set is None:
@@ -139,11 +141,11 @@ class PlayedMachines:
                 self._end(pod)
         self._tell(stateful_set)
 
-    def _let_claims_go(self) -> None:
+    def _let_claims_go(self, pods: list[Manifest]) -> None:
         """A claim that is being deleted is held until no pod uses it."""
         selector = f"app.kubernetes.io/instance={self._name}"
         path = f"{self._core}/persistentvolumeclaims"
-        in_use = {f"data-{pod['metadata']['name']}" for pod in self.pods()}
+        in_use = {f"data-{pod['metadata']['name']}" for pod in pods}
         for claim in self._api.call("GET", path, labelSelector=selector)["items"]:
             metadata = claim["metadata"]
             if "deletionTimestamp" in metadata and metadata["name"] not in in_use:

@@ -106,7 +106,7 @@ class Helm:
 
 def parsed(text: str) -> list[Json]:
     """The objects of a stream of YAML documents, without the empty ones."""
-    return [document for document in yaml.safe_load_all(text) if document]
+    return [document for document in yaml.load_all(text, yaml.CSafeLoader) if document]
 
 
 def only(objects: Sequence[Json], kind: str, name: str | None = None) -> Json:

@@ -68,7 +68,7 @@ def _run(command: list[str], objects: Iterable[Json]) -> str:
     """Both end with 1 where they have found something."""
     done = subprocess.run(
         command,
-        input=yaml.safe_dump_all(objects),
+        input=yaml.dump_all(objects, Dumper=yaml.CSafeDumper),
         capture_output=True,
         text=True,
         timeout=_TIMEOUT_S,

@@ -1,21 +1,25 @@
-"""A real API server with BiteByte's definitions in it, shared by all files of this folder."""
+"""A real API server with BiteByte's CRDs and admission policies.
+
+Each test file gets its own, so the files can run in any order and in parallel (`--dist loadfile`).
+"""
 
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-import yaml
 
 from bitebyte_cluster.paths import default_paths
 from bitebyte_cluster.programs import LEVELS, find_programs
 from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
+from bitebyte_e2e.charts.helm import parsed
 from bitebyte_e2e.waiting import wait_until
 
 REPOSITORY = Path(__file__).resolve().parents[3]
 DEFINITIONS = REPOSITORY / "charts" / "bitebyte-operator" / "files"
 CHART = REPOSITORY / "charts" / "bitebyte-operator"
-BARCLUSTERS = "/apis/bitebyte.io/v1alpha1/namespaces/default/barclusters"
+OURS = "/apis/bitebyte.io/v1alpha1/namespaces/default"
+RESOURCES = ("barclusters", "barbackups", "barbackupschedules")
 KINDS = {
     "ClusterRole": "/apis/rbac.authorization.k8s.io/v1/clusterroles",
     "ClusterRoleBinding": "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings",
@@ -43,14 +47,14 @@ def programs() -> dict[str, Path]:
     return find_programs(default_paths(), (*LEVELS["apiserver"], *LEVELS["helm"]))
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def api_server(
     tmp_path_factory: pytest.TempPathFactory, programs: dict[str, Path]
 ) -> Iterator[ApiServer]:
     """A running API server that knows BarClusters and our admission policies."""
     with running_api_server(tmp_path_factory.mktemp("apiserver"), programs) as server:
         for file in sorted(DEFINITIONS.glob("*.yaml")):
-            for definition in yaml.safe_load_all(file.read_text()):
+            for definition in parsed(file.read_text()):
                 path = KINDS[definition["kind"]]
                 server.apply(f"{path}/{definition['metadata']['name']}", definition)
         wait_until(
@@ -58,19 +62,40 @@ def api_server(
             what="the API server serves BarClusters",
             timeout_s=120,
         )
+        _wait_for_policies(server)
         yield server
+
+
+def _wait_for_policies(server: ApiServer) -> None:
+    """Policies take effect after a delay, in order: once a new one does, the earlier ones do."""
+    named = {"metadata": {"name": "canary"}}
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["CREATE"]}
+    rule |= {"resources": ["configmaps"], "resourceNames": ["canary"]}
+    policy = {
+        "matchConstraints": {"resourceRules": [rule]},
+        "validations": [{"expression": "false"}],
+    }
+    binding = {"policyName": "canary", "validationActions": ["Deny"]}
+    server.call("POST", KINDS["ValidatingAdmissionPolicy"], named | {"spec": policy})
+    server.call("POST", KINDS["ValidatingAdmissionPolicyBinding"], named | {"spec": binding})
+    path = "/api/v1/namespaces/default/configmaps?dryRun=All"
+    wait_until(
+        lambda: "denied request" in server.client().post(path, json=named).text,
+        what="admission policies are enforced",
+        timeout_s=120,
+    )
 
 
 def _is_served(server: ApiServer) -> bool:
     try:
-        return server.find(BARCLUSTERS) is not None
+        return all(server.find(f"{OURS}/{resource}") is not None for resource in RESOURCES)
     except Refusal as error:
         if error.status != 429:  # what it answers while it begins to serve them
             raise
         return False
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def operator_kubeconfig(api_server: ApiServer, programs: dict[str, Path]) -> Path:
     """For a process that may do what the chart allows the operator, and nothing else."""
     api_server.apply(
@@ -80,7 +105,7 @@ def operator_kubeconfig(api_server: ApiServer, programs: dict[str, Path]) -> Pat
     command = [programs["helm"], "template", "bitebyte-operator", CHART, "--namespace", "operators"]
     command += ["--set", "watchNamespaces={default}"]
     rendered = subprocess.run(command, check=True, capture_output=True, text=True).stdout
-    manifests = [one for one in yaml.safe_load_all(rendered) if one]
+    manifests = parsed(rendered)
     for one in manifests:
         if one["kind"] in ("Role", "RoleBinding"):
             metadata = one["metadata"]

@@ -31,7 +31,6 @@ from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.k8s.recommended import WITH_THE_PLUGIN
 from bitebyte_e2e.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.played_machines import PlayedMachines
-from bitebyte_e2e.played_storage import VOLUMES
 from bitebyte_e2e.waiting import wait_until
 
 NAME = "typed"
@@ -94,11 +93,6 @@ def played(api_server: ApiServer, operator: OperatorProcess) -> Iterator[PlayedM
         create(api_server, NAME, storage={"size": "1Gi", "storageClassName": NAME})
         yield machines
         delete(api_server, NAME)
-    for volume in api_server.call("GET", VOLUMES)["items"]:
-        if volume["spec"].get("storageClassName") == NAME:
-            path = f"{VOLUMES}/{volume['metadata']['name']}"
-            api_server.call("PATCH", path, {"metadata": {"finalizers": None}}, content_type=MERGE)
-            api_server.call("DELETE", path)
 
 
 @pytest.fixture

@@ -31,7 +31,7 @@ def record(
     """A bar grows from one member to seven, then the operator dies."""
     folder = tmp_path_factory.mktemp("monitoring")
     with (
-        PlayedMachines(api_server, "default", "watched", network=9).at_work() as machines,
+        PlayedMachines(api_server, "default", "watched", network=60).at_work() as machines,
         running_operator(operator_kubeconfig, folder / "operator.log") as operator,
         running_prometheus(
             folder,
