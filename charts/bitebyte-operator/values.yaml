@@ -1,5 +1,5 @@
-# Values of the chart bitebyte-operator. README.md explains each; values.schema.json refuses what is
-# not listed here.
+# Default values for the bitebyte-operator chart. See README.md for descriptions.
+# values.schema.json rejects unknown values.
 
 replicas: 2
 

@@ -1,8 +1,8 @@
-# Values of the chart bitebyte: those of one BarCluster. README.md explains each; values.schema.json
-# refuses what is not listed here.
+# Default values for the bitebyte chart, which creates one BarCluster. See README.md for
+# descriptions. values.schema.json rejects unknown values.
 
 name: ""
-# The definition's default is 3. A number here would take back what `kubectl scale` has said.
+# The CRD defaults to 3. A number here would override `kubectl scale` on upgrade.
 replicas: null
 
 image:
@@ -16,7 +16,7 @@ postgres:
     repository: localhost/bitebyte-postgres
     tag: ""
     digest: ""
-  # No limit on the processor, here and below: a throttled leader is late with its heartbeats.
+  # No CPU limits here or below: throttling delays the leader's heartbeats.
   resources:
     requests:
       cpu: 250m

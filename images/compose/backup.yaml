@@ -8,7 +8,7 @@ services:
       # Given with `up` on an empty machine: what the bar begins with. Later it has no effect.
       BITEBYTE_RESTORE_BACKUP:
       BITEBYTE_RESTORE_UNTIL:
-    volumes: ["${BACKUP_FOLDER:?say in .env which folder, such as /media/backups/bar}:/backups"]
+    volumes: ["${BACKUP_FOLDER:?set it in .env to the backup directory, such as /media/backups/bar}:/backups"]
 
   # Asks for the password of the backups, and keeps it in the bar's volume.
   backup-password:

@@ -23,7 +23,7 @@ trap "exit 130" INT # the first process of a container gets no signal that it ha
 # every process that it starts.
 exec 9> "$volume/postgres.lock"
 if ! flock --nonblock 9; then
-    echo "BiteByte: another PostgreSQL still uses $data; waiting for its end" >&2
+    echo "BiteByte: another PostgreSQL is still using $data; waiting for it to exit" >&2
     flock 9
 fi
 
@@ -35,7 +35,7 @@ if [ ! -e "$data" ]; then
     # Beside its place, then one rename: a start that was interrupted leaves no half of a database.
     rm -rf "$volume"/postgres.new-*
     fresh=$volume/postgres.new-$$
-    echo "BiteByte: making a new database in $data" >&2
+    echo "BiteByte: creating a new database in $data" >&2
     initdb --pgdata="$fresh" --username=bitebyte --auth-local=peer --auth-host=reject \
         --data-checksums --wal-segsize=4 --encoding=UTF8 --locale=C --no-instructions > /dev/null
     # Unless it is told so, this server ends with 0 after an error too, such as a full disk.
@@ -48,10 +48,10 @@ fi
 
 # First of all: of another user's folder nobody can see what is in it.
 [ -O "$data" ] ||
-    refuse "$data belongs to another user than $(id -u). The volume's fsGroup must be $(id -g)."
+    refuse "$data is not owned by user $(id -u). The volume's fsGroup must be $(id -g)."
 set_aside_for "$(damaged files)"
 [ -f "$data/PG_VERSION" ] ||
-    refuse "$data is there but is no PostgreSQL database. Move it away, or restore it."
+    refuse "$data exists but is not a PostgreSQL database. Move it away, or restore it."
 found=$(cat "$data/PG_VERSION")
 if [ "$found" = "$major" ]; then
     forget_earlier
@@ -59,7 +59,7 @@ if [ "$found" = "$major" ]; then
 elif [ "$found" -lt "$major" ] && [ -x "$(programs_of "$found")/postgres" ]; then
     upgrade "$found"
 else
-    refuse "$data was made by PostgreSQL $found, and this image brings $major. Use an image with $found."
+    refuse "$data was created by PostgreSQL $found, but this image has $major. Use an image with $found."
 fi
 
 listen_to_node

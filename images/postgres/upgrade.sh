@@ -41,26 +41,26 @@ require_room() {
     used_mib=$(du -sm "$data" | cut -f 1)
     missing_mib=$((used_mib + room_to_work_mib - $(free_mib)))
     [ "$missing_mib" -le 0 ] ||
-        refuse "$data is of PostgreSQL $1. To bring it to $major takes a copy, for which $missing_mib MiB are" \
-            "missing on the volume. Make the volume larger; or, if other members have the data, give this" \
-            "one a new volume. Until then, an image with $1 can go on."
+        refuse "$data uses PostgreSQL $1. Upgrading to $major makes a copy, which needs $missing_mib MiB more" \
+            "free space. Expand the volume or, if other members have the data, give this" \
+            "one a new volume. Until then, use a PostgreSQL $1 image."
 }
 
 # The database of version $1 becomes one of ours.
 upgrade() {
     [ ! -f "$data/upgraded_at" ] || rm -rf "$earlier" # of the upgrade before this one
     [ ! -e "$earlier" ] ||
-        refuse "$data and $earlier are both there, and neither is of PostgreSQL $major. An older image has" \
-            "begun a database while an upgrade was being completed. Move away the one that is not wanted."
+        refuse "$data and $earlier both exist, and neither uses PostgreSQL $major. An older image" \
+            "created a database during an unfinished upgrade. Move away the one you do not need."
     rm -rf "$making"
     require_room "$1"
-    echo "BiteByte: bringing $data from PostgreSQL $1 to $major" >&2
+    echo "BiteByte: upgrading $data from PostgreSQL $1 to $major" >&2
     mkdir "$making"
     if ! said=$(sh "$settings/upgrade-postgres.sh" \
         "$(programs_of "$1")" "$data" "$making" "$settings/pg_hba.conf" 2>&1); then
         rm -rf "$making"
         echo "$said" >&2
-        echo "BiteByte: that failed. $data is as it was: an image with PostgreSQL $1 can go on." >&2
+        echo "BiteByte: the upgrade failed. $data is unchanged and still works with a PostgreSQL $1 image." >&2
         exit 1
     fi
     mv "$data" "$earlier"

@@ -23,7 +23,7 @@ free_mib() {
 # PostgreSQL starts also on a volume that somebody has filled, so that the node can say that it is.
 spend_reserve() {
     if [ -e "$reserve" ] && [ "$(free_mib)" -lt "$reserve_mib" ]; then
-        echo "BiteByte: $volume is full; giving up the $reserve_mib MiB of $reserve" >&2
+        echo "BiteByte: $volume is full; releasing the $reserve_mib MiB reserved in $reserve" >&2
         rm "$reserve"
     fi
 }
@@ -38,8 +38,8 @@ keep_reserve() {
 set_aside_for() {
     [ -n "$1" ] || return 0
     aside=$(damaged next)
-    damaged set-aside || refuse "$data is damaged ($1), and stays where it is."
-    echo "BiteByte: $data is damaged ($1). It is kept as $aside" >&2
+    damaged set-aside || refuse "$data is damaged ($1) and could not be moved aside."
+    echo "BiteByte: $data is damaged ($1). Moving it to $aside" >&2
     exec sh "$0"
 }
 
@@ -52,7 +52,7 @@ is_ordered_aside() {
 obey_node() {
     if [ -e "$data" ] && is_ordered_aside; then
         damaged prune
-        set_aside_for "the node's log says how"
+        set_aside_for "see the node's log for details"
     fi
     [ -z "$notes" ] || rm -f "$notes/bitebyte-set-aside" "$notes/bitebyte-prune"
 }

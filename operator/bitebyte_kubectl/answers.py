@@ -19,68 +19,72 @@ ALL_IS_WELL: Final = frozenset(
     {"AllReady", "AsWanted", "ClusterFormed", "LeaderElected", "NotPaused", "Settled"}
 )
 UNKNOWN: Final = Answer(
-    "This plugin is older than the operator, and does not know that reason.",
-    "Go by the message above, and install the plugin of the operator's version.",
+    "This plugin is older than the operator and does not recognize this reason.",
+    "Follow the message above, and install the plugin version that matches the operator.",
 )
 
-_SEE_PODS: Final = "If it stays so, read the events of the pods:"
+_SEE_PODS: Final = "If this persists, check the pod events:"
 _BEGINS: Final = Answer(
-    "The first member begins the bar, then the others join.", _SEE_PODS, "describe"
+    "The first member bootstraps the cluster, then the others join.", _SEE_PODS, "describe"
 )
 _WAITS: Final = Answer(
-    "The change waits, and is made by itself as soon as it is safe.",
-    "Mend what stands in its way, or set the spec back.",
+    "The change will be applied automatically as soon as it is safe.",
+    "Fix what is blocking it, or revert the spec.",
 )
 _PAUSED: Final = Answer(
-    "While it is paused nothing is repaired, scaled or upgraded.",
-    "To let the operator work again:",
+    "A paused cluster is not repaired, scaled or upgraded.",
+    "To resume reconciliation:",
     "resume",
 )
 
 ANSWERS: Final[dict[str, Answer]] = {
-    "NotYetObserved": Answer("The operator's next look, within seconds, tells more."),
+    "NotYetObserved": Answer("The operator will update the status within seconds."),
     "NotInitialized": _BEGINS,
     "Bootstrapping": _BEGINS,
     "Creating": _BEGINS,
     "AwaitingData": Answer(
-        "The earlier bar goes on as soon as most of its members are up.",
-        "Bring back the volumes that are missing. Beginning anew destroys their data.",
+        "The existing cluster resumes as soon as a majority of its members are up.",
+        "Reattach the missing volumes. Starting over destroys their data.",
     ),
     "BootstrapInterrupted": Answer(
-        "Nothing: orders may have been taken, so the bar is not begun a second time.",
-        "Bring the first volume back. If no order was taken, begin anew as it says above.",
+        "Nothing: orders may have been taken, so the cluster is not bootstrapped again.",
+        "Reattach the first volume. If no orders were taken, start over as described above.",
     ),
     "NoLeader": Answer(
         "An election takes a second or two.",
-        "If it stays so, the members may not reach each other. Read their logs:",
+        "If this persists, the members may be unable to reach each other. Check their logs:",
         "logs",
     ),
     "NodesUnreachable": Answer(
-        "The bar may well be serving. The operator changes nothing until it gets answers.",
-        "Let the operator's pods reach port 9080 of the members. Their logs:",
+        "The cluster may still be serving. The operator makes no changes until it can connect.",
+        "Allow the operator's pods to reach the members on port 9080. To check the members' logs:",
         "logs",
     ),
     "QuorumLost": Answer(
-        "The bar stands still, and goes on by itself when most voters are back.",
-        "Bring their machines or volumes back: that loses nothing. If they are gone for good,"
-        " see who is left and what would be lost (this changes nothing):",
+        "The cluster resumes automatically once a majority of the voters are back.",
+        "Bring their nodes or volumes back to avoid data loss. If they are permanently gone, "
+        "preview what a recovery would lose (this changes nothing):",
         "recover",
     ),
-    "Recovering": Answer("The old members stop, the survivor leads, and new members copy it."),
-    "PlannedDowntime": Answer(
-        "The only member restarts, and then takes orders again.",
-        "For upgrades without a gap, set spec.replicas to 3.",
+    "Recovering": Answer(
+        "The old members stop, the survivor becomes the leader, and new members replicate from it."
     ),
-    "Hibernated": Answer("It sleeps until somebody wakes it.", "To open it again:", "wake"),
+    "PlannedDowntime": Answer(
+        "The only member restarts, then accepts orders again.",
+        "For zero-downtime upgrades, set spec.replicas to 3.",
+    ),
+    "Hibernated": Answer("The cluster stays hibernated until you wake it.", "To wake it:", "wake"),
     "Waking": Answer("The members start and elect a leader.", _SEE_PODS, "describe"),
     "PodsNotReady": Answer("A pod is ready when it has caught up.", _SEE_PODS, "describe"),
     "MembersDiffer": Answer("Members are added or removed, one at a time."),
-    "Applying": Answer("Kubernetes takes up the spec; then pods restart if they have to."),
-    "ScalingUp": Answer("Each new member copies the data, and then gets its vote."),
-    "ScalingDown": Answer("Members leave one at a time. Their volumes stay."),
+    "Applying": Answer("Kubernetes applies the spec, then pods restart if necessary."),
+    "ScalingUp": Answer("Each new member catches up and is then promoted to voter."),
+    "ScalingDown": Answer("Members are removed one at a time. Their volumes are retained."),
     "Upgrading": Answer("Members restart one at a time, the leader last."),
-    "Repairing": Answer("The member comes up anew, catches up, and votes again."),
-    "Deleting": Answer("The pods stop. The volumes go only if spec.deletionPolicy is Delete."),
+    "Repairing": Answer("The member is recreated, catches up and becomes a voter again."),
+    "Deleting": Answer(
+        "The pods stop. The volumes are deleted only if spec.deletionPolicy is Delete."
+    ),
     "Paused": _PAUSED,
     "PausedBySpec": _PAUSED,
     "ScaleUpRefused": _WAITS,
@@ -88,71 +92,74 @@ ANSWERS: Final[dict[str, Answer]] = {
     "UpgradeRefused": _WAITS,
     "StorageChangeRefused": _WAITS,
     "RepairRefused": Answer(
-        "The repair waits, and goes on by itself as soon as it is safe.",
-        "Mend what it waits for first. Delete no other pod or volume meanwhile.",
+        "The repair will continue automatically as soon as it is safe.",
+        "Fix what is blocking it. Do not delete any other pod or volume in the meantime.",
     ),
     "OrderRefused": Answer(
-        "The order stands, and is carried out as soon as it is possible and safe.",
-        "Mend what stands in its way, or take the order back.",
+        "The request is pending and will run as soon as it is possible and safe.",
+        "Fix what is blocking it, or cancel the request.",
     ),
     "ProgressDeadlineExceeded": Answer(
-        "The step goes on if its cause goes away. Nothing else is begun until then.",
-        "Mend the cause, or set the spec back. The events of the pods may name it:",
+        "The step resumes once the cause is fixed. No other operation starts until then.",
+        "Fix the cause, or revert the spec. Check the pod events for details:",
         "describe",
     ),
     "MemberUnhealthy": Answer(
-        "A member that comes back catches up by itself. One whose machine stays away is"
-        " replaced, if the message above says when.",
-        "If it will not come back, replace it as it says above. To see why it is away:",
+        "A member that comes back catches up automatically. If the message above gives a "
+        "timeout, the member is replaced once its node has been unavailable for that long.",
+        "If it does not recover, replace it as described above. To see why it is unavailable:",
         "describe",
     ),
-    "MemberLost": Answer("A new member copies the data, and takes the lost one's place."),
+    "MemberLost": Answer("A new member replicates the data and replaces the lost one."),
     "MemberFenced": Answer(
-        "The member stays out, and is not repaired, until the fence is lifted.",
-        "To lift it:",
+        "The member stays offline and is not repaired until you unfence it.",
+        "To unfence it:",
         "unfence",
     ),
     "UnknownMember": Answer(
-        "Nothing: the operator removes no member that it has not made.",
-        "Find out who added it. If nobody needs it, remove it as it says above.",
+        "Nothing: the operator only removes members that it created.",
+        "Find out who added it. If it is not needed, remove it as described above.",
     ),
     "LearnerStuck": Answer(
-        "The new member gets no vote until it has caught up.",
-        "Mend its pod, or set spec.replicas back. To see what holds it up:",
+        "The new member is not promoted to voter until it has caught up.",
+        "Fix its pod, or revert spec.replicas. To see what is blocking it:",
         "describe",
     ),
     "RolloutFailed": Answer(
-        "The upgrade has stopped. The other members stay as they are.",
-        "Correct the spec, or set it back. To see why the pod fails:",
+        "The upgrade has stopped. The other members are left unchanged.",
+        "Fix or revert the spec. To see why the pod is failing:",
         "describe",
     ),
     "VolumeDeleted": Answer(
         "The member loses its data when its pod stops.",
-        "Type the command above, before anything restarts.",
+        "Run the command above before anything restarts.",
     ),
     "VolumeFilling": Answer(
-        "It grows by itself up to spec.storage.growUpTo, if that is set. Full, it takes no writes.",
-        "Unless it is growing already, make room as it says above.",
+        "The volume expands automatically up to spec.storage.growUpTo, if set. Once it is full, "
+        "the member rejects writes.",
+        "Unless the volume is already expanding, add space as described above.",
     ),
     "VolumeFull": Answer(
-        "The member takes writes again by itself as soon as there is room.",
-        "Unless it is growing already, make room as it says above. Delete no file of its database.",
+        "The member accepts writes again as soon as space is available.",
+        "Unless the volume is already expanding, add space as described above. Do not delete any "
+        "database files.",
     ),
     "VolumeCannotGrow": Answer(
-        "The operator asks for the size again from time to time.",
-        "Have its StorageClass allow expansion, or move to a larger volume as it says above.",
+        "The operator retries the expansion periodically.",
+        "Enable allowVolumeExpansion on the StorageClass, or move to a larger volume as "
+        "described above.",
     ),
     "ForeignClaim": Answer(
-        "Nothing: the data of another bar is never overwritten.",
-        "Save that data if anybody needs it, then type the command above.",
+        "Nothing: the operator never overwrites another cluster's data.",
+        "Back up that data if it is needed, then run the command above.",
     ),
     "ForeignCluster": Answer(
-        "Nothing is changed while the pods answer for another bar.",
-        "Put this bar's own volumes back. To gather the facts for whoever helps:",
+        "The operator makes no changes while the pods belong to another cluster.",
+        "Reattach this cluster's own volumes. To collect a support bundle:",
         "report",
     ),
     "ObjectsInTheWay": Answer(
-        "The operator tries again within minutes, and at once when the spec changes.",
-        "Clear the way, or mend what the API server objects to, as it says above.",
+        "The operator retries within minutes, or immediately if the spec changes.",
+        "Resolve the conflict or API server error described above.",
     ),
 }

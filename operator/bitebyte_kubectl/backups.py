@@ -35,7 +35,7 @@ def back_up(bar: Bar, timeout_s: float) -> str:
         return Progress(complete.get("message", ""))
 
     see = bar.kubectl.line("describe", "barbackup", name)
-    return follow(bar, look, timeout_s, f"The backup goes on: {see}")
+    return follow(bar, look, timeout_s, f"The backup continues in the background: {see}")
 
 
 def restored_manifest(source: Bar, name: str, backup: str, until: str | None) -> Manifest:
@@ -62,12 +62,15 @@ def restore(source: Bar, manifest: Manifest, timeout_s: float) -> str:
     """Makes that bar, and waits until it takes orders."""
     kubectl, name = source.kubectl, manifest["metadata"]["name"]
     if kubectl.get(BARCLUSTERS, name) is not None:
-        raise Failure(f"there is a bar {name}. A backup becomes a new bar: choose another name.")
+        raise Failure(
+            f"cluster {name} already exists. A restore creates a new cluster, so choose another "
+            "name."
+        )
     claims = (one["metadata"]["name"] for one in kubectl.list("persistentvolumeclaims"))
     if any(re.fullmatch(rf"data-{re.escape(name)}-\d+", claim) for claim in claims):
         raise Failure(
-            f"volumes of an earlier bar {name} are left, and it would go on with those instead of"
-            " the backup. Choose another name."
+            f"volumes from an earlier cluster named {name} still exist and would be used instead "
+            "of the backup. Choose another name."
         )
     made = read_bar(kubectl, kubectl.create(manifest))
 
@@ -75,7 +78,7 @@ def restore(source: Bar, manifest: Manifest, timeout_s: float) -> str:
         now = read_again(made)
         if not now.is_true(AVAILABLE):
             return progress_of(now)
-        text = f"{name} is restored, and takes orders. It has no Ingress and no backups yet."
+        text = f"{name} is restored and accepting orders. It has no Ingress and no backups yet."
         return Progress(text, is_done=True)
 
     see = kubectl.line("bar", "explain", name)
@@ -86,8 +89,8 @@ def _store_of(bar: Bar) -> Manifest:
     found = bar.manifest["spec"].get("backup")
     if found is None:
         raise Failure(
-            f"{bar.name} has no place for backups. Set backup.store and backup.secretName"
-            " (docs/installing/kubernetes.md, Back up)."
+            f"{bar.name} has no backup store. Set backup.store and backup.secretName (see "
+            "docs/operating/backup.md)."
         )
     return {key: found[key] for key in ("store", "secretName", "endpoint") if key in found}
 

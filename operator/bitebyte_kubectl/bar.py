@@ -45,7 +45,7 @@ class Bar(msgspec.Struct, frozen=True):
         found = [one for one in self.status.members if word in (one.name, one.member_id)]
         if not found:
             names = ", ".join(one.name for one in self.status.members) or "none yet"
-            raise Failure(f"{word} is no member of {self.name}. Its members: {names}.")
+            raise Failure(f"{word} is not a member of {self.name}. Members: {names}.")
         # A successor has the name of the voter whose place it is to take.
         return min(found, key=lambda one: one.role == "Learner")
 
@@ -55,7 +55,7 @@ def read_bar(kubectl: Kubectl, manifest: Manifest) -> Bar:
     try:
         cluster, status = read_cluster(manifest), read_status(manifest)
     except (UnreadableBarCluster, UnreadableStatus) as error:
-        raise Failure(f"install the plugin of the operator's version: {error}") from None
+        raise Failure(f"install the plugin version that matches the operator: {error}") from None
     return Bar(kubectl.within(cluster.namespace), manifest, cluster, status)
 
 
@@ -66,13 +66,15 @@ def find_bar(kubectl: Kubectl, name: str | None) -> Bar:
     found = kubectl.list(BARCLUSTERS)
     if name is None and len(found) == 1:
         return read_bar(kubectl, found[0])
-    where = f"namespace {kubectl.namespace}" if kubectl.namespace else "the context's namespace"
+    where = f"namespace {kubectl.namespace}" if kubectl.namespace else "the current namespace"
     if not found:
-        raise Failure(f"there is no bar in {where}. Name another with --namespace.")
+        raise Failure(
+            f"there is no BarCluster in {where}. Use --namespace to select another namespace."
+        )
     names = ", ".join(one["metadata"]["name"] for one in found[:NAMES_SHOWN_MAX])
     more = f" and {len(found) - NAMES_SHOWN_MAX} more" if len(found) > NAMES_SHOWN_MAX else ""
-    wrong = "there are several bars" if name is None else f"there is no bar {name}"
-    raise Failure(f"{wrong} in {where}. Name one of: {names}{more}.")
+    wrong = "there are several BarClusters" if name is None else f"there is no BarCluster {name}"
+    raise Failure(f"{wrong} in {where}. Specify one of: {names}{more}.")
 
 
 def read_again(bar: Bar) -> Bar:

@@ -28,7 +28,7 @@ def explanation(bar: Bar, operator: Presence, pods: tuple[Pod, ...] | None) -> s
     doubts = list(_doubts(bar, operator, pods))
     points = [*doubts, *_of_conditions(bar)]
     for what, undo in standing_orders(bar):
-        points.append(_Point(f"Ordered: {what}.", remedy=f"To take back '{what}':\n  {undo}"))
+        points.append(_Point(f"Pending request: {what}.", remedy=f"To cancel '{what}':\n  {undo}"))
     parts = [_headline(bar, is_in_doubt=bool(doubts))]
     if points:
         # What the operator would do is no forecast while there is none.
@@ -48,13 +48,19 @@ def _headline(bar: Bar, *, is_in_doubt: bool) -> str:
     if ready is None or available is None:
         return f"{bar.name} is not ready."
     state = "is ready" if ready.status == "True" else "is not ready"
-    orders = {"True": "takes orders", "False": "takes NO orders", "Unknown": "may take orders"}
-    doubt = "The status may be out of date. It says: " if is_in_doubt else ""
+    orders = {
+        "True": "is accepting orders",
+        "False": "is NOT accepting orders",
+        "Unknown": "may be accepting orders",
+    }
+    doubt = "The status may be out of date. Last reported: " if is_in_doubt else ""
     return f"{doubt}{bar.name} {state}. It {orders[available.status]}."
 
 
 def _section(title: str, texts: Iterable[str]) -> str:
-    said = [text for text in dict.fromkeys(texts) if text] or ["The operator sees to it."]
+    said = [text for text in dict.fromkeys(texts) if text] or [
+        "The operator handles this automatically."
+    ]
     return "\n".join([title, *(f"  - {textwrap.indent(text, '    ').lstrip()}" for text in said)])
 
 
@@ -64,10 +70,10 @@ def _doubts(bar: Bar, operator: Presence, pods: tuple[Pod, ...] | None) -> Itera
     if operator.is_alive is False:
         see = there.line("describe", "deployments,pods", "--selector", OPERATORS)
         yield _Point(
-            "No operator is running: nobody renews its Lease.",
-            "Members go on electing leaders and serving guests. Nothing is repaired, changed or"
-            " reported until an operator is back; a standby takes over within 20 s.",
-            f"Bring the operator back first. To see why it is away:\n  {see}",
+            "No operator is running: its Lease is not being renewed.",
+            "Members keep electing leaders and serving guests. Repairs, changes and status "
+            "updates stop until an operator is back; a standby takes over within 20 s.",
+            f"Bring the operator back first. To see why it is down:\n  {see}",
         )
         yield from map(_Point, signs)
     elif not bar.status.conditions:
@@ -75,35 +81,37 @@ def _doubts(bar: Bar, operator: Presence, pods: tuple[Pod, ...] | None) -> Itera
             "get", "deployments", "--all-namespaces", "--selector", OPERATORS
         )
         yield _Point(
-            "No operator has looked at this bar yet.",
-            "One that serves this namespace does so within seconds. Without one nothing happens.",
-            f"Install the operator, or add {bar.cluster.namespace} to watchNamespaces of its chart."
-            f" To find it:\n  {see}",
+            "No operator has reconciled this cluster yet.",
+            "An operator that watches this namespace will do so within seconds. Without one, "
+            "nothing happens.",
+            f"Install the operator, or add {bar.cluster.namespace} to its watchNamespaces chart "
+            "value. To find it:\n"
+            f"  {see}",
         )
     else:
         see = there.line("logs", "--selector", OPERATORS, "--tail=20")
         for sign in signs:
             yield _Point(
                 sign,
-                "An operator that serves this namespace renews the status within seconds.",
-                f"Ask again. If it stays so, read the operator's log:\n  {see}",
+                "An operator that watches this namespace will update the status within seconds.",
+                f"Try again. If this persists, check the operator's logs:\n  {see}",
             )
 
 
 def _signs_of_age(bar: Bar, pods: tuple[Pod, ...] | None) -> Iterator[str]:
     if not bar.is_observed:
-        yield "The spec has changed since the operator last looked."
+        yield "The spec has changed since the last reconciliation."
     if pods is None:
         return
     by_name = {pod.name: pod for pod in pods}
     ready = {one.name for one in bar.status.members if one.ready}
     for name in sorted(ready):
         if name not in by_name:
-            yield f"Pod {name} is gone by now."
+            yield f"Pod {name} no longer exists."
         elif not by_name[name].is_ready:
-            yield with_reason(f"Pod {name} is not ready any more", why_not_running(by_name[name]))
+            yield with_reason(f"Pod {name} is no longer ready", why_not_running(by_name[name]))
     if sum(pod.is_ready for pod in pods) > bar.status.ready_replicas:
-        yield "More pods are ready by now than the status knows of."
+        yield "More pods are ready than the status reports."
 
 
 def _of_conditions(bar: Bar) -> Iterator[_Point]:

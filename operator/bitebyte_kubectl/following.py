@@ -41,16 +41,18 @@ def give(bar: Bar, make: Callable[[Bar], Order], timeout_s: float) -> str:
             return Progress(order.outcome, is_done=True)
         return progress_of(now, order.refused_by)
 
-    afterwards = "The order stands, and is carried out when it can be."
+    afterwards = "The request is pending and will run as soon as possible."
     if order.undo:
-        afterwards += f" To take it back, unless it has begun: {order.undo}"
+        afterwards += f" To cancel it before it starts: {order.undo}"
     return follow(bar, look, timeout_s, afterwards)
 
 
 def _write(bar: Bar, make: Callable[[Bar], Order]) -> Order:
     for _ in range(ATTEMPTS_MAX):
         if bar.cluster.spec.paused:
-            raise Failure(f"{bar.name} is paused, and follows no order. Set spec.paused to false.")
+            raise Failure(
+                f"{bar.name} is paused and does not accept requests. Set spec.paused to false."
+            )
         order = make(bar)
         version = bar.cluster.resource_version
         metadata = {"annotations": order.annotations, "resourceVersion": version}
@@ -62,7 +64,10 @@ def _write(bar: Bar, make: Callable[[Bar], Order]) -> Order:
             bar = read_again(bar)
         else:
             return order
-    raise Failure(f"{bar.name} changes all the time, and nothing was ordered. Try again.")
+    raise Failure(
+        f"the request was not submitted because of repeated update conflicts on {bar.name}. Try "
+        "again."
+    )
 
 
 def progress_of(bar: Bar, refused_by: tuple[str, ...] = ()) -> Progress:
@@ -104,7 +109,7 @@ def _wait(bar: Bar, look: Callable[[], Progress], timeout_s: float) -> str:
         if not found.is_refused:
             unrefused_s = now_s
         elif now_s >= min(unrefused_s + REFUSED_S_MAX, began_s + timeout_s):
-            raise Pending("refused for now")
+            raise Pending("blocked for now")
         if now_s >= began_s + timeout_s:
-            raise Pending(f"not done within {timeout_s:g} s")
+            raise Pending(f"timed out after {timeout_s:g} s")
         time.sleep(POLL_S)  # noqa: TID251  between two looks, under the deadline above

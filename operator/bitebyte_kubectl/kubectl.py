@@ -51,7 +51,7 @@ class Kubectl(msgspec.Struct, frozen=True):
         except OSError as error:
             raise CallFailed(f"kubectl must be on PATH: {error.strerror}") from None
         except subprocess.TimeoutExpired:
-            raise CallFailed(f"the API server has not answered within {CALL_S_MAX:g} s") from None
+            raise CallFailed(f"the API server did not respond within {CALL_S_MAX:g} s") from None
         if done.returncode:
             raise CallFailed(done.stderr.strip().removeprefix("error: "))
         return done.stdout

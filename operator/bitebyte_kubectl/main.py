@@ -86,8 +86,10 @@ def _recover(bar: Bar, asked: Asked) -> str:
     offer = orders.offer_of(bar)
     confirm = bar.kubectl.line("bar", "recover", bar.name, "--confirm", offer.token)
     return (
-        f"{offer_screen(offer)}\n\nNothing was changed. Bringing the others back loses nothing.\n"
-        f"To give them up for good, and rebuild the bar from {offer.survivor}:\n  {confirm}"
+        f"{offer_screen(offer)}\n\n"
+        "Nothing was changed. No data is lost if you bring the other members back.\n"
+        f"To abandon them permanently and rebuild the cluster from {offer.survivor}:\n"
+        f"  {confirm}"
     )
 
 
@@ -114,7 +116,7 @@ def _parse(words: Sequence[str]) -> Asked:
     parser = _parser()
     asked, left = parser.parse_known_args(words)
     if left and not left[0].startswith("-") and "member" in asked and asked.bar is None:
-        # Older versions of argparse take BAR for MEMBER where a flag stands between them.
+        # Older versions of argparse take CLUSTER for MEMBER where a flag stands between them.
         asked.bar, asked.member = asked.member, left.pop(0)
     if left:
         parser.error(f"unrecognized arguments: {' '.join(left)}")
@@ -124,8 +126,8 @@ def _parse(words: Sequence[str]) -> Asked:
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(
         prog="kubectl bar",
-        description="Looks after BiteByte's bars, through their operator.",
-        epilog="Exit codes: 0 done, 1 failed, 2 mistyped, 3 ordered but not done yet.",
+        description="Inspect and administer BiteByte clusters.",
+        epilog="Exit codes: 0 success, 1 failure, 2 usage error, 3 request still pending.",
         allow_abbrev=False,
     )
     parser.add_argument("--version", action="version", version=__version__)
@@ -137,52 +139,86 @@ def _parser() -> argparse.ArgumentParser:
         one.set_defaults(command=command)
         _add_kubectl_flags(one)
         if command is not _restore:
-            one.add_argument("bar", nargs="?", metavar="BAR", help="needed among several")
+            one.add_argument(
+                "bar",
+                nargs="?",
+                metavar="CLUSTER",
+                help="BarCluster name; optional if the namespace has only one",
+            )
         if timeout:
-            waits = f"how long to wait for the outcome ({timeout}); 0: not at all"
+            waits = f"how long to wait for completion; 0 returns immediately (default: {timeout})"
             one.add_argument("--timeout", type=_duration_s, default=timeout, help=waits)
         return one
 
     for one in (
-        add("status", _status, "how the bar is, at a glance"),
-        add("members", _members, "who belongs to it, and how each is"),
+        add("status", _status, "show the cluster's status"),
+        add("members", _members, "list members with their roles and health"),
     ):
-        one.add_argument("-o", "--output", choices=("json", "yaml"), help="for programs")
-    text = "why it is not ready, what happens next, what you can do"
+        one.add_argument(
+            "-o", "--output", choices=("json", "yaml"), help="machine-readable output format"
+        )
+    text = "explain why the cluster is not ready and how to fix it"
     add("explain", lambda bar, _: _explained(bar, find_operator(bar)), text)
     for one in (
-        add("transfer", _to_member(orders.transfer), "hand leadership to a member", "1m"),
-        add("replace", _to_member(orders.replace), "renew a member; keep its old volume", "10m"),
-        add("fence", _to_member(orders.fence), "stop a member's node; keep its database", "5m"),
-        add("unfence", _to_member(orders.unfence), "let a fenced member run again", "5m"),
+        add("transfer", _to_member(orders.transfer), "transfer leadership to a member", "1m"),
+        add(
+            "replace",
+            _to_member(orders.replace),
+            "replace a member, retaining its old volume",
+            "10m",
+        ),
+        add("fence", _to_member(orders.fence), "stop a member but keep its database running", "5m"),
+        add("unfence", _to_member(orders.unfence), "restart a fenced member", "5m"),
     ):
-        one.add_argument("member", metavar="MEMBER", help="the name of its pod, or its id")
-    add("hibernate", _to_bar(orders.hibernate), "stop all pods; keep all volumes", "5m")
-    add("wake", _to_bar(orders.wake), "end a hibernation", "10m")
-    one = add("recover", _recover, "after a lost quorum: see what is left, rebuild from it", "10m")
-    one.add_argument("--confirm", metavar="TOKEN", help="accept the loss; without it, only look")
-    add("backup", lambda bar, asked: backups.back_up(bar, asked.timeout), "back it up now", "30m")
-    _add_restore_flags(add("restore", _restore, "make a new bar from a backup", "30m"))
-    one = add("report", _report, "write an archive without secrets, for whoever helps")
-    one.add_argument("-f", "--file", type=Path, help="a new file (BAR-TIME.zip)")
-    one.add_argument("--no-logs", action="store_true", help="leave all logs out")
+        one.add_argument("member", metavar="MEMBER", help="pod name or member ID")
+    add("hibernate", _to_bar(orders.hibernate), "stop all pods, retaining their volumes", "5m")
+    add("wake", _to_bar(orders.wake), "resume a hibernated cluster", "10m")
+    one = add("recover", _recover, "preview or start recovery from quorum loss", "10m")
+    one.add_argument(
+        "--confirm",
+        metavar="TOKEN",
+        help="accept the data loss and rebuild, using the token from the preview",
+    )
+    add(
+        "backup", lambda bar, asked: backups.back_up(bar, asked.timeout), "take a backup now", "30m"
+    )
+    _add_restore_flags(add("restore", _restore, "restore a backup into a new cluster", "30m"))
+    one = add("report", _report, "collect a support bundle, without secrets")
+    one.add_argument("-f", "--file", type=Path, help="file to create (default: CLUSTER-TIME.zip)")
+    one.add_argument("--no-logs", action="store_true", help="exclude logs")
     return parser
 
 
 def _add_kubectl_flags(parser: argparse.ArgumentParser) -> None:
     """Without defaults, which would undo a flag that stands before the command."""
-    group = parser.add_argument_group("as for kubectl", argument_default=argparse.SUPPRESS)
+    group = parser.add_argument_group(
+        "options passed to kubectl", argument_default=argparse.SUPPRESS
+    )
     group.add_argument("-n", "--namespace")
     for flag in HANDED_ON:
         group.add_argument(f"--{flag}", dest=flag, action="append")
 
 
 def _add_restore_flags(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument("new", metavar="NEW", help="the name of the new bar")
-    parser.add_argument("--from", dest="bar", help="whose backup; needed among several bars")
-    parser.add_argument("--backup", default="newest", help="a BarBackup, or an id (newest)")
-    parser.add_argument("--until", type=_moment, metavar="TIME", help="the moment to go back to")
-    parser.add_argument("--dry-run", action="store_true", help="only print the BarCluster")
+    parser.add_argument("new", metavar="NEW", help="name of the new cluster")
+    parser.add_argument(
+        "--from",
+        dest="bar",
+        metavar="CLUSTER",
+        help="source BarCluster; optional if the namespace has only one",
+    )
+    parser.add_argument(
+        "--backup", default="newest", help="BarBackup name or backup ID (default: newest)"
+    )
+    parser.add_argument(
+        "--until",
+        type=_moment,
+        metavar="TIME",
+        help="point-in-time recovery target, such as 2026-12-23T21:30:00+01:00",
+    )
+    parser.add_argument(
+        "--dry-run", action="store_true", help="print the BarCluster without creating it"
+    )
 
 
 def _duration_s(text: str) -> float:
@@ -199,5 +235,7 @@ def _moment(text: str) -> str:
     except ValueError:
         moment = None
     if moment is None or moment.tzinfo is None:
-        raise argparse.ArgumentTypeError("must be a time with its zone: 2026-12-23T21:30:00+01:00")
+        raise argparse.ArgumentTypeError(
+            "must be a timestamp with a UTC offset, such as 2026-12-23T21:30:00+01:00"
+        )
     return moment.isoformat()

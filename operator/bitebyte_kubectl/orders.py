@@ -23,7 +23,8 @@ class Order(msgspec.Struct, frozen=True, kw_only=True):
     """Raises Failure if it never will be."""
     outcome: str
     refused_by: tuple[str, ...] = ()
-    """A refusal with one of these words is of this order, and not of another."""
+    """A refusal with one of these words is of this order, and not of another. Released plugins
+    match on them too, so the operator's messages must keep them."""
     undo: str = ""
     """The command that takes it back before it has begun."""
 
@@ -32,18 +33,20 @@ def transfer(bar: Bar, word: str) -> Order:
     """That member shall lead."""
     name, before = bar.member(word).name, bar.status.leader
     if before is None:
-        raise Failure(f"{bar.name} has no leader that could hand over. {_see(bar)}")
+        raise Failure(f"{bar.name} has no leader to transfer from. {_see(bar)}")
 
     def is_done(now: Bar) -> bool:
         leader = now.status.leader
         if leader is not None and leader.name != name and leader.term != before.term:
-            raise Failure(f"{leader.name} was elected meanwhile, which ends the order.")
+            raise Failure(
+                f"the transfer was cancelled because {leader.name} was elected in the meantime."
+            )
         return leader is not None and leader.name == name
 
     return Order(
         annotations={TRANSFER: f"{name}@{before.term}"},
         is_done=is_done,
-        outcome=f"{name} leads.",
+        outcome=f"{name} is the leader.",
         refused_by=(TRANSFER,),
         undo=_withdrawal(bar, TRANSFER),
     )
@@ -54,13 +57,13 @@ def replace(bar: Bar, word: str) -> Order:
     member, earlier = _awake(bar).member(word), bar.cluster.orders.replace
     if earlier != member.member_id and earlier in _ids(bar):
         raise Failure(
-            f"{bar.member(earlier).name} is to be replaced first. Wait for it, or take that back:"
-            f" {_withdrawal(bar, REPLACE)}"
+            f"a replacement of {bar.member(earlier).name} is already pending. Wait for it, or "
+            f"cancel it: {_withdrawal(bar, REPLACE)}"
         )
     return Order(
         annotations={REPLACE: member.member_id},
         is_done=lambda now: member.member_id not in _ids(now),
-        outcome=f"{member.name} is replaced: member {member.member_id} has left.",
+        outcome=f"{member.name} has been replaced: member {member.member_id} was removed.",
         refused_by=(f"{member.name} gets no new volume",),
         undo=_withdrawal(bar, REPLACE),
     )
@@ -72,7 +75,7 @@ def fence(bar: Bar, word: str) -> Order:
     return Order(
         annotations={FENCE: ",".join(dict.fromkeys((*bar.cluster.orders.pods_to_fence, name)))},
         is_done=lambda now: any(one.name == name and one.fenced for one in now.status.members),
-        outcome=f"{name} is fenced: its database runs, its node does not.",
+        outcome=f"{name} is fenced: PostgreSQL is running and BiteByte is stopped.",
         refused_by=(f"{name} is not fenced", FENCE),
         undo=bar.kubectl.line("bar", "unfence", name),
     )
@@ -91,7 +94,7 @@ def unfence(bar: Bar, word: str) -> Order:
     return Order(
         annotations={FENCE: ",".join(one for one in fenced if one != name) or None},
         is_done=is_done,
-        outcome=f"{name} is back." if shall_return else f"{name} is not fenced.",
+        outcome=f"{name} is unfenced and healthy." if shall_return else f"{name} is not fenced.",
     )
 
 
@@ -102,7 +105,7 @@ def hibernate(bar: Bar) -> Order:
         is_done=lambda now: (
             now.is_observed and now.status.is_initialized and not now.status.replicas
         ),
-        outcome=f"{bar.name} hibernates: no pod runs, all volumes stay.",
+        outcome=f"{bar.name} is hibernated: all pods are stopped and all volumes are retained.",
         refused_by=("hibernated",),
         undo=bar.kubectl.line("bar", "wake", bar.name),
     )
@@ -113,7 +116,7 @@ def wake(bar: Bar) -> Order:
     return Order(
         spec={"hibernated": False},
         is_done=lambda now: now.is_true(AVAILABLE),
-        outcome=f"{bar.name} is awake, and takes orders.",
+        outcome=f"{bar.name} is awake and accepting orders.",
     )
 
 
@@ -122,10 +125,10 @@ def offer_of(bar: Bar) -> RecoveryOffer:
     if bar.status.recovery_offer is not None:
         return bar.status.recovery_offer
     if bar.is_true(AVAILABLE):
-        raise Failure(f"{bar.name} has its quorum: there is nothing to recover from.")
+        raise Failure(f"{bar.name} has quorum, so there is nothing to recover from.")
     raise Failure(
-        "no recovery is offered. That takes a lost quorum, a survivor that answers, no fence and"
-        f" an operator at work. Without a survivor, restore a backup. {_see(bar)}"
+        "recovery is not available. It requires lost quorum, a reachable survivor, no fenced "
+        f"members and a running operator. If there is no survivor, restore a backup. {_see(bar)}"
     )
 
 
@@ -138,19 +141,21 @@ def recover(bar: Bar, token: str) -> Order:
             return now.is_true(AVAILABLE)
         if now.is_true(AVAILABLE) or (offer is not None and offer.token != token):
             raise Failure(
-                "the offer has changed meanwhile, and nothing was rebuilt. Take the order back:"
-                f" {_withdrawal(bar, RECOVER)}"
+                "the recovery offer has changed, so nothing was rebuilt. Cancel the request: "
+                f"{_withdrawal(bar, RECOVER)}"
             )
         return False
 
     is_repeated = bar.status.recovery is not None and bar.status.recovery.token == token
     if not is_repeated and offer_of(bar).token != token:
         read = bar.kubectl.line("bar", "recover", bar.name)
-        raise Failure(f"--confirm is not the token of the present offer. Read it: {read}")
+        raise Failure(
+            f"--confirm does not match the token of the current recovery offer. To see it: {read}"
+        )
     return Order(
         annotations={RECOVER: token},
         is_done=is_done,
-        outcome=f"{bar.name} is rebuilt, and takes orders. New members join by themselves.",
+        outcome=f"{bar.name} is rebuilt and accepting orders. New members will join automatically.",
         undo=_withdrawal(bar, RECOVER),
     )
 
@@ -176,7 +181,9 @@ def _ids(bar: Bar) -> set[str]:
 
 def _awake(bar: Bar) -> Bar:
     if bar.cluster.spec.hibernated:
-        raise Failure(f"{bar.name} hibernates. First: {bar.kubectl.line('bar', 'wake', bar.name)}")
+        raise Failure(
+            f"{bar.name} is hibernated. Wake it first: {bar.kubectl.line('bar', 'wake', bar.name)}"
+        )
     return bar
 
 

@@ -31,14 +31,14 @@ def find_operator(bar: Bar) -> Presence:
         namespace = _admitted_namespace(bar) or namespace
         renewals = _renewals(bar.kubectl.within(namespace))
         if not renewals:
-            return Presence(namespace, None, f"unknown: no Lease of one in namespace {namespace}")
+            return Presence(namespace, None, f"unknown: no operator Lease in namespace {namespace}")
         is_alive = any(abs(time.time() - one) < RENEWED_WITHIN_S for one in renewals)
         if not is_alive and any(renewals):
             time.sleep(RENEWED_WITHIN_S)  # noqa: TID251  silence shows only as time passes
             is_alive = any(_renewals(bar.kubectl.within(namespace)) - renewals)
     except CallFailed:
         return Presence(namespace, None, f"unknown: cannot read Leases in namespace {namespace}")
-    state = "at work" if is_alive else "NOT RUNNING"
+    state = "running" if is_alive else "NOT RUNNING"
     return Presence(namespace, is_alive, f"{state} in namespace {namespace}")
 
 

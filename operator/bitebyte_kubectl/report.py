@@ -56,8 +56,10 @@ def write_report(
             for name, text in texts.items():
                 archive.writestr(f"{bar.name}/{name}", text.rstrip("\n") + "\n")
     except OSError as error:
-        raise Failure(f"cannot write {file}: {error.strerror}. Name another --file.") from None
-    gaps = f" {len(missing)} could not be read: see missing.txt in it." if missing else ""
+        raise Failure(
+            f"cannot write {file}: {error.strerror}. Choose another path with --file."
+        ) from None
+    gaps = f" {len(missing)} could not be read; see missing.txt in the archive." if missing else ""
     return f"Wrote {file}, {len(texts)} files.{gaps}"
 
 

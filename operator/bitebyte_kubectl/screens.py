@@ -20,26 +20,27 @@ def status_screen(bar: Bar, operator: Presence) -> str:
     """All at a glance."""
     status, leader = bar.status, bar.status.leader
     rows = [
-        ("Bar:", f"{bar.name} in namespace {bar.cluster.namespace}"),
+        ("Cluster:", f"{bar.name} in namespace {bar.cluster.namespace}"),
         ("Ready:", _condition(bar, READY)),
-        ("Takes orders:", _condition(bar, AVAILABLE)),
+        ("Accepting orders:", _condition(bar, AVAILABLE)),
         ("Leader:", f"{leader.name} (term {leader.term})" if leader else "none"),
         (
             "Voters:",
-            f"{status.voters} of {bar.cluster.spec.replicas}, {status.fault_tolerance} may fail",
+            f"{status.voters} of {bar.cluster.spec.replicas}, fault tolerance "
+            f"{status.fault_tolerance}",
         ),
         ("Backups:", bar.cluster.spec.backup.store if bar.cluster.spec.backup else "none"),
         ("Operator:", operator.text),
     ]
     if status.operation is not None:
         since = to_text(status.operation.started_s)
-        rows.append(("Under way:", f"{status.operation.message} (since {since})"))
+        rows.append(("In progress:", f"{status.operation.message} (since {since})"))
     parts = [table(rows), members_screen(bar)]
     explain = bar.kubectl.line("bar", "explain", bar.name)
     if operator.is_alive is False or not bar.is_observed:
         parts.append(f"This may be out of date: {explain}")
     elif not bar.is_true(READY):
-        parts.append(f"Why, and what to do: {explain}")
+        parts.append(f"For causes and next steps: {explain}")
     return "\n\n".join(parts)
 
 
@@ -89,5 +90,5 @@ def _state(member: MemberRecord, bar: Bar) -> str:
     if bar.status.leader is None:
         return "Unknown"
     if not member.healthy:
-        return "Unheard"
+        return "Unreachable"
     return "Healthy" if member.ready else "NotReady"

@@ -195,9 +195,9 @@ class Actor:
         try:
             confirmed = await admin.confirmed_members(leader)
         except AdminNotNow as error:
-            raise StepDropped(f"nobody confirms who leads: {error.detail}") from error
+            raise StepDropped(f"cannot confirm the leader: {error.detail}") from error
         if confirmed.leader_id == step.unless_leader:
-            raise StepDropped(f"{step.name} leads again")
+            raise StepDropped(f"{step.name} is the leader again")
 
     async def _stamp(
         self, step: StampClaim | AdoptClaim, cluster: BarCluster, annotations: dict[str, str | None]
@@ -247,12 +247,12 @@ class Actor:
                 admin, leader = self._reach_leader(look)
                 await admin.transfer_leader(leader, step.to_id)
             case _:
-                raise AssertionError(f"there is no way to take {step}")
+                raise AssertionError(f"unsupported step: {step}")
 
     async def _order_bootstrap(self, step: OrderBootstrap, look: Look) -> None:
         admin, address = self._observer.admin, look.addresses.get(step.pod)
         if admin is None or address is None:
-            raise StepDropped(f"{step.pod} cannot be called")
+            raise StepDropped(f"{step.pod} is unreachable")
         try:
             await admin.bootstrap(address, cluster_id=step.cluster_id, member_id=step.member_id)
         except AdminRefused as error:
@@ -266,12 +266,12 @@ class Actor:
         confirmed = await admin.confirmed_members(leader)
         states = {member.id: member.state for member in confirmed.members}
         if states.get(step.member_id, "learner") != "learner":
-            raise StepDropped(f"{step.name} votes already")
+            raise StepDropped(f"{step.name} is already a voter")
         await admin.remove_member(leader, step.member_id)
 
     def _reach_leader(self, look: Look) -> tuple[AdminClient, PodAddress]:
         if self._observer.admin is None or look.leader is None:
-            raise StepDropped("no leader can be called")
+            raise StepDropped("no leader is reachable")
         return self._observer.admin, look.leader
 
 

@@ -158,7 +158,7 @@ class AdminClient:
             query={"confirmed": "true"},
         )
         if answer.leader_id is None or answer.answered_by != answer.leader_id:
-            raise AdminNotNow("no_leader", "The node that was asked does not lead any more.")
+            raise AdminNotNow("no_leader", "The member is no longer the leader.")
         return ConfirmedMembers(
             cluster_id=answer.cluster_id,
             leader_id=answer.leader_id,
@@ -263,7 +263,9 @@ class AdminClient:
         try:
             return msgspec.json.decode(content, type=answer_type)
         except msgspec.DecodeError as error:
-            raise AdminUnreachable(f"{pod.dns_name}: no answer of a node: {error}") from error
+            raise AdminUnreachable(
+                f"{pod.dns_name}: invalid admin API response: {error}"
+            ) from error
 
     async def _send(
         self,
@@ -290,7 +292,7 @@ class AdminClient:
             async for piece in answer.content.iter_any():
                 content += piece
                 if len(content) > ANSWER_BYTES_MAX:
-                    raise aiohttp.ClientPayloadError("the answer is too large")
+                    raise aiohttp.ClientPayloadError("the response is too large")
             return answer.status, bytes(content)
 
 
@@ -311,7 +313,7 @@ def _error_of(status: int, content: bytes, pod: PodAddress) -> AdminError:
         problem: Any = msgspec.json.decode(content)
         code, detail = str(problem["code"]), str(problem.get("detail", ""))
     except (msgspec.DecodeError, KeyError, TypeError, AttributeError):
-        return AdminUnreachable(f"{pod.dns_name}: status {status}, and no problem of a node")
+        return AdminUnreachable(f"{pod.dns_name}: HTTP {status} without problem details")
     if code in ("outcome_unknown", "internal_error"):
         return AdminOutcomeUnknown(f"{pod.dns_name}: {detail}")
     if status >= 500:

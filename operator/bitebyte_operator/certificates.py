@@ -166,7 +166,7 @@ def adopt_authority(
     members with these names could talk under it, which is tried."""
     adopted = _credential(*_read(given))
     if is_authority_old(adopted, now):
-        raise CertificateUnusable("it has ended, or is in the last tenth of its life")
+        raise CertificateUnusable("it has expired or has less than 10% of its lifetime left")
     dialled = next(name for name in dns_names if "*" not in name)
     leaf = make_leaf(adopted, "trial", dns_names, now, is_server=True, is_client=True)
     there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
@@ -180,7 +180,7 @@ def adopt_authority(
                 side.do_handshake()
     except ssl.SSLError as error:
         why = getattr(error, "verify_message", error.reason)
-        raise CertificateUnusable(f"what it signs is not accepted ({why})") from None
+        raise CertificateUnusable(f"certificates that it signs fail verification ({why})") from None
     return adopted
 
 
@@ -287,7 +287,7 @@ def _read(credential: Credential) -> tuple[x509.Certificate, _Key]:
     if not isinstance(key, _Key):
         raise CertificateUnusable("a stored key is neither ECDSA nor RSA")
     if key.public_key() != certificate.public_key():
-        raise CertificateUnusable("a stored key does not belong to its certificate")
+        raise CertificateUnusable("a stored key does not match its certificate")
     return certificate, key
 
 

@@ -187,7 +187,7 @@ def given_authority(
 ) -> Credential:
     """The one in a TLS Secret of the bar's owner. Raises CertificateUnusable."""
     if secret is None:
-        raise CertificateUnusable("it is not there")
+        raise CertificateUnusable("it does not exist")
     names = peer_names(naming) if purpose == PEER_CA else admin_names(naming)
     return adopt_authority(
         Credential(_file(secret, "tls.crt"), _file(secret, "tls.key")), names, now
@@ -276,9 +276,9 @@ def _authority_in(
         _ours(secret, naming)
     if found is None or not (is_good or is_readable(found)):
         raise SecretInTheWay(
-            f"Secret {secret['metadata']['name']} holds no authority that can be used, and every"
-            " certificate of this cluster is of it. Put the right one back; or delete it, then the"
-            " operator makes a new one, which all pods take up within minutes."
+            f"Secret {secret['metadata']['name']} does not contain a usable CA, and the cluster's "
+            "certificates depend on it. Restore the Secret, or delete it so that the operator "
+            "generates a new CA, which all pods load within minutes."
         )
     if not is_good:
         return None

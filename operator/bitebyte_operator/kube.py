@@ -226,7 +226,7 @@ class Kube:
             token = page.get("metadata", {}).get("continue")
             if not token:
                 return found
-        raise KubeUnavailable(f"list {target.path}: no end after {LIST_PAGES_MAX} pages")
+        raise KubeUnavailable(f"list {target.path}: still incomplete after {LIST_PAGES_MAX} pages")
 
     async def apply(self, manifest: Manifest) -> Manifest:
         """Server-side apply: the fields of the manifest become so, whoever set them before. With
@@ -318,18 +318,18 @@ class Kube:
             except ApiException as error:
                 if error.status == 401:
                     self._login.note_refusal(connection)
-                    turned_away = f"401 the credential of {connection.source} is not accepted"
+                    turned_away = f"401 the credential from {connection.source} was rejected"
                 elif error.status == 429:
                     self._note_busy(target, (error.headers or {}).get("Retry-After", ""))
-                    turned_away = "429 the API server has too much to do"
+                    turned_away = "429 the API server is overloaded"
                 else:
                     raise _error_of(error.status or 0, error.body or "", what) from None
             except TimeoutError:
-                raise KubeUnavailable(f"{what}: no answer within {CALL_S_MAX:g} s") from None
+                raise KubeUnavailable(f"{what}: no response within {CALL_S_MAX:g} s") from None
             except (aiohttp.ClientError, OSError) as error:
                 raise KubeUnavailable(f"{what}: {error}") from error
             except msgspec.DecodeError as error:
-                raise KubeUnavailable(f"{what}: the answer is not JSON: {error}") from error
+                raise KubeUnavailable(f"{what}: the response is not JSON: {error}") from error
         raise KubeUnavailable(f"{what}: {turned_away}")
 
     def _note_busy(self, target: _Target, retry_after: str) -> None:
@@ -342,7 +342,9 @@ class Kube:
         until_s = self._not_before_s.get(target.plural, 0.0)
         left_s = until_s - self._monotonic()
         if until_s >= deadline_s:
-            raise KubeUnavailable(f"{what}: 429 the API server asks to wait for {left_s:.0f} s")
+            raise KubeUnavailable(
+                f"{what}: 429 throttled by the API server for another {left_s:.0f} s"
+            )
         if left_s > 0:
             await asyncio.sleep(left_s)
 
@@ -402,7 +404,7 @@ async def _without_redirects(
     answer = await send(request)
     if 300 <= answer.status < 400:
         answer.close()
-        raise aiohttp.ClientError(f"{answer.status} a redirect is not followed")
+        raise aiohttp.ClientError(f"{answer.status} redirects are not followed")
     return answer
 
 

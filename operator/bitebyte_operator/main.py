@@ -192,7 +192,7 @@ def _context(
 def _why_not_ready(lease: Lease) -> str:
     answered_s = lease.answered_s
     if answered_s is None or time.monotonic() > answered_s + SILENCE_S_MAX:
-        return "the API server does not answer"
+        return "the API server is not responding"
     return ""
 
 

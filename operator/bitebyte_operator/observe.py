@@ -112,7 +112,7 @@ class Observer:
     def note_refusal(self, ref: ObjectRef, reason: str) -> None:
         """The API server does not take that object as it is wanted. The status says so from now on,
         and it is left alone for FULL_LOOK_S, or until the spec changes."""
-        told = f"The API server refuses {ref.kind} {ref.name}: {reason}"
+        told = f"The API server rejected {ref.kind} {ref.name}: {reason}"
         self._refusals[ref] = _Refusal(told, self._monotonic() + FULL_LOOK_S)
 
     async def look(self, cluster: BarCluster, cluster_id: str | None) -> Look:
@@ -283,7 +283,7 @@ class Observer:
         for leader_id in dict.fromkeys(one for one in believed if isinstance(one, str)):
             leader = by_id.get(leader_id)
             if leader is None:
-                told = f"The leader (member {leader_id}) does not answer the operator."
+                told = f"The leader (member {leader_id}) is not responding to the operator."
                 continue
             try:
                 confirmed = await admin.confirmed_members(leader)

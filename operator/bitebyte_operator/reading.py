@@ -36,7 +36,7 @@ def read_cluster(manifest: Manifest) -> BarCluster:
         spec = msgspec.convert(manifest.get("spec", {}), BarClusterSpec)
     except msgspec.ValidationError as error:
         raise UnreadableBarCluster(
-            f"spec: {error}. Install the definition of BarCluster that belongs to this operator."
+            f"spec: {error}. Install the BarCluster CRD that matches this operator version."
         ) from error
     status = read_status(manifest)
     return BarCluster(
@@ -132,7 +132,7 @@ def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
         storage_class=storage_class,
         requested_bytes=requested_bytes,
         capacity_bytes=to_bytes(status.get("capacity", {}).get("storage")),
-        growth_refusal=f"its claim says {failed['type']}" if failed else "",
+        growth_refusal=f"its PVC reports {failed['type']}" if failed else "",
         volume_name="" if is_volume_gone else manifest.get("spec", {}).get("volumeName", ""),
     )
 

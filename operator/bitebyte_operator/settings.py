@@ -69,7 +69,7 @@ def read_settings(environment: Mapping[str, str]) -> Settings:
     try:
         is_ipv6 = ipaddress.ip_address(given("POD_IP", "") or "0.0.0.0").version == 6
     except ValueError:
-        problems.append(f"{PREFIX}POD_IP must be an address of IPv4 or IPv6")
+        problems.append(f"{PREFIX}POD_IP must be an IPv4 or IPv6 address")
     host, _, port = given("HTTP_LISTEN", "[::]:8081" if is_ipv6 else "0.0.0.0:8081").rpartition(":")
     host = host.removeprefix("[").removesuffix("]")
     if not host or not (port.isascii() and port.isdigit() and int(port) <= 65535):
@@ -77,7 +77,7 @@ def read_settings(environment: Mapping[str, str]) -> Settings:
         port = "0"
     api_server_ports = given("API_SERVER_PORTS", "443,6443").split(",")
     if not all(_is_port(one.strip()) for one in api_server_ports):
-        problems.append(f"{PREFIX}API_SERVER_PORTS must be ports with commas between them")
+        problems.append(f"{PREFIX}API_SERVER_PORTS must be a comma-separated list of ports")
         api_server_ports = []
     otlp_endpoint = given("OTLP_ENDPOINT", environment.get("OTEL_EXPORTER_OTLP_ENDPOINT", ""))
     if otlp_endpoint and not otlp_endpoint.startswith(("http://", "https://")):

@@ -159,9 +159,9 @@ def test_the_table_in_the_readme_is_true(chart: Path) -> None:
         f"| `{name}` | `{json.dumps(default)}` | {description} |"
         for name, default, description in leaves(chart)
     ]
-    wanted = "\n".join(["| value | default | what it is |", "|---|---|---|", *rows])
+    wanted = "\n".join(["| Value | Default | Description |", "|---|---|---|", *rows])
     readme = (chart / "README.md").read_text()
-    assert wanted == readme[readme.index("| value |") :].rstrip(), wanted
+    assert wanted == readme[readme.index("| Value |") :].rstrip(), wanted
 
 
 def test_an_unpackaged_chart_has_the_projects_placeholder_version(chart: Path) -> None:

@@ -21,7 +21,7 @@ from bitebyte_operator.decide.conditions import REASON_OF_OPERATION
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS
 from bitebyte_operator.model.orders import FENCE, REPLACE
 
-ALIVE = Presence("operators", is_alive=True, text="at work")
+ALIVE = Presence("operators", is_alive=True, text="running")
 NO_REASONS = {
     *("True", "False", "Unknown", "Leader", "Voter", "Learner", "Leaving"),
     *("ForeignDatabase", "Retain", "StatefulSet", "Unreachable"),
@@ -80,7 +80,7 @@ def test_a_reason_of_a_newer_operator_is_shown_with_its_message() -> None:
 def test_a_status_that_the_pods_belie_is_doubted_though_an_operator_lives() -> None:
     told = explanation(bar_with(), ALIVE, ())
     assert told.startswith("The status may be out of date")
-    assert "Pod owl-1 is gone by now." in told
+    assert "Pod owl-1 no longer exists." in told
 
 
 def test_without_an_operator_no_repair_is_promised() -> None:
@@ -92,7 +92,7 @@ def test_an_order_leaves_the_orders_of_others_alone() -> None:
     bar = bar_with(given={FENCE: "owl-1,typo", REPLACE: "71"})
     assert orders.fence(bar, "72").annotations == {FENCE: "owl-1,typo,owl-2"}
     assert orders.unfence(bar, "typo").annotations == {FENCE: "owl-1"}
-    with pytest.raises(Failure, match="owl-1 is to be replaced first"):
+    with pytest.raises(Failure, match="replacement of owl-1 is already pending"):
         orders.replace(bar, "owl-2")
 
 
@@ -125,7 +125,7 @@ def test_a_report_leaves_out_where_credentials_hide(found: object) -> None:
     ("line", "told"),
     [
         ("wake --timeout soon", "such as 90s"),
-        ("restore copy --until 2026-12-23T21:30", "with its zone"),
+        ("restore copy --until 2026-12-23T21:30", "with a UTC offset"),
         ("fence", "MEMBER"),
         ("fence owl owl-1 owl-2", "owl-2"),
     ],

@@ -89,7 +89,7 @@ def test_what_the_api_server_refuses_is_told_and_not_tried_again_until_the_spec_
         found = (await scene.look()).observed
         assert found.objects_that_differ == ()
         assert found.objects_in_the_way == (
-            "The API server refuses StatefulSet night-owl: spec: Forbidden: updates to fields",
+            "The API server rejected StatefulSet night-owl: spec: Forbidden: updates to fields",
         )
         scene.want()
         assert (await scene.look()).observed.objects_in_the_way == ()
@@ -114,7 +114,7 @@ def test_what_was_refused_is_tried_again_now_and_then_until_it_is_taken(
         scene.server.before = refusing(path)
         await work(scene, 3 * FULL_LOOK_S)
         (told, *_) = (await scene.look()).observed.objects_in_the_way
-        assert told.startswith(f"The API server refuses {kind} {name}: ")
+        assert told.startswith(f"The API server rejected {kind} {name}: ")
         tries = [asked for _, asked in scene.server.writes if asked.endswith(path)]
         assert len(tries) <= 3 * (5 if kind == "Secret" else 1), "there are five Secrets"
         scene.server.before = lambda method, path: None
@@ -297,7 +297,7 @@ def test_a_learner_that_votes_by_now_is_not_withdrawn() -> None:
         look = await scene.look()
         scene.members.states["102"] = "voter"
         told = await refused_as_a_race(scene.take(WithdrawLearner("102", "night-owl-2"), look))
-        assert told == "night-owl-2 votes already"
+        assert told == "night-owl-2 is already a voter"
         scene.members.states["102"] = "learner"
         await scene.take(WithdrawLearner("102", "night-owl-2"), look)
         assert scene.members.removed == {"102"}
@@ -377,7 +377,7 @@ def test_without_a_leader_no_member_is_touched() -> None:
     async def scene(scene: Scene) -> None:
         look = await scene.look()
         told = await refused_as_a_race(scene.take(RemoveMember("102", "night-owl-2"), look))
-        assert told == "no leader can be called"
+        assert told == "no leader is reachable"
         await scene.take(Wait("nothing"), look)
         assert scene.server.writes == []
 

@@ -98,7 +98,7 @@ def test_members_are_those_that_the_leader_confirms(
 
     bar.nodes["bar-1"] = PlayedNode("bar-1", "42", "bar-1:7080", "8", is_up=True)
     bar.states["8"], bar.leader_id = "voter", "8"
-    with pytest.raises(AdminNotNow, match="does not lead"):
+    with pytest.raises(AdminNotNow, match="no longer the leader"):
         call(authority, lambda client: client.confirmed_members(pod))
 
 

@@ -73,13 +73,16 @@ def test_a_plugin_is_told_what_the_kubeconfig_says_and_gives_the_credential(tmp_
 
 
 FAILURES = {
-    "ended with code 3": (f"echo {SECRET}; echo {SECRET} >&2; exit 3", {}),
+    "exited with code 3": (f"echo {SECRET}; echo {SECRET} >&2; exit 3", {}),
     "printed no ExecCredential": (f"echo {SECRET}", {}),
-    "printed more than any credential": (f"yes {SECRET}", {}),
-    "another version": (prints(SECRET, token=SECRET), {}),
+    "exceeded the output size limit": (f"yes {SECRET}", {}),
+    "API version other than": (prints(SECRET, token=SECRET), {}),
     "neither a token nor": (prints(clientKeyData=SECRET), {}),
-    "cannot be used": (prints(clientCertificateData=SECRET, clientKeyData=SECRET), {}),
-    "not one line": (prints(token=f"{SECRET}\n"), {}),
+    "or the client certificate from": (
+        prints(clientCertificateData=SECRET, clientKeyData=SECRET),
+        {},
+    ),
+    "must be a single line": (prints(token=f"{SECRET}\n"), {}),
     "needs a terminal": ("", {"interactiveMode": "Always"}),
     "directory. Install it": ("", {"command": "cloud-login", "installHint": "Install\nit"}),
 }
@@ -95,7 +98,7 @@ def test_a_plugin_that_fails_is_named_and_not_quoted(tmp_path: Path, told: str) 
 
 def test_a_plugin_that_hangs_is_ended(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(plugin, "PLUGIN_S_MAX", 0.1)
-    assert "cloud-login gave no answer" in failure_of(with_plugin(tmp_path, "tail -f /dev/null"))
+    assert "cloud-login timed out" in failure_of(with_plugin(tmp_path, "tail -f /dev/null"))
 
 
 @pytest.mark.parametrize(
@@ -122,7 +125,7 @@ def test_a_pod_uses_its_service_account(tmp_path: Path) -> None:
     environment = {"KUBERNETES_SERVICE_HOST": "2001:db8::1", "KUBERNETES_SERVICE_PORT": "443"}
     found = asyncio.run(Finder(environment, tmp_path).find())
     assert (found.server, found.token) == ("https://[2001:db8::1]:443", "mine")
-    assert "elsewhere set KUBECONFIG" in failure_of(Finder({}, tmp_path))
+    assert "elsewhere, set KUBECONFIG" in failure_of(Finder({}, tmp_path))
 
 
 class Cloud:

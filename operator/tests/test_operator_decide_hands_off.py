@@ -43,8 +43,8 @@ def test_without_a_quorum_nothing_is_touched_whatever_is_wanted() -> None:
         assert reasons(decision)["Available"] == ("False", "QuorumLost")
         assert reasons(decision)["Degraded"] == ("True", "QuorumLost")
     text = message(decided(bar(), seen), "Available")
-    assert text.startswith("1 of 3 voters can be reached, 2 are needed.")
-    assert "Away: night-owl-1; night-owl-2." in text
+    assert text.startswith("1 of 3 voters are reachable, but quorum requires 2.")
+    assert "Unavailable: night-owl-1; night-owl-2." in text
 
 
 def test_running_pods_of_an_old_template_are_not_touched_without_a_quorum() -> None:
@@ -211,7 +211,7 @@ def test_a_claim_of_another_cluster_is_told_before_its_pod_stumbles_over_it() ->
     claims = [*(claim(n) for n in range(3)), claim(3, cluster_id="13")]
     decision = decided(bar(5), look(claims=claims))
     assert isinstance(decision.step, Wait)
-    assert "data-night-owl-3 holds data of cluster 13" in message(decision, "Degraded")
+    assert "data-night-owl-3 contains data from cluster 13" in message(decision, "Degraded")
 
 
 def test_initialized_outlives_the_loss_of_every_pod() -> None:

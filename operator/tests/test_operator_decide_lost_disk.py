@@ -66,7 +66,7 @@ def test_a_successor_that_is_silent_is_waited_for_with_the_reason() -> None:
     decision = decided(bar(), look(pods, [*VOTERS, successor()]))
     assert isinstance(decision.step, Wait)
     assert message(decision, "Progressing") == (
-        f"Waits for {name(2)} to answer: its container waits (CrashLoopBackOff)."
+        f"Waiting for {name(2)} to respond: its container is waiting (CrashLoopBackOff)."
     )
 
 
@@ -92,7 +92,7 @@ def test_nothing_is_replaced_without_a_leader_or_in_a_pause() -> None:
     assert isinstance(decided(bar(), look(LOST, NO_LEADER)).step, Wait)
     paused = decided(bar(paused=True), look(LOST, VOTERS))
     assert isinstance(paused.step, Wait)
-    assert "when spec.paused is false" in message(paused, "Degraded")
+    assert "once spec.paused is false" in message(paused, "Degraded")
 
 
 def test_one_after_the_other_but_a_stuck_one_holds_up_nobody() -> None:
@@ -162,8 +162,8 @@ def test_most_volumes_gone_is_for_a_person_to_decide() -> None:
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Available"] == ("False", "QuorumLost")
     told = message(decision, "Available")
-    assert told.startswith("1 of 3 voters can be reached, 2 are needed.")
-    assert f"{name(1)} (it came back with an empty volume)" in told
+    assert told.startswith("1 of 3 voters are reachable, but quorum requires 2.")
+    assert f"{name(1)} (it restarted with an empty volume)" in told
     assert remedies.RECOVERY in told
 
 
@@ -179,7 +179,7 @@ def test_a_bar_of_one_that_lost_its_volume_is_told_plainly_that_nothing_heals_it
     decision = decided(bar(1), seen, remembered(voters=1))
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Available"] == ("False", "QuorumLost")
-    assert "nothing can heal that" in message(decision, "Available")
+    assert "automatic repair is not possible" in message(decision, "Available")
     assert remedies.begin_anew(bar()) in message(decision, "Available")
 
 

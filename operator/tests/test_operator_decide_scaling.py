@@ -88,7 +88,7 @@ def test_a_learner_that_does_not_catch_up_in_time_is_told_and_nothing_is_turned_
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Degraded"] == ("True", "LearnerStuck")
     assert reasons(decision)["Progressing"] == ("False", "ProgressDeadlineExceeded")
-    assert "set the spec back" in message(decision, "Degraded")
+    assert "revert the spec" in message(decision, "Degraded")
     assert isinstance(decided(bar(3), seen, late).step, Wait)
 
 
@@ -208,7 +208,7 @@ def test_nothing_is_added_while_a_voter_is_sick() -> None:
     decision = decided(bar(5), seen)
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Progressing"] == ("False", "ScaleUpRefused")
-    assert "does not hear night-owl-1" in message(decision, "Progressing")
+    assert "cannot reach night-owl-1" in message(decision, "Progressing")
 
 
 def test_a_stamp_goes_when_a_member_uses_the_claim_again() -> None:

@@ -53,7 +53,7 @@ def test_a_ready_cluster_says_so_in_every_condition() -> None:
         "Degraded": ("False", "AsWanted"),
         "Paused": ("False", "NotPaused"),
     }
-    assert message(decided(), "Available") == "night-owl-0 leads. Healthy voters: 3 of 3."
+    assert message(decided(), "Available") == "night-owl-0 is the leader. Healthy voters: 3 of 3."
 
 
 def test_the_status_has_what_the_columns_show() -> None:
@@ -124,7 +124,7 @@ def test_a_change_of_leader_is_told() -> None:
     first = settled()
     moved = decided(bar(), look(leader=1), first.status)
     assert [event.message for event in moved.events] == [
-        "night-owl-1 leads now, after night-owl-0."
+        "Leadership moved from night-owl-0 to night-owl-1."
     ]
 
 

@@ -37,7 +37,7 @@ def restarted(seen: Observed, replicas: int = 3, **more: object) -> str | None:
 def test_a_follower_is_restarted_under_preconditions_and_never_if_it_leads_by_then() -> None:
     step = decided(bar(), look(pods(3, new=False))).step
     assert step == DeletePod(
-        name(2), "pod-uid-2", "92", "it has an old template", unless_leader=member_id(2)
+        name(2), "pod-uid-2", "92", "its template is outdated", unless_leader=member_id(2)
     )
 
 
@@ -135,10 +135,10 @@ def test_it_stops_at_the_first_pod_that_fails_and_says_what_to_do() -> None:
     assert isinstance(decision.step, Wait)
     assert reasons(decision)[DEGRADED] == ("True", "RolloutFailed")
     assert message(decision, DEGRADED) == (
-        "night-owl-2 has the new template and does not become ready: its image cannot be pulled"
-        " (ImagePullBackOff: bar:2). The upgrade has stopped there. A member that has migrated its"
-        " database must go forward, or join anew with an empty one. Otherwise correct the spec or"
-        " set it back: night-owl-2 follows by itself."
+        "night-owl-2 was updated but is not becoming ready: its image cannot be pulled"
+        " (ImagePullBackOff: bar:2). The rollout has stopped. A member that has already migrated"
+        " its database must roll forward or rejoin with an empty database. Otherwise, fix or"
+        " revert the spec, and night-owl-2 follows by itself."
     )
     assert reasons(decision)["Available"] == ("True", "LeaderElected")
 
@@ -162,7 +162,7 @@ def test_what_is_said_of_a_failed_rollout_does_not_grow() -> None:
     late = remembered(operation=under_way("Upgrade", name(2), since_s=NOW_S - 700))
     first = decided(bar(), seen, late)
     second = decided(bar(), seen, first.status)
-    assert "Not done within 600 s" in message(first, DEGRADED)
+    assert "Not finished within 600 s" in message(first, DEGRADED)
     assert second.status == first.status
 
 
@@ -217,8 +217,10 @@ def test_the_only_pod_is_restarted_with_its_downtime_announced() -> None:
     decision = decided(bar(1), seen, remembered(voters=1))
     assert isinstance(decision.step, DeletePod)
     assert decision.step.unless_leader == ""
-    assert "a cluster of one is not available meanwhile" in message(decision, "Progressing")
-    assert any("not available meanwhile" in event.message for event in decision.events)
+    assert "single-member cluster is unavailable during the restart" in message(
+        decision, "Progressing"
+    )
+    assert any("unavailable during the restart" in event.message for event in decision.events)
     away = decided(bar(1), look([], NO_LEADER, replicas=1), decision.status)
     assert reasons(away)["Available"] == ("False", "PlannedDowntime")
     assert isinstance(away.step, Wait)
@@ -283,7 +285,7 @@ def test_a_failed_rollout_forbids_everything_voluntary() -> None:
 def test_a_corrected_spec_is_not_blamed_for_what_the_old_one_did() -> None:
     told = msgspec.structs.replace(
         condition(DEGRADED, "True", "RolloutFailed"),
-        message=f"{name(2)} has the new template",
+        message=f"{name(2)} was updated",
         observed_generation=6,
     )
     status = remembered(operation=under_way("Upgrade", name(2)))

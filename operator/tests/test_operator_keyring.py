@@ -128,7 +128,7 @@ def test_somebody_elses_secret_is_left_alone_and_named(purpose: str, owner: str 
         if owner is not None:
             found["metadata"]["ownerReferences"] = [reference | {"uid": owner}]
         writes = len(server.writes)
-        told = rf"There is a Secret night-owl-{purpose} that this BarCluster does not own"
+        told = rf"Secret night-owl-{purpose} already exists and is not owned by this BarCluster"
         with pytest.raises(SecretInTheWay, match=told):
             await find_missing(kube, NAMING, NOW)
         with pytest.raises(SecretInTheWay, match=told):
@@ -161,7 +161,7 @@ def test_nobodys_secret_is_not_taken_up_if_it_holds_no_authority_or_is_on_its_wa
         found = secret(server, "peer-ca")
         del found["metadata"]["ownerReferences"]
         data, found["data"] = found["data"], {}
-        with pytest.raises(SecretInTheWay, match="does not own"):
+        with pytest.raises(SecretInTheWay, match="is not owned"):
             await find_missing(kube, NAMING, NOW)
         found["data"] = data
         found["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
@@ -179,9 +179,7 @@ def test_an_authority_that_cannot_be_used_is_left_alone_and_named(data: dict[str
         await make_all(kube)
         found = secret(server, "peer-ca")
         found["data"] = data
-        with pytest.raises(
-            SecretInTheWay, match=r"Secret night-owl-peer-ca .* Put the right one back"
-        ):
+        with pytest.raises(SecretInTheWay, match=r"Secret night-owl-peer-ca .* Restore the Secret"):
             await find_missing(kube, NAMING, NOW)
         with pytest.raises(SecretInTheWay):
             await make_secret(kube, NAMING, "night-owl-peer-tls", NOW)

@@ -36,7 +36,7 @@ async def refusing(refusal: Refused) -> AsyncGenerator[tuple[SmallApiServer, Kub
 @pytest.mark.parametrize(
     ("refusal", "told", "requests"),
     [
-        (UNKNOWN, "401 the credential of cloud-login", ATTEMPTS_MAX),
+        (UNKNOWN, "401 the credential from cloud-login", ATTEMPTS_MAX),
         (Refused(504, "Timeout", headers={"Retry-After": "0"}), "504", 1),
         (Refused(307, "", headers={"Location": "/elsewhere"}), "redirect", 1),
     ],
@@ -74,7 +74,7 @@ def test_a_wait_that_outlasts_the_call_holds_for_the_next_ones_of_that_kind() ->
     async def scene() -> None:
         async with refusing(Refused(429, "", headers={"Retry-After": "3600"})) as (server, kube):
             for kind in ("Secret", "Secret", "Pod"):
-                with pytest.raises(KubeUnavailable, match=r"asks to wait for \d\d s"):
+                with pytest.raises(KubeUnavailable, match=r"throttled .* for another \d\d s"):
                     await kube.get(kind, "bar", "one")
             assert [path.split("/")[-2] for _, path in server.calls] == ["secrets", "pods"]
 

@@ -183,7 +183,7 @@ def test_a_secret_in_the_way_is_told_and_when_it_has_gone_that_is_seen_soon() ->
             found["metadata"]["resourceVersion"] += "0"
         look = await scene.look()
         (told,) = look.observed.objects_in_the_way
-        assert told.startswith("There is a Secret night-owl-admin-tls that this BarCluster does")
+        assert told.startswith("Secret night-owl-admin-tls already exists and is not owned")
         assert look.observed.members == NoMembersAnswer(reason="Unreachable")
         for name in ("operator-tls", "admin-tls"):
             del scene.server.objects[f"api/v1/namespaces/bars/secrets/night-owl-{name}"]
@@ -205,8 +205,6 @@ def test_somebody_elses_object_is_in_the_way_and_does_not_differ() -> None:
         found = (await scene.look()).observed
         assert "ConfigMap night-owl-config" not in names(found.objects_that_differ)
         (told,) = found.objects_in_the_way
-        assert told.startswith(
-            "There is a ConfigMap night-owl-config that this BarCluster does not"
-        )
+        assert told.startswith("ConfigMap night-owl-config already exists and is not owned")
 
     play(scene)

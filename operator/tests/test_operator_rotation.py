@@ -153,8 +153,11 @@ def test_what_is_no_authority_is_named_and_changes_nothing(tmp_path: Path) -> No
         pods.cluster = replace(bar(), spec=replace(bar().spec, certificates=NAMED))
         await pods.a_pass()
         peer, admin = (one["note"] for one in server.objects.values() if one["kind"] == "Event")
-        assert "Secret peer of spec.certificates is not used: what it signs is not" in peer
-        assert "it is not there" in admin
+        assert (
+            "Secret peer in spec.certificates cannot be used: certificates that it signs fail"
+            in peer
+        )
+        assert "it does not exist" in admin
         assert len(server.writes) == writes + 2
 
     play(scene)

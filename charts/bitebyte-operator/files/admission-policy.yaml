@@ -52,31 +52,32 @@ spec:
     - expression: >-
         size(variables.endpoints) <= 1 &&
         variables.endpoints.all(endpoint, size(endpoint.addresses) == 1)
-      message: a member may name one leader with one address, or none
+      message: a member may publish at most one leader, with one address
       reason: Forbidden
     - expression: >-
         variables.endpoints.all(endpoint, !has(endpoint.targetRef) ||
         (endpoint.targetRef.kind == 'Pod' &&
         (size(variables.pods) == 0 ? endpoint.targetRef.name.startsWith(variables.instance + '-') :
         endpoint.targetRef.name in variables.pods)))
-      message: a member may name only its own pod as the leader
+      message: a member may publish only its own pod as the leader
       reason: Forbidden
     - expression: >-
         variables.newTerm.matches('^[0-9]{1,18}$') &&
         (!variables.oldTerm.matches('^[0-9]{1,18}$') ||
         int(variables.newTerm) >= int(variables.oldTerm))
       message: >-
-        the annotation bitebyte.io/leader-term may not go back: the leader of a later term was here
+        the bitebyte.io/leader-term annotation must not decrease: a leader with a later term has
+        already been published
       reason: Forbidden
     - expression: >-
         object.metadata.labels == oldObject.metadata.labels &&
         (has(object.ports) ? object.ports : []) == (has(oldObject.ports) ? oldObject.ports : [])
-      message: a member may change neither labels nor ports of the leader's EndpointSlice
+      message: a member may not change the labels or ports of the leader's EndpointSlice
       reason: Forbidden
     - expression: >-
         (has(object.metadata.ownerReferences) ? object.metadata.ownerReferences : []) ==
         (has(oldObject.metadata.ownerReferences) ? oldObject.metadata.ownerReferences : [])
-      message: a member may not change who owns the leader's EndpointSlice
+      message: a member may not change the owner of the leader's EndpointSlice
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

@@ -47,8 +47,9 @@ spec:
         openAPIV3Schema:
           type: object
           description: >-
-            One backup of a bar, made now and restored on trial. It holds every order that was confirmed
-            before this object was made. Deleting the object deletes no backup.
+            An on-demand backup of a cluster, verified by a test restore. It contains every order
+            confirmed before this object was created. Deleting the object does not delete the
+            backup.
           required: [spec]
           properties:
             apiVersion:
@@ -61,49 +62,54 @@ spec:
               type: object
             spec:
               type: object
-              description: What is wanted.
+              description: Desired state.
               required: [cluster]
               properties:
                 cluster:
                   type: string
                   maxLength: 40
                   pattern: '^[a-z]([a-z0-9-]*[a-z0-9])?$'
-                  description: BarCluster in this namespace. Its spec.backup says where backups lie.
+                  description: >-
+                    Name of a BarCluster in this namespace. Its spec.backup sets the backup store.
                   x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: spec.cluster cannot be changed; make another BarBackup for another bar
+                      message: >-
+                        spec.cluster cannot be changed; create a new BarBackup for another cluster
             status:
               type: object
-              description: What has come of it. Written by the operator.
+              description: Observed state, written by the operator.
               properties:
                 backupID:
                   type: string
-                  description: Name of the backup in its store, for spec.bootstrap.recovery.backup.
+                  description: >-
+                    ID of the backup in its store, for use in spec.bootstrap.recovery.backup.
                 store:
                   type: string
-                  description: Where it lies.
+                  description: URL of the backup store.
                 madeAt:
                   type: string
                   format: date-time
-                  description: The moment that it shows, for spec.bootstrap.recovery.until.
+                  description: >-
+                    Point in time that the backup captures, for use in
+                    spec.bootstrap.recovery.until.
                 sizeBytes:
                   type: integer
                   format: int64
-                  description: What it takes in the store.
+                  description: Size of the stored backup in bytes.
                 member:
                   type: string
-                  description: Pod that was asked last.
+                  description: Pod most recently asked to take the backup.
                 failures:
                   type: integer
                   format: int64
-                  description: Attempts that have failed. The third is the last.
+                  description: Number of failed attempts. The backup fails after three.
                 waitingSince:
                   type: string
                   format: date-time
-                  description: Since when no member has been seen to work on it.
+                  description: Time since which no member has been seen working on the backup.
                 conditions:
                   type: array
-                  description: Complete or Failed becomes True, as of a Job, and stays so.
+                  description: As with a Job, either Complete or Failed becomes True and stays True.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
@@ -113,22 +119,22 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: What it is about.
+                        description: Type of the condition.
                       status:
                         type: string
                         enum: ["True", "False", "Unknown"]
-                        description: Whether that is so.
+                        description: Status of the condition.
                       reason:
                         type: string
-                        description: Why, in one word.
+                        description: Machine-readable reason for the status.
                       message:
                         type: string
-                        description: Why, and what to do.
+                        description: Human-readable details and next steps.
                       observedGeneration:
                         type: integer
                         format: int64
-                        description: Generation of the spec that it was said of.
+                        description: The metadata.generation that the condition is based on.
                       lastTransitionTime:
                         type: string
                         format: date-time
-                        description: When its status last changed.
+                        description: When the status last changed.

@@ -49,12 +49,13 @@ spec:
         openAPIV3Schema:
           type: object
           description: >-
-            Makes BarBackups at set times, one at a time. Times that were missed are made up for by one
-            backup. Deleting it deletes its BarBackups, and no backup.
+            Creates BarBackups on a schedule, one at a time. Missed runs result in a single catch-up
+            backup. Deleting the schedule deletes its BarBackup objects but not the stored backups.
           required: [spec]
           x-kubernetes-validations:
             - rule: size(self.metadata.name) <= 63
-              message: metadata.name must have at most 63 characters, because it labels its BarBackups
+              message: >-
+                metadata.name must have at most 63 characters, because it is used as a label value
           properties:
             apiVersion:
               type: string
@@ -66,21 +67,25 @@ spec:
               type: object
             spec:
               type: object
-              description: What is wanted.
+              description: Desired state.
               required: [cluster, schedule]
               properties:
                 cluster:
                   type: string
                   maxLength: 40
                   pattern: '^[a-z]([a-z0-9-]*[a-z0-9])?$'
-                  description: BarCluster in this namespace. Its spec.backup says where backups lie.
+                  description: >-
+                    Name of a BarCluster in this namespace. Its spec.backup sets the backup store.
                   x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: spec.cluster cannot be changed; make another BarBackupSchedule for another bar
+                      message: >-
+                        spec.cluster cannot be changed; create a new BarBackupSchedule for another
+                        cluster
                 schedule:
                   type: string
                   maxLength: 200
-                  description: When, as cron writes it. "30 */6 * * *" is every six hours, at half past.
+                  description: >-
+                    Schedule in cron format. "30 */6 * * *" runs every six hours, at half past.
                   x-kubernetes-validations:
                     - rule: self.matches('^(@(hourly|daily|weekly|monthly)|[0-9*,/-]+( +[0-9A-Za-z*,/#-]+){4})$')
                       message: >-
@@ -91,45 +96,47 @@ spec:
                   maxLength: 64
                   pattern: '^[A-Za-z][A-Za-z0-9_+/-]*$'
                   default: UTC
-                  description: Whose clock the schedule goes by, such as Europe/Berlin.
+                  description: Time zone of the schedule, such as Europe/Berlin.
                 suspend:
                   type: boolean
                   default: false
-                  description: No further BarBackups are made. One that is under way goes on.
+                  description: Stops creating BarBackups. A backup in progress continues.
                 successfulHistoryLimit:
                   type: integer
                   minimum: 1
                   maximum: 100
                   default: 7
-                  description: Complete BarBackups to keep. The backups stay for the bar's spec.backup.days.
+                  description: >-
+                    Number of completed BarBackup objects to keep. Retention of the stored backups
+                    is set by the cluster's spec.backup.days.
                 failedHistoryLimit:
                   type: integer
                   minimum: 1
                   maximum: 100
                   default: 3
-                  description: Failed BarBackups to keep.
+                  description: Number of failed BarBackup objects to keep.
             status:
               type: object
-              description: What has come of it. Written by the operator.
+              description: Observed state, written by the operator.
               properties:
                 active:
                   type: string
-                  description: BarBackup that is under way.
+                  description: Name of the BarBackup in progress.
                 lastScheduleTime:
                   type: string
                   format: date-time
-                  description: The latest time that a BarBackup was made for.
+                  description: Most recent scheduled time for which a BarBackup was created.
                 lastSuccessfulTime:
                   type: string
                   format: date-time
-                  description: The moment that its newest verified backup shows.
+                  description: Point in time captured by the latest verified backup.
                 nextScheduleTime:
                   type: string
                   format: date-time
-                  description: When the next one is due.
+                  description: When the next backup is due.
                 conditions:
                   type: array
-                  description: Ready says whether backups are being made as planned.
+                  description: Ready reports whether backups are running on schedule.
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
@@ -139,22 +146,22 @@ spec:
                     properties:
                       type:
                         type: string
-                        description: What it is about.
+                        description: Type of the condition.
                       status:
                         type: string
                         enum: ["True", "False", "Unknown"]
-                        description: Whether that is so.
+                        description: Status of the condition.
                       reason:
                         type: string
-                        description: Why, in one word.
+                        description: Machine-readable reason for the status.
                       message:
                         type: string
-                        description: Why, and what to do.
+                        description: Human-readable details and next steps.
                       observedGeneration:
                         type: integer
                         format: int64
-                        description: Generation of the spec that it was said of.
+                        description: The metadata.generation that the condition is based on.
                       lastTransitionTime:
                         type: string
                         format: date-time
-                        description: When its status last changed.
+                        description: When the status last changed.

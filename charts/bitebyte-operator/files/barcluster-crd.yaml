@@ -30,15 +30,15 @@ spec:
       additionalPrinterColumns:
         - name: Desired
           type: integer
-          description: Members that the spec asks for.
+          description: Desired number of members.
           jsonPath: .spec.replicas
         - name: Ready
           type: integer
-          description: Pods that are in touch with a leader and close behind it.
+          description: Pods that are connected to a leader and caught up.
           jsonPath: .status.readyReplicas
         - name: Leader
           type: string
-          description: Pod that leads.
+          description: Name of the leader pod.
           jsonPath: .status.leader.name
         - name: Version
           type: string
@@ -46,11 +46,11 @@ spec:
           jsonPath: .status.version
         - name: Tolerates
           type: integer
-          description: Voters that may fail now without orders coming to a halt.
+          description: Number of voters that can fail without stopping orders.
           jsonPath: .status.faultTolerance
         - name: Status
           type: string
-          description: Reason of the condition Ready.
+          description: Reason of the Ready condition.
           jsonPath: .status.conditions[?(@.type=="Ready")].reason
         - name: Age
           type: date
@@ -63,7 +63,7 @@ spec:
         - name: Operation
           type: string
           priority: 1
-          description: What the operator is doing.
+          description: Operation in progress.
           jsonPath: .status.operation.type
         - name: Image
           type: string
@@ -73,32 +73,37 @@ spec:
         openAPIV3Schema:
           type: object
           description: >-
-            A replicated bar: an odd number of BiteByte nodes, each with a PostgreSQL of its own, that
-            agree on every order by Raft. An order that was confirmed is on the disks of a majority, so
-            it survives the loss of any minority of pods, machines or volumes. Its name is that of the
-            pods (NAME-0, NAME-1, ..) and Services (NAME-leader, NAME-read): at most 40 characters, a-z,
-            0-9 and '-', a letter first.
+            A highly available BiteByte cluster, which hosts one or more bars. It has an odd number
+            of members, each with its own PostgreSQL, that replicate every order with Raft. A
+            confirmed order is on disk on a majority of them, so it survives the loss of any
+            minority of pods, nodes or volumes. The name prefixes the pods (NAME-0, NAME-1, ...) and
+            Services (NAME-leader, NAME-read). It must start with a letter and have at most 40
+            characters from a-z, 0-9 and '-'.
           required: [spec]
           x-kubernetes-validations:
             - rule: size(self.metadata.name) <= 40
-              message: metadata.name must have at most 40 characters, so that the names made from it fit
+              message: >-
+                metadata.name must have at most 40 characters, so that names derived from it fit
             - rule: self.metadata.name.matches('^[a-z]([a-z0-9-]*[a-z0-9])?$')
               message: >-
-                metadata.name must begin with a letter and hold only a-z, 0-9 and '-', because Services
-                are named after it
+                metadata.name must begin with a letter and contain only a-z, 0-9 and '-', because
+                Services are named after it
             - rule: >-
                 !has(oldSelf.status) || !has(oldSelf.status.clusterID) || (has(self.status) &&
                 has(self.status.clusterID) && (self.status.clusterID == oldSelf.status.clusterID ||
                 (has(self.status.recovery) &&
                 self.status.recovery.previousClusterID == oldSelf.status.clusterID)))
-              message: status.clusterID never changes once it is written, because the members' data belongs to it
+              message: >-
+                status.clusterID cannot be changed once set, because the members' data belongs to it
               fieldPath: .status.clusterID
               reason: FieldValueForbidden
             - rule: >-
                 !has(oldSelf.status) || !has(oldSelf.status.bootstrap) || (has(self.status) &&
                 has(self.status.bootstrap) &&
                 self.status.bootstrap.memberID == oldSelf.status.bootstrap.memberID)
-              message: status.bootstrap.memberID never changes once it is written, because a cluster begins once
+              message: >-
+                status.bootstrap.memberID cannot be changed once set, because a cluster is
+                bootstrapped only once
               fieldPath: .status.bootstrap
               reason: FieldValueForbidden
           properties:
@@ -113,8 +118,8 @@ spec:
             spec:
               type: object
               description: >-
-                What is wanted. Write access to it is as good as being the administrator of every bar in
-                this cluster.
+                Desired state. Write access to it is equivalent to administrator access to every bar
+                in this cluster.
               required: [image, postgres, storage]
               properties:
                 replicas:
@@ -122,34 +127,33 @@ spec:
                   format: int32
                   default: 3
                   description: >-
-                    Members: 1, 3, 5 or 7. A cluster of 3 goes on without any one of them, 5 without any
-                    two, 7 without any three; 1 has no protection. May be changed at any time: members
-                    are added and removed one after the other, the data of removed ones is kept.
+                    Number of members: 1, 3, 5 or 7, which tolerate 0, 1, 2 or 3 failures. Can be
+                    changed at any time. Members are added or removed one at a time, and the data of
+                    removed members is retained.
                   x-kubernetes-validations:
                     - rule: self in [1, 3, 5, 7]
                       message: >-
-                        spec.replicas must be 1, 3, 5 or 7: an even member makes no further failure
-                        bearable
+                        spec.replicas must be 1, 3, 5 or 7: an even number adds no fault tolerance
                 image:
                   type: string
                   minLength: 1
                   maxLength: 500
                   pattern: ^[^\s]+$
                   description: >-
-                    Image of the node, best with a digest. A change is rolled out member by member,
-                    followers first, the leader last after it has handed leadership over; it stops at
-                    the first member that does not come up, and changing it back is enough to revert.
+                    BiteByte image, preferably pinned by digest. A change starts a rolling update:
+                    followers first, then the leader after a leadership transfer. The rollout stops
+                    at the first member that fails to start. To roll back, revert this field.
                 imagePullPolicy:
                   type: string
                   enum: [Always, IfNotPresent, Never]
                   default: IfNotPresent
-                  description: When the images are pulled. IfNotPresent is right for tags that never move.
+                  description: Pull policy for both images. Use IfNotPresent with immutable tags.
                 imagePullSecrets:
                   type: array
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [name]
-                  description: Secrets of this namespace with the registries' credentials.
+                  description: Secrets in this namespace that contain registry credentials.
                   items:
                     type: object
                     description: One Secret of type kubernetes.io/dockerconfigjson.
@@ -162,7 +166,9 @@ spec:
                         description: Name of the Secret.
                 postgres:
                   type: object
-                  description: The PostgreSQL beside each node, its only disk. Nobody else may use it.
+                  description: >-
+                    The PostgreSQL instance in each pod, which stores all of the member's data. It
+                    must not be shared with other applications.
                   required: [image]
                   properties:
                     image:
@@ -171,19 +177,20 @@ spec:
                       maxLength: 500
                       pattern: ^[^\s]+$
                       description: >-
-                        Image of PostgreSQL with the entry point of BiteByte. Its major version must
-                        stay that of the data: the container refuses data of another one.
+                        PostgreSQL image with the BiteByte entry point. Data from an older major
+                        version is upgraded at startup if the image includes that version; data from
+                        any other major version is rejected.
                     resources: &resources
                       type: object
                       description: >-
-                        Requests and limits of the container, as in a pod. What is left out has a
-                        default. A CPU limit is better left out: it stalls the node in the middle of an
+                        Resource requests and limits for the container. Omitted values have
+                        defaults. Avoid a CPU limit, because throttling can stall a member during an
                         election.
                       properties:
                         requests:
                           type: object
                           maxProperties: 16
-                          description: What the scheduler sets aside, such as cpu, memory, ephemeral-storage.
+                          description: Resource requests, such as cpu, memory and ephemeral-storage.
                           additionalProperties: &quantity
                             description: A quantity, such as 500m or 1Gi.
                             anyOf:
@@ -194,17 +201,18 @@ spec:
                         limits:
                           type: object
                           maxProperties: 16
-                          description: What the container cannot exceed.
+                          description: Resource limits.
                           additionalProperties: *quantity
                 storage:
                   type: object
                   description: >-
-                    The volume of each member. It outlives the pod, the machine and, unless
-                    deletionPolicy says otherwise, the BarCluster.
+                    Persistent volume for each member. It outlives the pod, the node and, unless
+                    deletionPolicy is Delete, the BarCluster.
                   required: [size]
                   x-kubernetes-validations:
                     - rule: '!quantity(self.size).isLessThan(quantity(oldSelf.size))'
-                      message: spec.storage.size may only grow, because volumes never shrink
+                      message: >-
+                        spec.storage.size can only be increased, because volumes cannot shrink
                       fieldPath: .size
                       reason: FieldValueForbidden
                   properties:
@@ -213,27 +221,29 @@ spec:
                       maxLength: 32
                       pattern: ^[1-9][0-9]*([KMGTPE]i|[kMGTPE])?$
                       description: >-
-                        Size of the volume, such as 10Gi. An order takes about 2 KiB, log and indexes
-                        included. A larger one makes the volumes grow while the bar runs, if their
-                        StorageClass allows it.
+                        Volume size, such as 10Gi. An order takes about 2 KiB, including the log and
+                        indexes. Increasing it expands the volumes online if their StorageClass
+                        allows expansion.
                     growUpTo:
                       type: string
                       maxLength: 32
                       pattern: ^[1-9][0-9]*([KMGTPE]i|[kMGTPE])?$
                       description: >-
-                        Volumes that are more than 80 % full grow by half, to this size at most. Left
-                        out, they grow only with size.
+                        Maximum size for automatic expansion. A volume that is more than 80% full
+                        grows by 50%, up to this size. If unset, volumes grow only when size is
+                        increased.
                     storageClassName:
                       type: string
                       minLength: 1
                       maxLength: 253
                       description: >-
-                        StorageClass of the volumes; left out, the default one of this Kubernetes. Local
-                        volumes are fine and fast: each member has a copy of everything. After a change
-                        one member after the other moves to a new volume; the old ones are kept.
+                        StorageClass of the volumes. If unset, the default StorageClass is used.
+                        Local volumes work well, because each member has a full copy of the data.
+                        Changing it moves members to new volumes one at a time and retains the old
+                        volumes.
                 repair:
                   type: object
-                  description: How long the operator waits before it heals.
+                  description: Automatic repair settings.
                   properties:
                     machineAwaySeconds:
                       type: integer
@@ -242,14 +252,14 @@ spec:
                       maximum: 604800
                       default: 600
                       description: >-
-                        A member whose machine has been dead, deleted or drained for so long, and whose
-                        volume cannot follow it, is replaced by one on a new volume. The old volume is
-                        kept. 0: only by an order.
+                        Seconds to wait before replacing a member whose node is down, deleted or
+                        drained and whose volume cannot move. The old volume is retained. 0 disables
+                        automatic replacement.
                 resources: *resources
                 nodeSelector:
                   type: object
                   maxProperties: 32
-                  description: Labels that a machine must have to run a member.
+                  description: Labels that a node must have to run a member.
                   additionalProperties:
                     type: string
                     maxLength: 63
@@ -257,7 +267,7 @@ spec:
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
-                  description: Taints of machines that the pods put up with, as in a pod.
+                  description: Tolerations for the member pods.
                   items:
                     type: object
                     description: One toleration.
@@ -265,11 +275,12 @@ spec:
                       key:
                         type: string
                         maxLength: 316
-                        description: Key of the taint; left out, with operator Exists, every taint.
+                        description: Taint key. If unset with operator Exists, matches every taint.
                       operator:
                         type: string
                         enum: [Exists, Equal]
-                        description: Exists asks for the key alone; Equal (the default) also for the value.
+                        description: >-
+                          Exists matches the key only; Equal (the default) also matches the value.
                       value:
                         type: string
                         maxLength: 63
@@ -277,20 +288,21 @@ spec:
                       effect:
                         type: string
                         enum: [NoSchedule, PreferNoSchedule, NoExecute]
-                        description: Effect of the taint; left out, all effects.
+                        description: Taint effect. If unset, matches all effects.
                       tolerationSeconds:
                         type: integer
                         format: int64
-                        description: With NoExecute, how long the pod stays after the taint has come.
+                        description: >-
+                          With NoExecute, how long the pod stays after the taint is added.
                 topologySpreadConstraints:
                   type: array
                   maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [topologyKey]
                   description: >-
-                    How members spread over machines and zones. Left out: no two more on one machine
-                    than on another (kubernetes.io/hostname, maxSkew 1, DoNotSchedule). An empty list
-                    asks for nothing. Members of this BarCluster are counted, no other pods.
+                    How members are spread across nodes and zones. The default is an even spread
+                    across nodes (kubernetes.io/hostname, maxSkew 1, DoNotSchedule). An empty list
+                    sets no constraints. Only members of this BarCluster are counted.
                   items:
                     type: object
                     description: One constraint.
@@ -300,19 +312,21 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 316
-                        description: Label of machines, such as topology.kubernetes.io/zone.
+                        description: Node label, such as topology.kubernetes.io/zone.
                       maxSkew:
                         type: integer
                         format: int32
                         minimum: 1
                         maximum: 7
                         default: 1
-                        description: By how many members two places with different label values may differ.
+                        description: Maximum difference in member count between topology domains.
                       whenUnsatisfiable:
                         type: string
                         enum: [DoNotSchedule, ScheduleAnyway]
                         default: DoNotSchedule
-                        description: DoNotSchedule lets a pod wait; ScheduleAnyway only prefers.
+                        description: >-
+                          DoNotSchedule leaves the pod pending; ScheduleAnyway treats the constraint
+                          as a preference.
                 priorityClassName:
                   type: string
                   minLength: 1
@@ -321,7 +335,7 @@ spec:
                 update:
                   type: object
                   default: {}
-                  description: How a changed pod template is rolled out.
+                  description: Rolling update settings.
                   properties:
                     minReadySeconds:
                       type: integer
@@ -329,11 +343,13 @@ spec:
                       minimum: 0
                       maximum: 600
                       default: 5
-                      description: Seconds for which a renewed pod must stay ready before the next one goes.
+                      description: >-
+                        Seconds that an updated pod must stay ready before the next one is
+                        restarted.
                 raft:
                   type: object
                   default: {}
-                  description: Settings of the replicated log.
+                  description: Raft log settings.
                   properties:
                     logEntriesKept:
                       type: integer
@@ -342,127 +358,137 @@ spec:
                       maximum: 1000000
                       default: 10000
                       description: >-
-                        Applied entries that the log keeps for members that lag a little (16 MiB at
-                        most); one that lags more gets a snapshot.
+                        Number of applied log entries retained for lagging members (at most 16 MiB).
+                        A member that is further behind receives a snapshot.
                 tracing:
                   type: object
                   required: [otlpEndpoint]
-                  description: Sends OpenTelemetry traces of requests. Left out, nothing is traced.
+                  description: Exports OpenTelemetry request traces. If unset, tracing is disabled.
                   properties:
                     otlpEndpoint:
                       type: string
                       maxLength: 512
                       pattern: '^https?://[A-Za-z0-9.-]+(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?(/[A-Za-z0-9._~/-]*)?$'
                       description: >-
-                        Base URL of a collector that takes OTLP over HTTP, such as
+                        Base URL of an OTLP/HTTP collector, such as
                         http://collector.monitoring:4318.
                 backup:
                   type: object
                   required: [store, secretName]
                   description: >-
-                    Backs the bar up: its log every few seconds, the whole of it once a day. Left out,
-                    there are no backups.
+                    Takes a daily full backup and archives the log every few seconds. If unset,
+                    backups are disabled.
                   properties:
                     store:
                       type: string
                       maxLength: 512
                       pattern: '^(s3|gs|az)://[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9._~/-]*)?$'
                       description: >-
-                        Where backups lie, such as s3://BUCKET/FOLDER. Storage that speaks S3, Google's
-                        (gs) or Azure's (az).
+                        URL of the backup store, such as s3://BUCKET/FOLDER. Supports S3-compatible
+                        storage (s3), Google Cloud Storage (gs) and Azure Blob Storage (az).
                     secretName:
                       type: string
                       minLength: 1
                       maxLength: 253
                       description: >-
-                        Secret whose key `password` is the password of the backups, at least 12
-                        characters: without it nobody can read them, you included. Its other keys become
-                        environment variables of the members, such as AWS_ACCESS_KEY_ID,
+                        Secret whose `password` key holds the backup encryption password (at least
+                        12 characters). Backups cannot be restored without it. Other keys become
+                        environment variables in the members, such as AWS_ACCESS_KEY_ID,
                         AWS_SECRET_ACCESS_KEY and AWS_REGION.
                     endpoint:
                       type: string
                       maxLength: 512
                       pattern: '^https?://[A-Za-z0-9.-]+(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?(/[A-Za-z0-9._~/-]*)?$'
                       description: >-
-                        Address of storage that speaks S3 and is not Amazon's, such as
-                        http://minio.storage:9000. The members' NetworkPolicy opens its port.
+                        Endpoint of S3-compatible storage outside AWS, such as
+                        http://minio.storage:9000. The members' NetworkPolicy allows its port.
                     hour:
                       type: integer
                       minimum: 0
                       maximum: 23
                       default: 5
-                      description: Hour of the day, in UTC, at which the whole bar is backed up.
+                      description: Hour (UTC) of the daily full backup.
                     days:
                       type: integer
                       minimum: 1
                       maximum: 3650
                       default: 30
                       description: >-
-                        Days for which backups are kept. The newest three that count stay in any case.
+                        Backup retention in days. The three newest verified backups are always kept.
                     restore:
                       type: string
                       pattern: '^(newest|[0-9]{8}T[0-9]{6}Z-[0-9]{1,19})$'
                       description: >-
-                        Backup that a new bar begins with: `newest`, or as `bitebyte backup list` names it.
-                        Without effect on a bar that has begun.
+                        Backup to restore into a new cluster: `newest`, or an ID from `bitebyte
+                        backup list`. Ignored once the cluster is initialized.
                     restoreUntil:
                       type: string
                       format: date-time
                       description: >-
-                        With it, the moment to go back to, such as 2026-12-23T21:30:00+01:00.
+                        Point-in-time recovery target for `restore`, such as
+                        2026-12-23T21:30:00+01:00.
                 bootstrap:
                   type: object
-                  description: What a new bar begins with. It changes no data of one that has begun.
+                  description: >-
+                    Initial data for a new cluster. It does not affect the data of an initialized
+                    cluster.
                   properties:
                     recovery:
                       type: object
                       required: [store, secretName]
                       description: >-
-                        A backup of any bar, and the log that followed it. Its store is only read.
-                        With it, spec.backup.restore and restoreUntil have no effect.
+                        Restores a backup of any cluster and replays its archived log. The source
+                        store is only read. Overrides spec.backup.restore and restoreUntil.
                       properties:
                         store:
                           type: string
                           maxLength: 512
                           pattern: '^(s3|gs|az)://[A-Za-z0-9][A-Za-z0-9._-]*(/[A-Za-z0-9._~/-]*)?$'
-                          description: As spec.backup.store of the bar that was backed up.
+                          description: The source cluster's spec.backup.store.
                         secretName:
                           type: string
                           minLength: 1
                           maxLength: 253
-                          description: As its spec.backup.secretName. Needed until the bar has begun.
+                          description: >-
+                            The source cluster's spec.backup.secretName. Needed until this cluster
+                            is initialized.
                         endpoint:
                           type: string
                           maxLength: 512
                           pattern: '^https?://[A-Za-z0-9.-]+(:([1-9][0-9]{0,3}|[1-5][0-9]{4}|6[0-4][0-9]{3}|65[0-4][0-9]{2}|655[0-2][0-9]|6553[0-5]))?(/[A-Za-z0-9._~/-]*)?$'
-                          description: As its spec.backup.endpoint.
+                          description: The source cluster's spec.backup.endpoint.
                         backup:
                           type: string
                           pattern: '^(newest|[0-9]{8}T[0-9]{6}Z-[0-9]{1,19})$'
                           default: newest
                           description: >-
-                            status.backupID of a BarBackup, or `newest`: the last one before `until`.
+                            The status.backupID of a BarBackup, or `newest` for the latest backup
+                            before `until`.
                         until:
                           type: string
                           format: date-time
                           description: >-
-                            The moment to go back to, such as 2026-12-23T21:30:00+01:00. Left out, all
-                            that is known comes back, also what happened after the backup.
+                            Point-in-time recovery target, such as 2026-12-23T21:30:00+01:00. If
+                            unset, the whole archived log is replayed, including changes made after
+                            the backup.
                 certificates:
                   type: object
                   required: [peerAuthoritySecretName, adminAuthoritySecretName]
                   description: >-
-                    Authorities of your own, such as cert-manager makes them, for this bar alone. The
-                    operator rotates to them, and again when they change. Left out, it makes its own.
+                    Your own certificate authorities (CAs), for example from cert-manager. Do not
+                    share them between clusters. The operator rotates to them, and rotates again
+                    when they change. If unset, it generates its own.
                   x-kubernetes-validations:
                     - rule: self.peerAuthoritySecretName != self.adminAuthoritySecretName
-                      message: spec.certificates needs two authorities, so that no admin can pose as a member
+                      message: >-
+                        spec.certificates needs two different CAs, so that an admin cannot
+                        impersonate a member
                   properties:
                     peerAuthoritySecretName:
                       type: string
                       maxLength: 253
                       pattern: '^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$'
-                      description: TLS Secret with the CA for the links between members.
+                      description: TLS Secret with the CA for connections between members.
                     adminAuthoritySecretName:
                       type: string
                       maxLength: 253
@@ -471,20 +497,20 @@ spec:
                 ingress:
                   type: object
                   description: >-
-                    An Ingress for the site and the API. Left out, there is none, and a present one is
-                    removed.
+                    Ingress for the site and the API. If unset, none is created and an existing one
+                    is removed.
                   required: [host]
                   properties:
                     className:
                       type: string
                       minLength: 1
                       maxLength: 253
-                      description: IngressClass; left out, the default one.
+                      description: IngressClass name. If unset, the default class is used.
                     host:
                       type: string
                       minLength: 1
                       maxLength: 253
-                      description: DNS name at which guests reach the bar, such as bar.example.com.
+                      description: Public host name of the site, such as bar.example.com.
                       x-kubernetes-validations:
                         - rule: self.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?([.][a-z0-9]([a-z0-9-]*[a-z0-9])?)*$')
                           message: >-
@@ -495,22 +521,23 @@ spec:
                       minLength: 1
                       maxLength: 253
                       description: >-
-                        Secret with certificate and key of the host; left out, the Ingress speaks plain
-                        HTTP. Sign-in needs HTTPS in front of it, here or at a proxy.
+                        TLS Secret for the host. If unset, the Ingress serves plain HTTP. Sign-in
+                        requires HTTPS, terminated here or at a proxy.
                     backend:
                       type: string
                       enum: [Leader, Read]
                       default: Leader
                       description: >-
-                        Where requests go. Leader: to the pod that leads, which follows an election
-                        within a second. Read: to any ready pod, which spreads the work, but a machine
-                        that has died keeps its share until Kubernetes misses it (20 to 40 s).
+                        Where requests are routed. Leader sends them to the leader pod and follows
+                        an election within a second. Read balances them across ready pods, but a
+                        failed node keeps receiving traffic until Kubernetes detects the failure (20
+                        to 40 s).
                     annotations:
                       type: object
                       maxProperties: 64
                       description: >-
-                        Annotations of the Ingress, for its controller. They win over those that the
-                        operator sets for event streams (no buffering, long timeouts).
+                        Ingress annotations. They override those that the operator sets for event
+                        streams (no buffering, long timeouts).
                       additionalProperties:
                         type: string
                         maxLength: 4096
@@ -518,16 +545,16 @@ spec:
                   type: object
                   default: {}
                   description: >-
-                    Who may reach the pods. Always closed: everything but HTTP, the peers among
-                    themselves, and the operator.
+                    Restricts access to the pods. Everything except HTTP, traffic between members
+                    and traffic from the operator is always denied.
                   properties:
                     httpFrom:
                       type: object
                       maxProperties: 8
                       description: >-
-                        Labels of namespaces whose pods may reach HTTP, such as
-                        kubernetes.io/metadata.name: ingress-nginx; a namespace must have all of them.
-                        Left out or empty: anybody may.
+                        Labels of the namespaces allowed to reach the HTTP port, such as
+                        kubernetes.io/metadata.name: ingress-nginx. A namespace must match all of
+                        them. If unset or empty, all sources are allowed.
                       additionalProperties:
                         type: string
                         maxLength: 63
@@ -538,55 +565,59 @@ spec:
                   minimum: 0
                   maximum: 5
                   description: >-
-                    Which entry of X-Forwarded-For, counted from its end, is the guest: 1 behind an
-                    ingress or a gateway, one more for each proxy before it, 0 where guests connect to
-                    the members themselves. Too few make all guests one address; too many let each
-                    choose their own.
+                    Number of trusted proxies, used to find the client address in X-Forwarded-For: 1
+                    behind an ingress or gateway, plus one for each proxy in front of it, or 0 for
+                    direct connections. If it is too low, all guests appear to share one address; if
+                    too high, clients can spoof theirs.
                 rateLimitPercent:
                   type: integer
                   format: int32
                   minimum: 0
                   maximum: 100000
                   description: >-
-                    Scales how fast accounts, bars and uploads may be made (docs/operating/security.md); 0 lifts the limits.
-                    Left out: 100.
+                    Scales the rate limits on creating accounts, bars and uploads
+                    (docs/operating/security.md). 0 disables the limits. Defaults to 100.
                 sealingSecretName:
                   type: string
                   minLength: 1
                   maxLength: 253
                   description: >-
-                    Secret whose key `sealing-keys` seals the secrets in the database (docs/operating/encryption.md).
-                    It is yours: the operator neither makes nor deletes it, and a restored bar needs it.
-                    Left out: they are stored as they are, and what was sealed before cannot be opened.
+                    Secret whose `sealing-keys` key encrypts secrets in the database
+                    (docs/operating/encryption.md). The operator never creates or deletes it, and a
+                    restored cluster needs it. If unset, secrets are stored unencrypted and
+                    previously encrypted ones cannot be read.
                 openShift:
                   type: boolean
                   default: false
                   description: >-
-                    The members run with the user id that OpenShift gives the namespace, and may use its
-                    DNS. The operator must be installed with openShift=true. Cannot be changed.
+                    Runs members with the user ID that OpenShift assigns to the namespace and allows
+                    access to OpenShift DNS. The operator must be installed with openShift=true.
+                    Cannot be changed.
                   x-kubernetes-validations:
                     - rule: self == oldSelf
-                      message: openShift cannot be changed, because the databases belong to the user who made them
+                      message: >-
+                        openShift cannot be changed, because the database files are owned by the
+                        user that created them
                 paused:
                   type: boolean
                   default: false
                   description: >-
-                    The operator changes nothing, and goes on telling the status. The members go on by
-                    themselves.
+                    Pauses reconciliation. The operator still updates the status, and the members
+                    keep running.
                 hibernated:
                   type: boolean
                   default: false
                   description: >-
-                    All pods are stopped and all volumes stay. The bar takes no orders and makes no
-                    backups until it is false again.
+                    Stops all pods and retains all volumes. A hibernated cluster accepts no orders
+                    and takes no backups.
                 deletionPolicy:
                   type: string
                   enum: [Retain, Delete]
                   default: Retain
                   description: >-
-                    What becomes of the volumes when the BarCluster is deleted. Retain keeps them: a
-                    BarCluster of the same name finds its data again. Delete deletes them, and every
-                    order with them.
+                    What happens to the volumes when the BarCluster is deleted. Retain keeps them
+                    for a new BarCluster with the same name. Delete removes them, including all
+                    orders.
                 progressDeadlineSeconds:
                   type: integer
                   format: int32
@@ -594,25 +625,25 @@ spec:
                   maximum: 86400
                   default: 600
                   description: >-
-                    Seconds that one step (a pod that comes up, a member that catches up) may take.
-                    After that the operator stops there and says so in the condition Degraded.
+                    Seconds allowed for one step, such as a pod starting or a member catching up.
+                    After that, the operator halts at that step and sets the Degraded condition.
             status:
               type: object
-              description: What the operator sees. Written by nobody else.
+              description: Observed state, written only by the operator.
               properties:
                 observedGeneration:
                   type: integer
                   format: int64
-                  description: metadata.generation that this status belongs to.
+                  description: The metadata.generation that this status is based on.
                 conditions:
                   type: array
                   maxItems: 16
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
                   description: >-
-                    Initialized: the cluster was made, once and for ever. Available: it takes orders.
-                    Ready: it is as the spec wants it. Progressing: the operator is changing something.
-                    Degraded: something needs a look. Paused: spec.paused is set.
+                    Initialized: the cluster has been bootstrapped (never reverts). Available: it
+                    accepts orders. Ready: it matches the spec. Progressing: an operation is in
+                    progress. Degraded: something needs attention. Paused: spec.paused is set.
                   items:
                     type: object
                     description: One condition.
@@ -620,71 +651,75 @@ spec:
                     x-kubernetes-validations:
                       - rule: >-
                           self.type != 'Initialized' || oldSelf.status != 'True' || self.status == 'True'
-                        message: the condition Initialized stays True, because a cluster begins once
+                        message: >-
+                          the Initialized condition must stay True, because a cluster is
+                          bootstrapped only once
                     properties:
                       type:
                         type: string
                         maxLength: 64
-                        description: Name of the condition.
+                        description: Type of the condition.
                       status:
                         type: string
                         enum: ["True", "False", Unknown]
-                        description: Whether it holds.
+                        description: Status of the condition.
                       reason:
                         type: string
                         maxLength: 128
                         pattern: ^[A-Z][A-Za-z0-9]*$
-                        description: Why, in one word, for programs.
+                        description: Machine-readable reason for the status.
                       message:
                         type: string
                         maxLength: 4096
-                        description: Why, and what to do, for people.
+                        description: Human-readable details and next steps.
                       lastTransitionTime:
                         type: string
                         format: date-time
-                        description: When status changed last.
+                        description: When the status last changed.
                       observedGeneration:
                         type: integer
                         format: int64
-                        description: metadata.generation that the condition belongs to.
+                        description: The metadata.generation that the condition is based on.
                 clusterID:
                   type: string
                   maxLength: 19
                   pattern: ^[1-9][0-9]*$
-                  description: Identity of the cluster; a volume of another one is refused. Only a recovery changes it.
+                  description: >-
+                    Unique ID of the cluster. Volumes from other clusters are rejected. Changes only
+                    during recovery from quorum loss.
                 bootstrap:
                   type: object
-                  description: The order that began the cluster, given once.
+                  description: Record of the one-time bootstrap.
                   required: [memberID]
                   properties:
                     memberID:
                       type: string
                       maxLength: 19
                       pattern: ^[1-9][0-9]*$
-                      description: The first member. Never changes.
+                      description: ID of the first member. Never changes.
                 replicas:
                   type: integer
                   format: int32
-                  description: Pods that there are.
+                  description: Number of pods.
                 readyReplicas:
                   type: integer
                   format: int32
-                  description: Pods that are ready.
+                  description: Number of ready pods.
                 voters:
                   type: integer
                   format: int32
-                  description: Members that vote.
+                  description: Number of voting members.
                 learners:
                   type: integer
                   format: int32
-                  description: Members that have a copy and do not vote, or not yet.
+                  description: Number of members that replicate data but do not vote.
                 selector:
                   type: string
                   maxLength: 512
                   description: Label selector of the pods, for the scale subresource.
                 leader:
                   type: object
-                  description: Who leads; left out when nobody does.
+                  description: The current leader. Absent if there is none.
                   properties:
                     name:
                       type: string
@@ -693,7 +728,7 @@ spec:
                     memberID:
                       type: string
                       maxLength: 19
-                      description: Id of the member.
+                      description: ID of the member.
                     term:
                       type: integer
                       format: int64
@@ -706,13 +741,13 @@ spec:
                   type: integer
                   format: int32
                   description: >-
-                    Healthy voters that may fail now without orders coming to a halt. Below 0: a
-                    majority is missing already.
+                    Number of healthy voters that can fail without stopping orders. Negative if
+                    quorum is already lost.
                 members:
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
-                  description: The members as the leader sees them, in the order of their names.
+                  description: Members as reported by the leader, sorted by name.
                   items:
                     type: object
                     description: One member.
@@ -725,7 +760,8 @@ spec:
                       memberID:
                         type: string
                         maxLength: 19
-                        description: Its id, drawn when its database was made; never used twice.
+                        description: >-
+                          Member ID, generated when its database is created and never reused.
                       role:
                         type: string
                         maxLength: 32
@@ -735,34 +771,36 @@ spec:
                         description: Whether the pod is ready.
                       healthy:
                         type: boolean
-                        description: Whether the leader hears from it.
+                        description: Whether the leader can reach the member.
                       lag:
                         type: integer
                         format: int64
                         description: >-
-                          Log entries that it is behind, rounded so that an ordinary load does not
-                          show; -1 if that is not known.
+                          Replication lag in log entries, rounded to hide normal fluctuation; -1 if
+                          unknown.
                       version:
                         type: string
                         maxLength: 64
-                        description: Version that it runs.
+                        description: BiteByte version of the member.
                       node:
                         type: string
                         maxLength: 253
-                        description: Machine that its pod is on.
+                        description: Kubernetes node that the pod runs on.
                       fenced:
                         type: boolean
-                        description: Whether it is fenced, and its node has stopped.
+                        description: >-
+                          Whether the member is fenced and its BiteByte process has stopped.
                       claimUID:
                         type: string
                         maxLength: 64
-                        description: Uid of the claim that holds its data.
+                        description: UID of the member's PVC.
                 fences:
                   type: array
                   maxItems: 32
                   x-kubernetes-list-type: atomic
                   description: >-
-                    Pods that shall run no node, of those that the annotation bitebyte.io/fence names.
+                    Pods from the bitebyte.io/fence annotation that the operator has accepted for
+                    fencing.
                   items:
                     type: object
                     description: One fence.
@@ -774,21 +812,22 @@ spec:
                       podUID:
                         type: string
                         maxLength: 64
-                        description: Uid of the pod that is restarted for it.
+                        description: UID of the pod that is restarted to apply the fence.
                 recoveryOffer:
                   type: object
                   description: >-
-                    While the quorum is lost: what could be saved. The annotation bitebyte.io/recover
-                    with its token acknowledges it.
+                    What can be recovered while quorum is lost. To accept the offer, set the
+                    bitebyte.io/recover annotation to its token.
                   properties:
                     token:
                       type: string
                       maxLength: 64
-                      description: Holds for these survivors and these logs only.
+                      description: >-
+                        Confirmation token, valid only for these survivors and their current logs.
                     survivor:
                       type: string
                       maxLength: 64
-                      description: Pod from which the bar would be rebuilt.
+                      description: Pod from which the cluster would be rebuilt.
                     message:
                       type: string
                       maxLength: 4096
@@ -797,7 +836,7 @@ spec:
                       type: array
                       maxItems: 32
                       x-kubernetes-list-type: atomic
-                      description: The voters that answer.
+                      description: Reachable voters.
                       items:
                         type: object
                         description: One survivor.
@@ -809,65 +848,64 @@ spec:
                           memberID:
                             type: string
                             maxLength: 19
-                            description: Id of the member.
+                            description: ID of the member.
                           lastTerm:
                             type: integer
                             format: int64
-                            description: Term of the last entry of its log.
+                            description: Term of its last log entry.
                           lastIndex:
                             type: integer
                             format: int64
-                            description: Number of the last entry of its log.
+                            description: Index of its last log entry.
                           commitIndex:
                             type: integer
                             format: int64
-                            description: Last entry that it knows a majority had.
+                            description: Index of the last entry that it knows to be committed.
                           appliedAt:
                             type: string
                             maxLength: 64
                             description: >-
-                              When the newest command that it has applied was given; empty if it does
-                              not know.
+                              Timestamp of the last command that it applied; empty if unknown.
                 recovery:
                   type: object
                   required: [previousClusterID]
-                  description: The recovery that was acknowledged last.
+                  description: The most recently accepted recovery.
                   properties:
                     token:
                       type: string
                       maxLength: 64
-                      description: Token of its offer.
+                      description: Token of the accepted offer.
                     survivor:
                       type: string
                       maxLength: 64
-                      description: Pod from which the bar was rebuilt.
+                      description: Pod from which the cluster was rebuilt.
                     memberID:
                       type: string
                       maxLength: 19
-                      description: Id of that member.
+                      description: Member ID of the survivor.
                     previousClusterID:
                       type: string
                       maxLength: 19
-                      description: The cluster that was given up.
+                      description: Cluster ID before the recovery.
                     startedAt:
                       type: string
                       format: date-time
-                      description: When it began.
+                      description: Start time.
                     away:
                       type: array
                       maxItems: 32
                       x-kubernetes-list-type: atomic
-                      description: Members that did not answer then.
+                      description: Members that were unreachable at the time.
                       items:
                         type: string
                         maxLength: 64
                         description: Name of a pod.
                     fenced:
                       type: boolean
-                      description: Whether no pod of the old cluster is left.
+                      description: Whether all pods of the old cluster are gone.
                 operation:
                   type: object
-                  description: What the operator is in the middle of; left out when there is nothing.
+                  description: The operation in progress. Absent if there is none.
                   properties:
                     type:
                       type: string
@@ -876,38 +914,38 @@ spec:
                     member:
                       type: string
                       maxLength: 64
-                      description: Name of the pod whose turn it is.
+                      description: Name of the pod being changed.
                     memberID:
                       type: string
                       maxLength: 19
-                      description: Id of the member whose turn it is.
+                      description: ID of the member being changed.
                     generation:
                       type: integer
                       format: int64
-                      description: metadata.generation that it serves.
+                      description: The metadata.generation that the operation applies.
                     evidence:
                       type: string
                       maxLength: 1024
                       description: >-
-                        What was seen when it began, and must be seen again before anything is
-                        destroyed.
+                        State observed at the start, which is checked again before any destructive
+                        step.
                     startedAt:
                       type: string
                       format: date-time
-                      description: When it began.
+                      description: Start time.
                     deadline:
                       type: string
                       format: date-time
-                      description: When the operator stops waiting and says so.
+                      description: When the operator reports the operation as stuck.
                     message:
                       type: string
                       maxLength: 4096
-                      description: What it waits for.
+                      description: Current step, or what the operation is waiting for.
                 currentRevision:
                   type: string
                   maxLength: 128
-                  description: Revision of the pod template that every pod had last.
+                  description: Last pod template revision that was fully rolled out.
                 updateRevision:
                   type: string
                   maxLength: 128
-                  description: Revision that the pods shall have.
+                  description: Desired pod template revision.

@@ -11,7 +11,7 @@
 {{- if .Values.serviceAccount.create -}}
 {{- .Values.serviceAccount.name | default (include "bitebyte-operator.fullname" .) -}}
 {{- else -}}
-{{- required "serviceAccount.name is needed when serviceAccount.create is false" .Values.serviceAccount.name -}}
+{{- required "serviceAccount.name is required when serviceAccount.create is false" .Values.serviceAccount.name -}}
 {{- end -}}
 {{- end -}}
 
@@ -42,7 +42,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{- define "bitebyte-operator.namespaces" -}}
 {{- if .Values.clusterWide -}}
 {{- if .Values.watchNamespaces -}}
-{{- fail "watchNamespaces and clusterWide exclude each other: set one of them" -}}
+{{- fail "watchNamespaces and clusterWide are mutually exclusive: set only one of them" -}}
 {{- end -}}
 []
 {{- else -}}
@@ -53,7 +53,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{/* Fails where the Prometheus operator is missing. Takes a dict: root, value (what asked for it). */}}
 {{- define "bitebyte-operator.needsPrometheusOperator" -}}
 {{- if not (.root.Capabilities.APIVersions.Has "monitoring.coreos.com/v1") -}}
-{{- fail (printf "%s needs the Prometheus operator (API monitoring.coreos.com/v1), which this cluster has not; when rendering without a cluster, add --api-versions monitoring.coreos.com/v1" .value) -}}
+{{- fail (printf "%s needs the Prometheus operator (API monitoring.coreos.com/v1), which is not installed; when rendering without a cluster, add --api-versions monitoring.coreos.com/v1" .value) -}}
 {{- end -}}
 {{- end -}}
 

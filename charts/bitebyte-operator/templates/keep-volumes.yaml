@@ -60,7 +60,7 @@ spec:
         {{- if not .Values.clusterWide }}
         && oldObject.spec.claimRef.namespace in {{ include "bitebyte-operator.namespaces" . }}
         {{- end }}
-      message: the operator may change only volumes of the bars that it serves
+      message: the operator may change only volumes of the clusters that it manages
       reason: Forbidden
     - expression: >-
         object.spec.persistentVolumeReclaimPolicy == 'Retain' &&
@@ -72,7 +72,7 @@ spec:
         ['labels', 'annotations'].all(part, [variables.was, variables.now].all(one,
         one.metadata[?part].orValue({}).all(key, key.startsWith('bitebyte.io/') ||
         variables.now.metadata[?part][?key] == variables.was.metadata[?part][?key])))
-      message: the operator may mark a volume and have it retained, and nothing else
+      message: the operator may only mark a volume and set its reclaim policy to Retain
       reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

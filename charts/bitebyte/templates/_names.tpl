@@ -2,7 +2,7 @@
 {{- define "bitebyte.name" -}}
 {{- $name := .Values.name | default .Release.Name -}}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$" $name) -}}
-{{- fail (printf "name %q (the release's, unless the value name is set): a bar's name has at most 40 characters of a-z, 0-9 and -, and begins with a letter" $name) -}}
+{{- fail (printf "name %q (the release name, unless the name value is set) is invalid: a cluster name must start with a letter and have at most 40 characters from a-z, 0-9 and -" $name) -}}
 {{- end -}}
 {{- $name -}}
 {{- end -}}

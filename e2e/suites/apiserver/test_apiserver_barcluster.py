@@ -158,7 +158,7 @@ def test_volumes_may_grow_and_move_but_never_shrink(
     api_server.call("PUT", f"{BARCLUSTERS}/stored", stored, dryRun="All")
 
     stored["spec"]["storage"] = {"size": "10G"}
-    with pytest.raises(Refusal, match=r"spec\.storage\.size may only grow"):
+    with pytest.raises(Refusal, match=r"spec\.storage\.size can only be increased"):
         api_server.call("PUT", f"{BARCLUSTERS}/stored", stored, dryRun="All")
 
 
@@ -196,13 +196,13 @@ def test_a_cluster_begins_once(api_server: ApiServer, stored: Manifest) -> None:
     written_status(api_server, begun)
 
     for otherwise, said in (
-        ({"clusterID": "5"}, "status.clusterID never changes"),
-        ({"clusterID": None}, "status.clusterID never changes"),
-        ({"bootstrap": {"memberID": "78"}}, "status.bootstrap.memberID never changes"),
-        ({"bootstrap": None}, "status.bootstrap.memberID never changes"),
+        ({"clusterID": "5"}, "status.clusterID cannot be changed"),
+        ({"clusterID": None}, "status.clusterID cannot be changed"),
+        ({"bootstrap": {"memberID": "78"}}, "status.bootstrap.memberID cannot be changed"),
+        ({"bootstrap": None}, "status.bootstrap.memberID cannot be changed"),
         (
             {"conditions": [condition("Initialized", "False")]},
-            "the condition Initialized stays True",
+            "the Initialized condition must stay True",
         ),
     ):
         changed = {key: value for key, value in {**begun, **otherwise}.items() if value is not None}

@@ -202,7 +202,7 @@ def test_a_list_of_too_many_pages_is_an_error(
     scene: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(kube_module, "LIST_PAGES_MAX", 2)
-    with pytest.raises(KubeUnavailable, match="no end after 2 pages"):
+    with pytest.raises(KubeUnavailable, match="still incomplete after 2 pages"):
         asyncio.run(listed(scene))
 
 

@@ -96,19 +96,19 @@ def test_a_leader_names_itself_and_steps_down(api_server: ApiServer) -> None:
 def test_the_term_never_goes_back(api_server: ApiServer) -> None:
     _write(api_server, _led_in(8, "10.0.0.2"))
 
-    assert "may not go back" in _refusal(api_server, _led_in(7, "10.0.0.1"))
+    assert "must not decrease" in _refusal(api_server, _led_in(7, "10.0.0.1"))
     none_at_all = {"metadata": {"annotations": {"bitebyte.io/leader-term": None}}}
-    assert "may not go back" in _refusal(api_server, none_at_all)
+    assert "must not decrease" in _refusal(api_server, none_at_all)
 
 
 @pytest.mark.usefixtures("member_slice")
 @pytest.mark.parametrize(
     ("change", "said"),
     [
-        ({"endpoints": _endpoints("10.0.0.1", "10.0.0.2")}, "one leader with one address"),
+        ({"endpoints": _endpoints("10.0.0.1", "10.0.0.2")}, "one leader, with one address"),
         ({"endpoints": _endpoints("10.0.0.1", pod="other-0")}, "only its own pod"),
-        ({"metadata": {"labels": {"kubernetes.io/service-name": "x"}}}, "labels nor ports"),
-        ({"ports": [{"name": "http", "port": 22}]}, "labels nor ports"),
+        ({"metadata": {"labels": {"kubernetes.io/service-name": "x"}}}, "labels or ports"),
+        ({"ports": [{"name": "http", "port": 22}]}, "labels or ports"),
     ],
 )
 def test_a_member_cannot_send_clients_elsewhere(

@@ -124,12 +124,14 @@ def wait_for_reason(api_server: ApiServer, condition_type: str, reason: str) -> 
 
 def test_a_bar_that_is_well_shows_so(shell: Shell, machines: PlayedMachines) -> None:
     told = shell.type("kubectl bar status typed")
-    assert "3 of 3, 1 may fail" in told
-    assert "at work in namespace operators" in told
+    assert "3 of 3, fault tolerance 1" in told
+    assert "running in namespace operators" in told
     assert shell.type("kubectl bar members typed").count("Healthy") == 3
     members = json.loads(shell.type("kubectl bar members typed -o json"))
     assert {one["memberID"] for one in members} == set(machines.bar.states)
-    assert shell.type("kubectl bar explain typed").startswith("typed is ready. It takes orders.")
+    assert shell.type("kubectl bar explain typed").startswith(
+        "typed is ready. It is accepting orders."
+    )
     assert "nothing to recover" in shell.type("kubectl bar recover typed", 1)
     assert "typed-0, typed-1, typed-2" in shell.type("kubectl bar fence typed-9", 1)
     assert "backup.store" in shell.type("kubectl bar backup typed", 1)
@@ -149,7 +151,7 @@ def test_one_member_is_fenced_and_a_second_refused(shell: Shell, machines: Playe
     told = shell.type("kubectl bar replace typed-0", 3)
     assert "OrderRefused: typed-0 gets no new volume yet" in told
     explained = shell.type("kubectl bar explain typed")
-    assert "Ordered: replace typed-0" in explained
+    assert "Pending request: replace typed-0" in explained
     shell.paste(told, "annotate")
     shell.paste(explained, "bar unfence")
     assert machines.bar.nodes["typed-2"].is_up
@@ -187,7 +189,7 @@ def test_a_lost_quorum_is_recovered_by_following_what_is_said(
     wait_for_reason(api_server, "Available", "QuorumLost")
     offer = shell.paste(shell.type("kubectl bar explain typed"), "bar recover")
     assert re.search("(?s)SURVIVOR.*\ntyped-2 .*would be lost", offer)
-    assert "not the token" in shell.type("kubectl bar recover typed --confirm yes", 1)
+    assert "does not match the token" in shell.type("kubectl bar recover typed --confirm yes", 1)
     assert status_of(api_server, NAME)["clusterID"] == before
     shell.paste(offer, "bar recover")
     assert status_of(api_server, NAME)["recovery"]["previousClusterID"] == before
@@ -210,14 +212,14 @@ def test_a_report_holds_the_facts_and_no_secret(shell: Shell, api_server: ApiSer
 @pytest.mark.usefixtures("alone")
 def test_the_only_bar_needs_no_name_and_flags_are_those_of_kubectl(shell: Shell) -> None:
     told = shell.type('kubectl bar -n alone explain --context here --kubeconfig "$KUBECONFIG"')
-    assert "No operator has looked at this bar yet" in told
+    assert "No operator has reconciled this cluster yet" in told
     shell.paste(told, "get deployments")
     assert "elsewhere" in shell.type("kubectl bar status --context elsewhere", 1)
     assert "missing" in shell.type("kubectl bar status --kubeconfig missing", 1)
     assert "Forbidden" in shell.type("kubectl bar status --as nobody", 1)
-    assert "no bar in namespace empty" in shell.type("kubectl bar status -n empty", 1)
-    assert "Name one of: night-owl." in shell.type("kubectl bar status owl -n alone", 1)
-    assert "The order stands" in shell.type("kubectl bar hibernate -n alone --timeout 1s", 3)
+    assert "no BarCluster in namespace empty" in shell.type("kubectl bar status -n empty", 1)
+    assert "Specify one of: night-owl." in shell.type("kubectl bar status owl -n alone", 1)
+    assert "The request is pending" in shell.type("kubectl bar hibernate -n alone --timeout 1s", 3)
     for line in WITH_THE_PLUGIN:
         shell.type(line.replace("--namespace bar", "--namespace alone"))
 
@@ -267,7 +269,7 @@ def test_no_bar_is_restored_onto_volumes_that_are_left(shell: Shell, api_server:
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     claim = {"metadata": {"name": "data-old-1"}, "spec": spec}
     api_server.call("POST", "/api/v1/namespaces/alone/persistentvolumeclaims", claim)
-    assert "volumes of an earlier bar" in shell.type("kubectl bar restore old -n alone", 1)
+    assert "volumes from an earlier cluster" in shell.type("kubectl bar restore old -n alone", 1)
 
 
 def test_the_status_of_a_dead_operator_is_not_believed(
@@ -282,7 +284,7 @@ def test_the_status_of_a_dead_operator_is_not_believed(
         timeout_s=DEADLINE_S,
     )
     assert told.startswith("The status may be out of date")
-    assert "Pod typed-1 is not ready any more" in told
+    assert "Pod typed-1 is no longer ready" in told
     shell.paste(told, "describe deployments")
     api_server.call("DELETE", LEASE)  # the next file's operator need not wait for it
     change(api_server, NAME, replicas=5)

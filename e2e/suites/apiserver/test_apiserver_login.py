@@ -92,7 +92,7 @@ def notices_a_new_bar(
 def test_an_operator_whose_plugin_fails_ends_and_names_it(cloud: Cloud) -> None:
     with running_operator(cloud.kubeconfig, cloud.log) as operator:
         assert operator.process.wait(DEADLINE_S) == 1
-    assert "cloud-login ended with code 1" in cloud.log.read_text()
+    assert "cloud-login exited with code 1" in cloud.log.read_text()
     assert cloud.link.passed_bytes == 0, "nothing is tried anonymously"
 
 
@@ -105,7 +105,7 @@ def test_a_token_that_is_refused_is_asked_for_again(api_server: ApiServer, cloud
     cloud.give(token=SECRET)
     with running_operator(cloud.kubeconfig, cloud.log, log_level="debug") as operator:
         wait_until(
-            lambda: "cloud-login is not accepted" in cloud.log.read_text(),
+            lambda: "cloud-login was rejected" in cloud.log.read_text(),
             what="the log names the plugin",
             timeout_s=DEADLINE_S,
         )

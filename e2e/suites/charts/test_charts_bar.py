@@ -193,7 +193,7 @@ def test_the_bar_can_have_a_name_of_its_own(helm: Helm) -> None:
 
 @pytest.mark.parametrize("release", ["7-seas", "a" * 41, "north.bar"])
 def test_a_release_whose_name_no_bar_can_have_is_refused(helm: Helm, release: str) -> None:
-    with pytest.raises(HelmRefused, match="a bar's name has at most 40 characters"):
+    with pytest.raises(HelmRefused, match=r"a cluster name .* at most 40 characters"):
         bar(helm, release=release)
     assert bar(helm, {"name": "fine"}, release=release)["metadata"]["name"] == "fine"
 

@@ -221,7 +221,7 @@ def test_a_bar_that_is_uninstalled_at_once_still_waits_for_its_data_to_be_delete
 def test_an_upgrade_that_would_lose_data_is_refused_with_the_reason(operator: Cluster) -> None:
     operator.install("night-owl", BAR)
     words = ("night-owl", BAR, "--namespace", "bar", "--set", "storage.size=1Gi")
-    with pytest.raises(HelmRefused, match=r"spec\.storage\.size may only grow"):
+    with pytest.raises(HelmRefused, match=r"spec\.storage\.size can only be increased"):
         operator.run("upgrade", *words)
 
 

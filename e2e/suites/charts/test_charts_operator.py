@@ -99,7 +99,7 @@ def test_cluster_wide_is_the_same_rules_for_all_namespaces(helm: Helm) -> None:
 
 
 def test_watching_some_and_all_at_once_is_refused(helm: Helm) -> None:
-    with pytest.raises(HelmRefused, match="watchNamespaces and clusterWide exclude each other"):
+    with pytest.raises(HelmRefused, match="watchNamespaces and clusterWide are mutually exclusive"):
         rendered(helm, {"clusterWide": True, "watchNamespaces": ["east"]})
 
 
@@ -148,7 +148,7 @@ def test_the_service_account_may_be_named_annotated_or_brought_along(helm: Helm)
     assert "ServiceAccount" not in {item["kind"] for item in brought}
     assert pod_of(brought)["spec"]["serviceAccountName"] == "mine"
     assert only(brought, "RoleBinding", NAME)["subjects"][0]["name"] == "mine"
-    with pytest.raises(HelmRefused, match=r"serviceAccount\.name is needed"):
+    with pytest.raises(HelmRefused, match=r"serviceAccount\.name is required"):
         rendered(helm, {"serviceAccount": {"create": False}})
 
 

@@ -65,7 +65,7 @@ def test_notes_follow_the_values(helm4: Helm) -> None:
     assert "port-forward pod/night-owl-0" in helm4.notes("bitebyte")
     assert "kubectl --namespace bar scale" in helm4.notes("bitebyte")
     assert "--set replicas=3" in helm4.notes("bitebyte", {"replicas": 5})
-    assert "One member" in helm4.notes("bitebyte", {"replicas": 1})
+    assert "A single-member cluster" in helm4.notes("bitebyte", {"replicas": 1})
     assert "deletes every order" in helm4.notes("bitebyte", {"deletionPolicy": "Delete"})
     assert "paused is true" in helm4.notes("bitebyte", {"paused": True})
 
@@ -74,9 +74,9 @@ def test_notes_of_the_operator_say_whom_it_serves(helm4: Helm) -> None:
     def notes(values: Json) -> str:
         return helm4.notes("bitebyte-operator", FILES | values, release="bitebyte-operator")
 
-    assert "serves the BarClusters of bar." in notes({})
-    assert "serves the BarClusters of east, west." in notes({"watchNamespaces": ["west", "east"]})
-    assert "of every namespace" in notes({"clusterWide": True})
+    assert "manages BarClusters in bar." in notes({})
+    assert "manages BarClusters in east, west." in notes({"watchNamespaces": ["west", "east"]})
+    assert "in all namespaces" in notes({"clusterWide": True})
     assert "get lease bitebyte-operator" in notes({})
     assert "Lease" not in notes({"replicas": 1})
     assert "crds.create is false" in notes({})

@@ -98,7 +98,7 @@ def test_it_waits_for_a_server_that_still_uses_the_volume(programs: dict[str, st
             command, env=programs, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True
         )
         assert new.stderr is not None
-        assert "waiting for its end" in new.stderr.readline()
+        assert "waiting for it to exit" in new.stderr.readline()
         assert new.poll() is None
     assert new.communicate(timeout=30)[0] == "started\n"
 
@@ -110,7 +110,7 @@ def test_a_database_that_no_program_here_can_read_is_refused(
     (database(programs) / "PG_VERSION").write_text(f"{version}\n")
     done = start(programs)
     assert done.returncode == 78
-    assert f"made by PostgreSQL {version}, and this image brings 18" in done.stderr
+    assert f"created by PostgreSQL {version}, but this image has 18" in done.stderr
 
 
 @pytest.fixture
@@ -128,7 +128,7 @@ def earlier(programs: dict[str, str], tmp_path: Path) -> dict[str, str]:
 def test_an_upgrade_without_room_says_how_much_is_missing(earlier: dict[str, str]) -> None:
     done = start({**earlier, "BITEBYTE_UPGRADE_ROOM_MIB": "1000000000"})
     assert done.returncode == 78
-    assert re.search(r"\d{9} MiB are missing on the volume\. Make the volume larger", done.stderr)
+    assert re.search(r"\d{9} MiB more free space\. Expand the volume", done.stderr)
 
 
 def test_an_upgrade_that_fails_says_why_and_leaves_the_database_as_it_was(
@@ -137,7 +137,7 @@ def test_an_upgrade_that_fails_says_why_and_leaves_the_database_as_it_was(
     done = start(earlier)
     assert done.returncode == 1
     assert "the disk is on fire" in done.stderr
-    assert "an image with PostgreSQL 17 can go on" in done.stderr
+    assert "still works with a PostgreSQL 17 image" in done.stderr
     volume = Path(earlier["BITEBYTE_VOLUME"])
     assert sorted(path.name for path in volume.iterdir()) == ["postgres", "postgres.lock"]
     assert [path.name for path in (volume / "postgres").iterdir()] == ["PG_VERSION"]
@@ -150,14 +150,14 @@ def test_a_database_that_an_older_image_began_in_between_is_not_taken_for_the_ba
     (Path(earlier["BITEBYTE_VOLUME"]) / "postgres.earlier").mkdir()
     done = start(earlier)
     assert done.returncode == 78
-    assert "Move away the one that is not wanted" in done.stderr
+    assert "Move away the one you do not need" in done.stderr
 
 
 def test_something_else_in_its_place_is_refused(programs: dict[str, str]) -> None:
     (database(programs) / "holiday.jpg").write_text("")
     done = start(programs)
     assert done.returncode == 78
-    assert "is no PostgreSQL database" in done.stderr
+    assert "is not a PostgreSQL database" in done.stderr
 
 
 def test_a_database_of_another_user_is_not_taken_for_something_else(
@@ -173,7 +173,7 @@ def test_a_database_of_another_user_is_not_taken_for_something_else(
         folder.symlink_to("/")
     done = start(programs)
     assert done.returncode == 78
-    assert "belongs to another user" in done.stderr
+    assert "is not owned by user" in done.stderr
 
 
 def test_a_database_that_could_not_be_completed_is_not_put_in_its_place(tmp_path: Path) -> None:

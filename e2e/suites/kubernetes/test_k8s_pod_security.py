@@ -60,7 +60,7 @@ def test_pods_are_restricted_and_their_rights_are_one_object(
     with step("it cannot send customers to somebody else's address"):
         said = refusal_of_foreign_address(kubernetes, user, night_owl)
         say(f"refused: {said}")
-        assert "a member may name" in said, "it was not the admission policy that refused"
+        assert "a member may publish" in said, "it was not the admission policy that refused"
     figures.record("pod security", containers_checked=3 * 2 + 2)
 
 

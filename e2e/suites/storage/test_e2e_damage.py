@@ -186,7 +186,7 @@ def test_in_a_pod_the_database_image_moves_what_is_damaged(tmp_path: Path, seed:
             sidecar.stop()
             rot(volume / "postgres/global/pg_control", 8)
             sidecar.start()
-            assert f"checksum). It is kept as {volume}/postgres.damaged-000002" in sidecar.said
+            assert f"checksum). Moving it to {volume}/postgres.damaged-000002" in sidecar.said
             assert len(list(volume.glob("postgres.damaged-*/base"))) == 2
         finally:
             node.stop()

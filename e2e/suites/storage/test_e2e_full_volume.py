@@ -118,7 +118,7 @@ def test_the_database_image_starts_without_a_byte_and_never_takes_that_for_damag
             sidecar.kill()
             fill(volume)
             sidecar.start()
-            assert "is full; giving up" in sidecar.said
+            assert "is full; releasing" in sidecar.said
 
             sidecar.stop()
             filler = fill(volume)

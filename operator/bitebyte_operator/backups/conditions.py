@@ -40,8 +40,8 @@ def obstacle(name: str, bar: BackedUpBar | None) -> Said | None:
     if not bar.store:
         return Said(
             "NoStore",
-            f"BarCluster {name} has no place for backups. Set its spec.backup.store and"
-            " spec.backup.secretName.",
+            f"BarCluster {name} has no backup store. Set its spec.backup.store and "
+            "spec.backup.secretName.",
         )
     if bar.is_hibernated:
         return Said("Hibernated", f"BarCluster {name} is hibernated. Wake it to back it up.")

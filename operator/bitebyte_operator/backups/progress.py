@@ -42,7 +42,7 @@ def next_status(
     if answer is not None:
         return _answered(backup, bar, answer, now)
     if not bar.members:
-        message = f"{backup.spec.cluster} has no healthy member; its conditions say why."
+        message = f"{backup.spec.cluster} has no healthy member. Check its conditions."
         return _waiting(backup, Said("WaitingForMember", message), now)
     member = bar.members[0]
     return replace(_saying(backup, _running(member), now), member=member)
@@ -54,7 +54,9 @@ def _answered(
     member = backup.status.member
     match answer.state:
         case "done":
-            message = f"Backup {answer.id} lies in {bar.store}, and was restored on trial."
+            message = (
+                f"Backup {answer.id} is stored in {bar.store} and was verified by a test restore."
+            )
             return replace(
                 _saying(backup, Said("Verified", message), now, "Complete"),
                 backup_id=answer.id,
@@ -65,21 +67,23 @@ def _answered(
         case "running":
             return _saying(backup, _running(member), now)
         case "busy":
-            return _saying(backup, Said("Queued", f"{member} makes another backup first."), now)
+            return _saying(
+                backup, Said("Queued", f"Waiting for {member} to finish another backup."), now
+            )
         case "failed":
             return _after_failure(backup, bar, f"{member}: {answer.reason.rstrip('.')}.", now)
         case "too_old" if bar.is_settled:
-            message = f"The image of {member} makes only daily backups. Upgrade the bar."
+            message = f"The image on {member} supports only daily backups. Upgrade the cluster."
             return _failed(backup, Said("MemberTooOld", message), now)
         case "too_old" | "other_store":
-            message = f"{member} has not been restarted with the bar's new spec yet."
+            message = f"{member} has not been restarted with the cluster's new spec yet."
             return _waiting(backup, Said("WaitingForRollout", message), now)
         case "silent":
             return _after_silence(backup, bar, now)
 
 
 def _after_silence(backup: BarBackup, bar: BackedUpBar, now: datetime) -> BarBackupStatus:
-    message = f"{backup.status.member} does not answer the operator."
+    message = f"{backup.status.member} is not responding to the operator."
     status = _waiting(backup, Said("WaitingForMember", message), now)
     has_other = _next_member(backup, bar) != status.member
     if has_other and status.waiting_since and now >= status.waiting_since + SILENCE_MAX:
@@ -92,7 +96,7 @@ def _after_failure(backup: BarBackup, bar: BackedUpBar, why: str, now: datetime)
     if failures >= FAILURES_MAX:
         said = Said("AttemptsFailed", f"{failures} attempts have failed. {why}")
         return replace(_failed(backup, said, now), failures=failures)
-    status = _saying(backup, Said("Retrying", f"{why} {member} tries next."), now)
+    status = _saying(backup, Said("Retrying", f"{why} Retrying on {member}."), now)
     return replace(status, failures=failures, member=member, waiting_since=now)
 
 
@@ -115,7 +119,7 @@ def _rests(backup: BarBackup, now: datetime) -> bool:
 
 
 def _running(member: str) -> Said:
-    return Said("Running", f"{member} makes the backup, and restores it on trial.")
+    return Said("Running", f"{member} is creating and verifying the backup.")
 
 
 def _waiting(
@@ -128,7 +132,7 @@ def _waiting(
 
 
 def _failed(backup: BarBackup, said: Said, now: datetime) -> BarBackupStatus:
-    message = f"{said.message} A new BarBackup tries again."
+    message = f"{said.message} Create a new BarBackup to retry."
     return _saying(backup, Said(said.reason, message), now, "Failed")
 
 

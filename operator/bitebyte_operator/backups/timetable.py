@@ -89,7 +89,7 @@ def plan(
 
 def after_refusal(schedule: BarBackupSchedule, refused: Plan, why: str, now: datetime) -> Plan:
     """In place of a plan whose BarBackup a quota or a policy does not allow: its time stays due."""
-    said = Said("BackupRefused", f"The API server refuses the next BarBackup: {why}")
+    said = Said("BackupRefused", f"The API server rejected the next BarBackup: {why}")
     ready = condition(schedule, "Ready", said, now, holds=False)
     status = replace(schedule.status, next_schedule_time=None, conditions=(ready,))
     return replace(refused, create=None, status=status)
@@ -101,7 +101,8 @@ def _times_around(spec: ScheduleSpec, now: datetime) -> tuple[datetime, datetime
         zone = ZoneInfo(spec.time_zone)
     except (ZoneInfoNotFoundError, ValueError, OSError):
         raise _Unreadable(
-            f"spec.timeZone: {spec.time_zone} is not known. Name one such as Europe/Berlin."
+            f"spec.timeZone: {spec.time_zone} is not a known time zone. Use an IANA name such as "
+            "Europe/Berlin."
         ) from None
     fields = _SHORTHANDS.get(spec.schedule, spec.schedule)
     just_after = (now + timedelta(seconds=1)).astimezone(zone)
@@ -112,8 +113,9 @@ def _times_around(spec: ScheduleSpec, now: datetime) -> tuple[datetime, datetime
         return next(one for one in earlier if one <= now), next(one for one in later if one > now)
     except (CronSimError, StopIteration) as error:
         raise _Unreadable(
-            f"spec.schedule: {str(error) or 'That time never comes'}. Write minute (0-59), hour"
-            ' (0-23), day (1-31), month (1-12) and weekday (0-7), such as "30 */6 * * *".'
+            f"spec.schedule: {str(error) or 'The schedule never matches'}. Expected minute "
+            '(0-59), hour (0-23), day (1-31), month (1-12) and weekday (0-7), such as "30 */6 * '
+            '* *".'
         ) from None
 
 
@@ -121,7 +123,7 @@ def _verdict(spec: ScheduleSpec, backups: Sequence[BarBackup]) -> Said:
     last = next((one for one in reversed(backups) if one.status.outcome), None)
     if last is not None and last.status.outcome == "Failed":
         return Said("LastBackupFailed", f"BarBackup {last.metadata.name}: {last.status.message}")
-    return Said("Scheduled", f"{spec.cluster} is backed up as planned.")
+    return Said("Scheduled", f"Backups of {spec.cluster} are running on schedule.")
 
 
 def _surplus(spec: ScheduleSpec, backups: Sequence[BarBackup]) -> tuple[BarBackup, ...]:

@@ -26,12 +26,13 @@ class Finder:
         kubeconfig = self._environment.get("KUBECONFIG")
         found = await self._from_files(kubeconfig) if kubeconfig else self._from_pod()
         if not (found.token or "").isprintable():
-            raise NoConnection(f"the token of {found.source} is not one line of text")
+            raise NoConnection(f"the token from {found.source} must be a single line of text")
         try:
             found.as_ssl_context()
         except (OSError, ValueError) as error:
             raise NoConnection(
-                f"the cluster's certificate, or that of {found.source}, cannot be used: {error}"
+                "cannot load the Kubernetes CA certificate or the client certificate from "
+                f"{found.source}: {error}"
             ) from None
         return found
 
@@ -64,8 +65,8 @@ class Finder:
             )
         except (OSError, KeyError) as error:
             raise NoConnection(
-                f"there is no way to the API server: {type(error).__name__}: {error}. In a pod the"
-                " ServiceAccount's token is used; elsewhere set KUBECONFIG."
+                f"cannot configure access to the API server: {type(error).__name__}: {error}. In "
+                "a pod, the ServiceAccount token is used; elsewhere, set KUBECONFIG."
             ) from error
 
 

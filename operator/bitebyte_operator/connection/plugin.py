@@ -56,7 +56,7 @@ async def ask(plugin: Plugin, cluster: Cluster, environment: Mapping[str, str]) 
     try:
         output = await _output_of(plugin, {**environment, **own})
     except TimeoutError:
-        raise NoConnection(f"{who} gave no answer within {PLUGIN_S_MAX:g} s") from None
+        raise NoConnection(f"{who} timed out after {PLUGIN_S_MAX:g} s") from None
     except OSError as error:
         told = f"{who} cannot be started: {error.strerror}. {plugin.install_hint}"
         raise NoConnection(" ".join(told.split())) from None
@@ -65,10 +65,10 @@ async def ask(plugin: Plugin, cluster: Cluster, environment: Mapping[str, str]) 
     except (msgspec.DecodeError, UnicodeError):
         raise NoConnection(f"{who} printed no ExecCredential") from None
     if answer.api_version != plugin.api_version:
-        raise NoConnection(f"{who} answered in another version than {plugin.api_version}")
+        raise NoConnection(f"{who} returned an API version other than {plugin.api_version}")
     found = answer.status
     if not (found.token or (found.client_certificate_data and found.client_key_data)):
-        raise NoConnection(f"{who} gave neither a token nor a certificate with its key")
+        raise NoConnection(f"{who} returned neither a token nor a certificate and key")
     return found
 
 
@@ -100,7 +100,7 @@ async def _output_of(plugin: Plugin, environment: dict[str, str]) -> bytes:
             while more := await process.stdout.read(OUTPUT_BYTES_MAX):
                 output += more
                 if len(output) > OUTPUT_BYTES_MAX:
-                    raise NoConnection(f"{name_of(plugin)} printed more than any credential")
+                    raise NoConnection(f"{name_of(plugin)} exceeded the output size limit")
             code = await process.wait()
     finally:
         if code is None:
@@ -109,7 +109,7 @@ async def _output_of(plugin: Plugin, environment: dict[str, str]) -> bytes:
                 await asyncio.wait_for(process.communicate(), END_S_MAX)
     if code != 0:
         raise NoConnection(
-            f"{name_of(plugin)} ended with code {code}. What it printed may be secret and is not"
-            " kept: run it yourself to see why."
+            f"{name_of(plugin)} exited with code {code}. Its output may contain secrets and is "
+            "not logged; run it manually to see the error."
         )
     return output

@@ -54,7 +54,9 @@ def _of_conditions(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
 def _of_the_leader(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
     if new.leader is None or old.leader is None or old.leader.member_id == new.leader.member_id:
         return
-    yield Event("Normal", "LeaderChanged", f"{new.leader.name} leads now, after {old.leader.name}.")
+    yield Event(
+        "Normal", "LeaderChanged", f"Leadership moved from {old.leader.name} to {new.leader.name}."
+    )
 
 
 def _of_the_operation(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:

@@ -28,19 +28,25 @@ def availability(
 ) -> Finding:
     """The condition Available."""
     if not is_initialized:
-        return Finding("False", "NotInitialized", "The cluster has not begun.")
+        return Finding("False", "NotInitialized", "The cluster has not been initialized yet.")
     if situation.is_hibernated:
         wake = remedies.wake(situation.desired)
-        return Finding("False", "Hibernated", f"No pod runs, all volumes stay. To wake it: {wake}")
+        return Finding(
+            "False",
+            "Hibernated",
+            f"All pods are stopped and all volumes are retained. To wake the cluster: {wake}",
+        )
     if _is_most_full(situation):
-        text = "Most volumes are full: menus are shown, and no order is taken."
+        text = (
+            "A majority of the volumes are full. Menus are still served, but orders are rejected."
+        )
         told = [one.message for one in wrong if one.reason == "VolumeFull"]
         return Finding("False", "VolumeFull", " ".join([text, *told]))
     leader = situation.leader
     if leader is not None:
         healthy = sum(situation.is_healthy(voter) for voter in situation.voters)
         voters = len(situation.voters)
-        text = f"{leader.name} leads. Healthy voters: {healthy} of {voters}."
+        text = f"{leader.name} is the leader. Healthy voters: {healthy} of {voters}."
         return Finding("True", "LeaderElected", text)
     planned = _planned(situation, operation, wrong)
     if planned is not None:
@@ -49,10 +55,14 @@ def availability(
         voters = len(situation.recorded_voters)
         away = [_why_away(name, situation) for name in situation.voters_away]
         reached, needed = voters - len(away), quorum_of(voters)
-        but = f"{needed} are needed" if reached < needed else "but they elect nobody"
+        but = (
+            f"but quorum requires {needed}"
+            if reached < needed
+            else "but they have not elected a leader"
+        )
         text = (
-            f"{reached} of {voters} voters can be reached, {but}. No member, claim or running pod"
-            f" is touched until they are back. Away: {'; '.join(away)}."
+            f"{reached} of {voters} voters are reachable, {but}. The operator will not change any "
+            f"member, PVC or running pod until quorum is restored. Unavailable: {'; '.join(away)}."
         )
         way_out = _offered(situation) or _without_their_volumes(situation)
         return Finding("False", "QuorumLost", text + way_out)
@@ -61,10 +71,10 @@ def availability(
         return Finding(
             "Unknown",
             "NodesUnreachable",
-            "The pods run, but none answers the operator at its admin port (9080). Check the"
-            " NetworkPolicy and the operator's own network.",
+            "The pods are running, but the operator cannot reach any of them on the admin port "
+            "(9080). Check the NetworkPolicy and the operator's network connectivity.",
         )
-    return Finding("False", "NoLeader", "No leader is known; the voters are electing one.")
+    return Finding("False", "NoLeader", "There is no leader; an election is in progress.")
 
 
 def _is_most_full(situation: Situation) -> bool:
@@ -84,7 +94,7 @@ def _planned(
         if operation.type == "Recover":
             return Finding("False", "Recovering", operation.message)
     if _is_waking(situation):
-        return Finding("False", "Waking", "The pods start after a hibernation.")
+        return Finding("False", "Waking", "The pods are starting after hibernation.")
     return None
 
 
@@ -102,11 +112,12 @@ def _offered(situation: Situation) -> str:
     if offer is None:
         return ""
     is_stale = situation.desired.orders.recover not in ("", offer.token, done and done.token)
-    stale = " The token that was given is not that of this offer." if is_stale else ""
+    stale = " The supplied token does not match the current recovery offer." if is_stale else ""
     return (
-        f" Bringing them back loses nothing. If they are gone for good: {offer.message}{stale}"
-        f" To accept that, and rebuild the bar from {offer.survivor} ({remedies.RECOVERY}):"
-        f" {remedies.acknowledge_recovery(situation.desired, offer.token)}"
+        " No data is lost if you bring them back. If they are permanently gone: "
+        f"{offer.message}{stale} To accept this loss and rebuild the cluster from "
+        f"{offer.survivor} ({remedies.RECOVERY}): "
+        f"{remedies.acknowledge_recovery(situation.desired, offer.token)}"
     )
 
 
@@ -118,18 +129,18 @@ def _without_their_volumes(situation: Situation) -> str:
         return ""
     if kept:
         return (
-            " If the volumes are gone for good, a person has to decide to go on with what is left,"
-            f" and may lose orders by it: {remedies.RECOVERY}."
+            " If the volumes are permanently gone, an administrator must decide whether to "
+            f"recover from the remaining data, which may lose orders. See {remedies.RECOVERY}."
         )
     return (
-        " Nobody else has the bar's data, so nothing can heal that. Bring the old volume back if"
-        " there is one. To begin anew, delete the BarCluster with its volumes, and apply it again:"
-        f" {remedies.begin_anew(situation.desired)}"
+        " No other member has the data, so automatic repair is not possible. Reattach the old "
+        "volume if it still exists. To start over, delete the BarCluster and its volumes, then "
+        f"apply it again: {remedies.begin_anew(situation.desired)}"
     )
 
 
 def _why_away(name: str, situation: Situation) -> str:
     if name in situation.recorded_lost:
-        return f"{name} (it came back with an empty volume)"
+        return f"{name} (it restarted with an empty volume)"
     why = "it is fenced" if situation.is_fenced(name) else why_not_running(situation.pods.get(name))
     return f"{name} ({why})" if why else name

@@ -50,11 +50,11 @@ def _of(claim: Claim, situation: Situation) -> Degradation | None:
         return Degradation(reason=reason, message=message, member=name, is_obstacle=False)
 
     if usage is not None and usage.is_full:
-        return told(f"is full: {name} takes no writes until there is room", reason="VolumeFull")
+        return told(f"is full: {name} rejects writes until space is available", reason="VolumeFull")
     if _is_refused(claim, situation):
-        return told("is smaller than wanted", reason="VolumeCannotGrow")
+        return told("is smaller than requested", reason="VolumeCannotGrow")
     if usage is not None and _is_filling(usage, claim):
-        return told(f"has less than {FREE_PERCENT_MIN} % free", reason="VolumeFilling")
+        return told(f"has less than {FREE_PERCENT_MIN}% free", reason="VolumeFilling")
     return None
 
 
@@ -63,14 +63,16 @@ def _remedy(name: str, claim: Claim, situation: Situation) -> str:
     wanted_bytes = wanted_size_bytes(claim, situation)
     is_refused = _is_refused(claim, situation)
     if not is_refused and wanted_bytes > claim.capacity_bytes:
-        return f"It is growing to {to_quantity(wanted_bytes)}."
-    why = f"It cannot grow: {claim.growth_refusal}. " if is_refused else ""
+        return f"It is being expanded to {to_quantity(wanted_bytes)}."
+    why = f"It cannot be expanded: {claim.growth_refusal}. " if is_refused else ""
     if to_bytes(bar.spec.storage.size) <= claim.requested_bytes:
         size = to_quantity(_next_size_bytes(claim))
-        return f"{why}Ask for larger volumes: {remedies.ask_for_size(bar, size)}"
+        return f"{why}Request larger volumes: {remedies.ask_for_size(bar, size)}"
     if member is None:
-        return f"{why}Make room on its disk, or begin a larger bar from a backup."
-    return f"{why}Move the member to a new, larger one: {remedies.replace_member(bar, member.id)}"
+        return f"{why}Free up space on its disk, or restore a backup into a larger cluster."
+    return (
+        f"{why}Move the member to a new, larger volume: {remedies.replace_member(bar, member.id)}"
+    )
 
 
 def _is_refused(claim: Claim, situation: Situation) -> bool:

@@ -47,7 +47,7 @@ def conditions_after(
 ) -> tuple[Condition, ...]:
     """All conditions, in a fixed order, with `operation` under way."""
     if not situation.status.conditions:
-        unknown = Finding("Unknown", "NotYetObserved", "It is looked at for the first time.")
+        unknown = Finding("Unknown", "NotYetObserved", "Waiting for the first reconciliation.")
         return tuple(_dated(one, unknown, situation) for one in CONDITION_TYPES)
     is_away = operation is not None and operation.type in ("Upgrade", "ScaleDown")
     excused = operation.member if operation is not None and is_away else ""
@@ -90,7 +90,7 @@ def _dated(condition_type: str, finding: Finding, situation: Situation) -> Condi
 def _initialized(situation: Situation, operation: Operation | None) -> Finding:
     status = situation.status
     if status.is_initialized or situation.confirmed is not None:
-        return Finding("True", "ClusterFormed", f"Cluster {status.cluster_id} has begun.")
+        return Finding("True", "ClusterFormed", f"Cluster {status.cluster_id} is initialized.")
     interrupted = interruption(situation)
     if interrupted is not None:
         return Finding("False", "BootstrapInterrupted", interrupted)
@@ -98,11 +98,13 @@ def _initialized(situation: Situation, operation: Operation | None) -> Finding:
         return Finding(
             "False",
             "AwaitingData",
-            f"The claims hold data of cluster {status.cluster_id}; waits until enough of its"
-            " members are up to have a leader. To begin anew instead, delete the BarCluster with"
-            f" its volumes, and apply it again: {remedies.begin_anew(situation.desired)}",
+            f"The PVCs contain data from cluster {status.cluster_id}. Waiting for enough of its "
+            "members to elect a leader. To start over instead, delete the BarCluster and its "
+            f"volumes, then apply it again: {remedies.begin_anew(situation.desired)}",
         )
-    message = operation.message if operation is not None else "The cluster has not begun."
+    message = (
+        operation.message if operation is not None else "The cluster has not been initialized yet."
+    )
     return Finding("False", "Bootstrapping", message)
 
 
@@ -112,14 +114,16 @@ def _degraded(wrong: tuple[Degradation, ...], available: Finding) -> Finding:
         return Finding("True", available.reason, "\n".join([available.message, *texts]))
     if wrong:
         return Finding("True", wrong[0].reason, "\n".join(texts))
-    return Finding("False", "AsWanted", "Nothing is wrong.")
+    return Finding("False", "AsWanted", "No problems detected.")
 
 
 def _progressing(
     situation: Situation, operation: Operation | None, refusal: Refusal | None
 ) -> Finding:
     if situation.desired.spec.paused and situation.desired.deletion_requested_s is None:
-        return Finding("False", "Paused", "Nothing is changed while spec.paused is true.")
+        return Finding(
+            "False", "Paused", "The operator makes no changes while spec.paused is true."
+        )
     if operation is not None and is_expired(operation, situation):
         return Finding("False", "ProgressDeadlineExceeded", operation.message)
     if operation is not None:
@@ -129,10 +133,10 @@ def _progressing(
         # It will most likely be refused again, and the rules that refuse something are not asked.
         return Finding(known.status, known.reason, known.message)
     if situation.is_applying:
-        return Finding("True", "Applying", "The spec is being brought to the StatefulSet.")
+        return Finding("True", "Applying", "Applying the spec to the StatefulSet.")
     if refusal is not None:
         return Finding("False", refusal.reason, refusal.message)
-    return Finding("False", "Settled", "There is nothing to do.")
+    return Finding("False", "Settled", "No operation is in progress.")
 
 
 def _ready(
@@ -156,7 +160,7 @@ def _ready(
     if waiting:
         return Finding("False", "PodsNotReady", f"Not ready: {', '.join(waiting)}.")
     if len(situation.voters) != wanted:
-        text = f"Voters: {len(situation.voters)}, wanted: {wanted}."
+        text = f"Voters: {len(situation.voters)}, desired: {wanted}."
         return Finding("False", "MembersDiffer", text)
     return Finding(
         "True", "AllReady", f"Ready members: {wanted} of {wanted}.{_crowding(situation)}"
@@ -173,9 +177,9 @@ def _crowding(situation: Situation) -> str:
     for machine, together in by_machine.items():
         if len(by_machine) > 1 and len(together) >= quorum_of(len(situation.voters)):
             return (
-                f" But most of them run on {machine}, whose death would stop the bar. When another"
-                f" machine is free, move {together[-1].name} there:"
-                f" {remedies.replace_member(situation.desired, together[-1].id)}"
+                f" However, a majority run on {machine}, so losing that node would stop the "
+                f"cluster. When another node is available, move {together[-1].name} to it: "
+                f"{remedies.replace_member(situation.desired, together[-1].id)}"
             )
     return ""
 
@@ -185,6 +189,6 @@ def _paused(situation: Situation) -> Finding:
         return Finding(
             "True",
             "PausedBySpec",
-            "spec.paused is true: the status is kept fresh, and nothing else is changed.",
+            "spec.paused is true: the operator updates the status but makes no other changes.",
         )
-    return Finding("False", "NotPaused", "The operator is at work.")
+    return Finding("False", "NotPaused", "Reconciliation is active.")

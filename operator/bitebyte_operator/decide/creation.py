@@ -27,26 +27,28 @@ def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
         return None
     claims = situation.observed.claims
     if any(claim.is_deleting for claim in claims):
-        wait = Wait("claims of the same names are being deleted")
-        return Verdict(step=wait, plan=_creating("Waits until older claims of its names are gone."))
+        wait = Wait("PVCs with the same names are being deleted")
+        return Verdict(
+            step=wait, plan=_creating("Waiting for older PVCs with the same names to be deleted.")
+        )
     found = situation.stateful_set
     known = {claim.cluster_id for claim in claims} | {found.cluster_id if found else None}
     known -= {None}
     if len(known) > 1:
         return Verdict(
-            step=Wait("claims of several clusters"), plan=_creating(_disagreement(known))
+            step=Wait("the PVCs belong to several clusters"), plan=_creating(_disagreement(known))
         )
     return Verdict(
         step=LatchClusterId(next(iter(known), None) or situation.fresh_cluster_id),
-        plan=_creating("The cluster is given its id."),
+        plan=_creating("Assigning the cluster ID."),
     )
 
 
 def _disagreement(known: set[str | None]) -> str:
     ids = ", ".join(sorted(str(one) for one in known))
     return (
-        f"The claims of its names hold data of several clusters ({ids})."
-        " Keep what you need elsewhere, and leave the claims of at most one cluster."
+        f"The existing PVCs contain data from several clusters ({ids}). Back up any data you "
+        "need, then delete PVCs until those of at most one cluster remain."
     )
 
 
@@ -59,12 +61,12 @@ def begin_the_cluster_once(situation: Situation) -> Verdict | None:
         return None  # its data decides, when enough of it is up again
     outdated = situation.outdated_pods
     if outdated:
-        return Verdict(step=_anew(outdated[0]), plan=_creating("The first pod is made anew."))
+        return Verdict(step=_anew(outdated[0]), plan=_creating("Recreating the first pod."))
     name = situation.desired.pod_name(0)
     pod = situation.pods.get(name)
     identity = pod.identity if pod is not None and not pod.is_deleting else None
     if identity is None:
-        message = with_reason(f"Waits for {name} to answer", why_not_running(pod))
+        message = with_reason(f"Waiting for {name} to respond", why_not_running(pod))
         return _wait(message)
     if identity.cluster_id != situation.status.cluster_id:
         return _wait(foreign_database(situation, name, identity.cluster_id))
@@ -74,7 +76,7 @@ def begin_the_cluster_once(situation: Situation) -> Verdict | None:
         return _wait(interruption(situation) or "")
     return Verdict(
         step=OrderBootstrap(name, identity.cluster_id, identity.member_id),
-        plan=_creating(f"{name} begins the cluster.", name, identity.member_id),
+        plan=_creating(f"Bootstrapping the cluster on {name}.", name, identity.member_id),
     )
 
 
@@ -86,25 +88,26 @@ def interruption(situation: Situation) -> str | None:
     if pod is None or pod.identity is None or pod.identity.member_id == bootstrap.member_id:
         return None
     return (
-        f"Member {bootstrap.member_id} was to begin the cluster, but {pod.name} came back with an"
-        f" empty database as member {pod.identity.member_id}. Whether the cluster had begun is not"
-        " known, so it is not begun again. If no orders were taken yet, delete the BarCluster with"
-        f" its volumes, and apply it again: {remedies.begin_anew(situation.desired)}"
+        f"Member {bootstrap.member_id} was chosen to bootstrap the cluster, but {pod.name} "
+        f"restarted with an empty database as member {pod.identity.member_id}. The bootstrap may "
+        "have completed, so the operator will not repeat it. If no orders have been taken, "
+        "delete the BarCluster and its volumes, then apply it again: "
+        f"{remedies.begin_anew(situation.desired)}"
     )
 
 
 def _latch(identity: Identity, name: str) -> Verdict:
     if identity.state != "outsider":
-        return _wait(f"{name} is a member already; waits for its cluster to find a leader.")
+        return _wait(f"{name} is already a member. Waiting for its cluster to elect a leader.")
     return Verdict(
         step=LatchBootstrap(identity.member_id),
-        plan=_creating(f"{name} is to begin the cluster.", name, identity.member_id),
+        plan=_creating(f"{name} will bootstrap the cluster.", name, identity.member_id),
     )
 
 
 def _anew(pod: Pod) -> Step:
     return DeletePod(
-        pod.name, pod.uid, pod.resource_version, "its template has changed before it could begin"
+        pod.name, pod.uid, pod.resource_version, "its template changed before bootstrap"
     )
 
 

@@ -23,15 +23,15 @@ def delete_as_the_policy_says(situation: Situation) -> Verdict | None:
     if situation.desired.deletion_requested_s is None:
         return None
     if not situation.desired.has_finalizer:
-        return Verdict(step=Wait("the BarCluster is on its way out"))
+        return Verdict(step=Wait("the BarCluster is being deleted"))
     if situation.desired.spec.deletion_policy == "Retain":
         return _let_go(situation)
     found = situation.stateful_set
     if found is not None and not found.is_deleting:
         step = DeleteStatefulSet(found.uid, found.resource_version)
-        return _deleting(situation, step, "The pods are stopped.")
+        return _deleting(situation, step, "Stopping the pods.")
     if found is not None or situation.observed.pods:
-        return _deleting(situation, Wait("pods are stopping"), "The pods are stopped.")
+        return _deleting(situation, Wait("pods are stopping"), "Stopping the pods.")
     return _delete_claims(situation) or _let_go(situation)
 
 
@@ -41,18 +41,18 @@ def _delete_claims(situation: Situation) -> Verdict | None:
         return None
     left = [claim for claim in own if not claim.is_deleting]
     names = ", ".join(claim.name for claim in own)
-    message = f"deletionPolicy is Delete: the data is destroyed ({names})."
+    message = f"Deleting the data because deletionPolicy is Delete ({names})."
     recorded = situation.recorded_operation
     seen = set(recorded.evidence.split()) if recorded and recorded.type == "Delete" else set[str]()
     if not {claim.uid for claim in own} <= seen:
         evidence = " ".join(claim.uid for claim in own)
-        step: Step = Wait("the claims are looked at once more before they are deleted")
+        step: Step = Wait("rechecking the PVCs before deleting them")
         return _deleting(situation, step, message, member="claims", evidence=evidence)
     assert recorded is not None, "whoever has seen them has written it down"
     if left and situation.now_s >= recorded.started_s + LOOKS_APART_S:
         step = DeleteClaim(left[0].name, left[0].uid, left[0].resource_version)
     else:
-        step = Wait("claims are on their way out")
+        step = Wait("PVCs are being deleted")
     return _deleting(situation, step, message, member="claims", evidence=recorded.evidence)
 
 

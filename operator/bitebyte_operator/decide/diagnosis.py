@@ -29,7 +29,8 @@ NOT_RUNNING_REASONS: Final = FAILING_REASONS | {"Unschedulable"}
 """The node's process does not run, so nothing that it does can be interrupted."""
 
 FOLLOWS: Final = " follows by itself."
-"""End of what is said of a failed rollout; the condition's message may go on with other things."""
+"""End of what is said of a failed rollout; the condition's message may go on with other things.
+It is also matched in statuses written by earlier releases, so it cannot be reworded."""
 
 WAITING_TEXT_MAX: Final = 200
 """Of what the scheduler says; it lists every node."""
@@ -66,17 +67,18 @@ def why_not_running(pod: Pod | None) -> str:
     """For the end of a sentence; empty if nothing is known. It stays the same as long as the
     matter does."""
     if pod is None:
-        return "the pod is not there yet"
+        return "the pod does not exist yet"
     if pod.waiting_reason in ("ErrImagePull", "ImagePullBackOff"):
         return f"its image cannot be pulled (ImagePullBackOff: {pod.image})"
     if pod.waiting_reason == "Unschedulable":
-        return f"it finds no node (Unschedulable: {pod.waiting_message[:WAITING_TEXT_MAX]})"
+        return f"it cannot be scheduled (Unschedulable: {pod.waiting_message[:WAITING_TEXT_MAX]})"
     if pod.waiting_reason == "CreateContainerConfigError":
         # Such as a Secret that is not there, which the message names.
         return (
-            f"its container waits ({pod.waiting_reason}: {pod.waiting_message[:WAITING_TEXT_MAX]})"
+            f"its container is waiting ({pod.waiting_reason}: "
+            f"{pod.waiting_message[:WAITING_TEXT_MAX]})"
         )
-    return f"its container waits ({pod.waiting_reason})" if pod.waiting_reason else ""
+    return f"its container is waiting ({pod.waiting_reason})" if pod.waiting_reason else ""
 
 
 def with_reason(sentence: str, reason: str) -> str:
@@ -94,9 +96,10 @@ def _in_the_way(situation: Situation) -> Iterator[Degradation]:
         if own_id is not None and claim.cluster_id not in (None, own_id, situation.previous_id):
             yield Degradation(
                 reason="ForeignClaim",
-                message=f"Claim {claim.name} holds data of cluster {claim.cluster_id}, this one is"
-                f" {own_id}. Keep that data elsewhere, then give the member a new volume:"
-                f" {remedies.give_a_new_volume(situation.desired, claim.ordinal)}",
+                message=f"PVC {claim.name} contains data from cluster {claim.cluster_id}, but "
+                f"this cluster is {own_id}. Back up that data, then give the member a "
+                "new volume: "
+                f"{remedies.give_a_new_volume(situation.desired, claim.ordinal)}",
                 member=situation.desired.pod_name(claim.ordinal),
             )
 
@@ -108,15 +111,15 @@ def _of_members(situation: Situation) -> Iterator[Degradation]:
     if isinstance(answer, ConfirmedMembers) and own_id and answer.cluster_id not in ours:
         yield Degradation(
             reason="ForeignCluster",
-            message=f"The pods answer for cluster {answer.cluster_id}, this one is {own_id}."
-            " Nothing is changed as long as that is so.",
+            message=f"The pods belong to cluster {answer.cluster_id}, but this cluster is "
+            f"{own_id}. The operator makes no changes until this is resolved.",
         )
     for member in situation.strangers:
         yield Degradation(
             reason="UnknownMember",
-            message=f"Member {member.id} ({member.name}) belongs to no pod of this BarCluster."
-            " If it is not yours, remove it:"
-            f" {remedies.remove_member(situation.desired, member.id)}",
+            message=f"Member {member.id} ({member.name}) does not match any pod in this "
+            "BarCluster. If you did not add it, remove it: "
+            f"{remedies.remove_member(situation.desired, member.id)}",
         )
     for member in situation.lost_members:
         if member.state == "learner":
@@ -136,16 +139,19 @@ def _of_volumes(situation: Situation) -> Iterator[Degradation]:
         claim = situation.claim_of(pod.name)
         if claim is not None and claim.is_released:
             continue  # by the operator, which goes on with it
-        told = f"The volume of {pod.name} has been deleted, and goes when the pod stops."
+        told = (
+            f"The PVC of {pod.name} has been deleted, and its volume will be lost when the pod "
+            "stops."
+        )
         if len(situation.voters) == 1:
             told += (
-                " Nobody else has the bar's data. Before anything restarts, let more members copy"
-                f" it: {remedies.copy_to_more_members(bar)}"
+                " No other member has the data. Scale up to replicate it before anything "
+                f"restarts: {remedies.copy_to_more_members(bar)}"
             )
         else:
             told += (
-                " The others have the data, so give it a new one, one member after the other:"
-                f" {remedies.give_a_new_volume(bar, pod.ordinal)}"
+                " The other members have the data. Give it a new volume, one member at a time: "
+                f"{remedies.give_a_new_volume(bar, pod.ordinal)}"
             )
         yield Degradation(
             reason="VolumeDeleted", message=told, member=pod.name, asks_for_more_members=True
@@ -155,21 +161,24 @@ def _of_volumes(situation: Situation) -> Iterator[Degradation]:
 def _of_a_lost_voter(member: Member, situation: Situation) -> str:
     pod = situation.pods.get(member.name)
     identity = pod.identity if pod is not None else None
-    lost = f"{member.name} came back without the data of member {member.id}, which still counts."
+    lost = (
+        f"{member.name} restarted without the data of member {member.id}, which still counts as a "
+        "voter."
+    )
     if identity is not None and identity.cluster_id != situation.status.cluster_id:
         return f"{lost} {foreign_database(situation, member.name, identity.cluster_id)}"
     if situation.desired.spec.paused:
-        return f"{lost} Its place is taken when spec.paused is false again."
-    return f"{lost} Its place is taken by itself: the others have the data."
+        return f"{lost} The operator will replace it once spec.paused is false."
+    return f"{lost} The operator is replacing it from the healthy members."
 
 
 def foreign_database(situation: Situation, pod_name: str, cluster_id: str) -> str:
     """A pod came up with the data of another cluster."""
     ordinal = situation.desired.ordinal_of(pod_name) or 0
     return (
-        f"The database of {pod_name} belongs to cluster {cluster_id}, this one is"
-        f" {situation.status.cluster_id}. Keep it elsewhere, then give the member a new volume:"
-        f" {remedies.give_a_new_volume(situation.desired, ordinal)}"
+        f"The database on {pod_name} belongs to cluster {cluster_id}, but this cluster is "
+        f"{situation.status.cluster_id}. Back it up, then give the member a new volume: "
+        f"{remedies.give_a_new_volume(situation.desired, ordinal)}"
     )
 
 
@@ -187,12 +196,12 @@ def _of_the_rollout(situation: Situation, operation: Operation | None) -> Iterat
         if earlier or is_late or pod.waiting_reason in FAILING_REASONS:
             message = (
                 with_reason(
-                    f"{pod.name} has the new template and does not become ready",
+                    f"{pod.name} was updated but is not becoming ready",
                     why_not_running(pod),
                 )
-                + " The upgrade has stopped there. A member that has migrated its database must go"
-                " forward, or join anew with an empty one. Otherwise correct the spec or set it"
-                f" back: {pod.name}{FOLLOWS}"
+                + " The rollout has stopped. A member that has already migrated its database "
+                "must roll forward or rejoin with an empty database. Otherwise, fix or "
+                f"revert the spec, and {pod.name}{FOLLOWS}"
             )
             yield Degradation(reason="RolloutFailed", message=earlier or message, member=pod.name)
 
@@ -218,8 +227,9 @@ def _of_the_deadline(situation: Situation, operation: Operation | None) -> Itera
     is_learner = operation.type == "ScaleUp" and bool(operation.member)
     yield Degradation(
         reason="LearnerStuck" if is_learner else "ProgressDeadlineExceeded",
-        message=f"Not done within {deadline_s} s: {operation.message} It goes on if the cause goes"
-        " away; nothing else is begun until then. To give it up, set the spec back.",
+        message=f"Not finished within {deadline_s} s: {operation.message} The operation "
+        "resumes once the cause is fixed, and no other operation starts until then. "
+        "To cancel it, revert the spec.",
         member=operation.member,
         operation=operation.type,
     )
@@ -230,8 +240,8 @@ def _of_fences(situation: Situation) -> Iterator[Degradation]:
         names = ", ".join(fence.name for fence in situation.status.fences)
         yield Degradation(
             reason="MemberFenced",
-            message=f"Fenced, with a database and no node: {names}. To lift the fence:"
-            f" {remedies.withdraw(situation.desired, FENCE)}",
+            message=f"Fenced (PostgreSQL running, BiteByte stopped): {names}. To unfence: "
+            f"{remedies.withdraw(situation.desired, FENCE)}",
         )
 
 
@@ -247,7 +257,7 @@ def _of_health(situation: Situation, excused: str) -> Iterator[Degradation]:
         yield Degradation(
             reason="MemberUnhealthy",
             message=with_reason(
-                f"The leader does not hear {member.name} (member {member.id})",
+                f"The leader cannot reach {member.name} (member {member.id})",
                 why_not_running(pod),
             )
             + _how_to_help(member, pod, situation),
@@ -280,10 +290,15 @@ def _how_to_help(member: Member | None, pod: Pod | None, situation: Situation) -
     if is_kept and member is not None and not situation.has_left_its_volume(member):
         order = remedies.replace_member(bar, member.id)
     if pod is None or not situation.is_stranded(pod):
-        return f"{see}\nIf it will not come back, replace it: {order}" if order else see
+        return f"{see}\nIf it does not recover, replace it: {order}" if order else see
     patience_s = bar.spec.repair.machine_away_seconds
-    by_itself = f" After {patience_s} s it is replaced by itself." if is_kept and patience_s else ""
+    by_itself = (
+        f" It will be replaced automatically after {patience_s} s."
+        if is_kept and patience_s
+        else ""
+    )
     return (
-        f" Its machine or its volume is away.{by_itself} Bring it back; or, if it is gone for good,"
-        f" give the member a new volume: {order or remedies.give_a_new_volume(bar, pod.ordinal)}"
+        f" Its node or volume is unavailable.{by_itself} Bring it back or, if it is permanently "
+        "gone, give the member a new volume: "
+        f"{order or remedies.give_a_new_volume(bar, pod.ordinal)}"
     )

@@ -38,8 +38,8 @@ def _fence(name: str, situation: Situation) -> Verdict | Refusal:
     if situation.member_named(name) is None:
         names = ", ".join(sorted({member.name for member in situation.members}))
         message = (
-            f"{FENCE} must name members ({names}). Take it back:"
-            f" {remedies.withdraw(situation.desired, FENCE)}"
+            f"{FENCE} must list member names ({names}). To cancel the request: "
+            f"{remedies.withdraw(situation.desired, FENCE)}"
         )
         return Refusal(reason="OrderRefused", message=message)
     if voter is not None and (why_not := why_not_stopped(situation, voter)):

@@ -62,14 +62,17 @@ def why_not_stopped(situation: Situation, voter: Member) -> str:
     nothing if it may."""
     if len(situation.voters) == 1:
         more = remedies.copy_to_more_members(situation.desired)
-        return f"it is the only voter. Let more members copy its data first: {more}"
+        return f"it is the only voter. Scale up first to replicate its data: {more}"
     if is_change_in_flight(situation):
-        return "another change of the members is under way."
+        return "another membership change is in progress."
     leaving = [pod.name for pod in situation.observed.pods if pod.is_deleting and pod.identity]
     if set(leaving) - {voter.name}:
         return "another pod is stopping."
     if not may_restart(situation, voter):
-        return "the others would be no quorum without it. It is done when enough of them are back."
+        return (
+            "the cluster would lose quorum without it. The operator will proceed once enough "
+            "members are healthy."
+        )
     return ""
 
 

@@ -14,6 +14,9 @@ def stop_all_pods_while_hibernated(situation: Situation) -> Verdict | Refusal | 
         return Verdict(step=Wait("hibernated"), keeps_operation=True)
     deleted = next((claim for claim in situation.observed.claims if claim.is_deleting), None)
     if deleted is not None:
-        message = f"Not hibernated yet: claim {deleted.name} is deleted, and would go with its pod."
+        message = (
+            f"Not hibernated yet: PVC {deleted.name} is being deleted and would be lost if its "
+            "pod stopped."
+        )
         return Refusal(reason="OrderRefused", message=message)
     return Verdict(step=SetReplicas(0, found.uid, found.resource_version), keeps_operation=True)

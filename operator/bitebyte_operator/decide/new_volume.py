@@ -29,21 +29,23 @@ def end_pods_of_released_claims(situation: Situation) -> Verdict | Refusal | Non
 
 
 def _end(pod: Pod, situation: Situation) -> Verdict | Refusal:
-    message = f"{pod.name} is made anew, with a new volume."
+    message = f"Recreating {pod.name} with a new volume."
     voter = situation.working_voter(pod.name)
     if pod.is_deleting and not situation.is_stranded(pod):
         return _repair(Wait(message), pod.name, message)
     if voter is not None and not pod.is_deleting:
         why_not = why_not_stopped(situation, voter)
         if why_not:
-            return Refusal(reason="RepairRefused", message=f"{pod.name} runs on: {why_not}")
+            return Refusal(
+                reason="RepairRefused", message=f"{pod.name} cannot be stopped yet: {why_not}"
+            )
         if situation.is_leader(voter):
             return _repair(hand_over(situation, voter), pod.name, message)
     step = DeletePod(
         pod.name,
         pod.uid,
         pod.resource_version,
-        "its volume is given up",
+        "its volume is being replaced",
         unless_leader=voter.id if voter is not None else "",
         is_forced=pod.is_deleting or (voter is None and pod.identity is None),
     )
@@ -55,8 +57,8 @@ def replace_as_ordered(situation: Situation) -> Verdict | Refusal | None:
     bar, member_id = situation.desired, situation.desired.orders.replace
     if member_id and not member_id.isdecimal():
         message = (
-            f"{REPLACE} must be a memberID of status.members, not a name. Take it back:"
-            f" {remedies.withdraw(bar, REPLACE)}"
+            f"{REPLACE} must be a memberID from status.members, not a name. To cancel the "
+            f"request: {remedies.withdraw(bar, REPLACE)}"
         )
         return Refusal(reason="OrderRefused", message=message)
     member = next((one for one in situation.members if one.id == member_id), None)
@@ -65,7 +67,7 @@ def replace_as_ordered(situation: Situation) -> Verdict | Refusal | None:
         return None
     if situation.has_left_its_volume(member) or situation.is_lost(member):
         return None
-    return _release(claim, situation, "it was ordered", refused_as="OrderRefused")
+    return _release(claim, situation, "a replacement was requested", refused_as="OrderRefused")
 
 
 def leave_machines_that_are_gone(situation: Situation) -> Verdict | Refusal | None:
@@ -81,7 +83,7 @@ def leave_machines_that_are_gone(situation: Situation) -> Verdict | Refusal | No
         is_due = pod.away_since_s is not None and situation.now_s >= pod.away_since_s + patience_s
         is_left_alone = situation.is_fenced(pod.name) or situation.working_voter(pod.name)
         if is_due and situation.is_stranded(pod) and not is_left_alone:
-            found = _release(claim, situation, "its machine is gone", refused_as="RepairRefused")
+            found = _release(claim, situation, "its node is gone", refused_as="RepairRefused")
             if isinstance(found, Verdict):
                 return found
             refusal = refusal or found
@@ -104,7 +106,7 @@ def remake_pods_without_a_claim(situation: Situation) -> Verdict | None:
         if pod.waiting_reason != "Unschedulable" or pod.is_deleting or pod.identity is not None:
             continue
         if situation.claim_of(pod.name) is None and situation.working_voter(pod.name) is None:
-            step = DeletePod(pod.name, pod.uid, pod.resource_version, "its claim is gone")
+            step = DeletePod(pod.name, pod.uid, pod.resource_version, "its PVC is gone")
             return Verdict(step=step, keeps_operation=True)
     return None
 
@@ -116,7 +118,7 @@ def await_pods_on_new_volumes(situation: Situation) -> Verdict | None:
         return None
     why = why_not_running(situation.pods.get(member.name))
     message = with_reason(
-        f"Waits for {member.name} to answer on its new volume",
+        f"Waiting for {member.name} to respond on its new volume",
         "it is fenced" if situation.is_fenced(member.name) else why,
     )
     return _repair(Wait(message), member.name, message)
@@ -130,9 +132,9 @@ def move_to_the_storage_class(situation: Situation) -> Verdict | Refusal | None:
         return None
     name = situation.desired.pod_name(claim.ordinal)
     if situation.working_voter(name) is None:
-        message = f"No volume moves to another class while {name} does not work."
+        message = f"StorageClass migration is blocked while {name} is unhealthy."
         return Refusal(reason="StorageChangeRefused", message=message)
-    why = f"the class is now {situation.desired.spec.storage.storage_class_name}"
+    why = f"the StorageClass changed to {situation.desired.spec.storage.storage_class_name}"
     return _release(claim, situation, why, refused_as="StorageChangeRefused")
 
 
@@ -147,8 +149,8 @@ def _release(claim: Claim, situation: Situation, why: str, *, refused_as: str) -
     why_not = _why_not_released(name, claim, situation)
     if why_not:
         return Refusal(reason=refused_as, message=f"{name} gets no new volume yet: {why_not}")
-    kept = f" The old one, {claim.volume_name}, is kept." if claim.volume_name else ""
-    message = f"{name} gets a new volume, since {why}.{kept}"
+    kept = f" The old volume, {claim.volume_name}, is retained." if claim.volume_name else ""
+    message = f"Moving {name} to a new volume because {why}.{kept}"
     voter, member = situation.working_voter(name), situation.member_named(name)
     if voter is not None and situation.is_leader(voter):
         return _repair(hand_over(situation, voter), name, message)
@@ -160,20 +162,21 @@ def _why_not_released(name: str, claim: Claim, situation: Situation) -> str:
     if voter is not None and (why_not := why_not_stopped(situation, voter)):
         return why_not
     if situation.observed.is_storage_class_missing:
-        return f"there is no StorageClass {bar.spec.storage.storage_class_name}."
+        return f"StorageClass {bar.spec.storage.storage_class_name} does not exist."
     if situation.is_applying or situation.has_other_claim_template:
-        return "the StatefulSet is not yet what the spec says."
+        return "the StatefulSet does not match the spec yet."
     if not may_give_up(situation, name):
         return "too few of the other voters are healthy and caught up. Bring them back first."
     copying = [one for one in situation.successors.values() if one.is_healthy]
     starting = [one for one in _on_their_way(situation) if not _is_held_up(one, situation)]
     other = next((one.name for one in (*copying, *starting) if one.name != name), None)
     if other is not None:
-        return f"{other} is being replaced, and comes first."
+        return f"the replacement of {other} must finish first."
     if not claim.can_be_kept:
         return (
-            "the operator may not keep the old one (rbac.keepVolumes of its chart). To go on"
-            f" without keeping it: {remedies.give_a_new_volume(bar, claim.ordinal)}"
+            "the operator lacks permission to retain the old volume (chart value "
+            "rbac.keepVolumes). To proceed without retaining it: "
+            f"{remedies.give_a_new_volume(bar, claim.ordinal)}"
         )
     return ""
 

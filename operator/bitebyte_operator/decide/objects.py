@@ -37,9 +37,9 @@ def let_the_stateful_set_catch_up(situation: Situation) -> Verdict | None:
     """Its revisions are true only when its controller has seen the template."""
     found = situation.stateful_set
     if found is None:
-        return Verdict(step=Wait("the StatefulSet is not there"), keeps_operation=True)
+        return Verdict(step=Wait("the StatefulSet does not exist"), keeps_operation=True)
     if found.is_deleting:
-        return Verdict(step=Wait("somebody deletes the StatefulSet"), keeps_operation=True)
+        return Verdict(step=Wait("the StatefulSet is being deleted"), keeps_operation=True)
     if found.observed_generation < found.generation:
         return Verdict(step=Wait("the StatefulSet has not been seen yet"), keeps_operation=True)
     return None

@@ -17,15 +17,19 @@ def touch_nothing_without_a_leader(situation: Situation) -> Verdict | None:
     for pod in situation.outdated_pods:
         if _does_not_run(pod, situation):
             step = DeletePod(
-                pod.name, pod.uid, pod.resource_version, "it does not run, nor is it wanted so"
+                pod.name,
+                pod.uid,
+                pod.resource_version,
+                "it is not running and its template is outdated",
             )
             plan = Plan(
                 type="Upgrade",
                 member=pod.name,
-                message=f"{pod.name} does not run and has an old template; it is made anew.",
+                message=f"Recreating {pod.name}, which is not running and has an outdated "
+                "template.",
             )
             return Verdict(step=step, plan=plan)
-    return Verdict(step=Wait("no leader has confirmed anything"), keeps_operation=True)
+    return Verdict(step=Wait("no leader has confirmed the membership"), keeps_operation=True)
 
 
 def _does_not_run(pod: Pod, situation: Situation) -> bool:

@@ -40,11 +40,11 @@ def recovery_offer(situation: Situation) -> RecoveryOffer | None:
     best = max(survivors, key=lambda one: (one.last_term, one.last_index))  # Raft paper, §5.4.1
     logs = [(one.member_id, one.last_term, one.last_index) for one in survivors]
     token = hashlib.sha256(repr((situation.status.cluster_id, logs)).encode()).hexdigest()
-    until = f", with all that was confirmed until {best.applied_at}" if best.applied_at else ""
+    until = f", including everything confirmed up to {best.applied_at}" if best.applied_at else ""
     others = sorted(set(situation.recorded_voters) - {one.name for one in survivors})
     message = (
-        f"{best.name} holds the log up to entry {best.last_index}{until}. Whatever"
-        f" {' and '.join(others)} confirmed after that entry would be lost."
+        f"{best.name} has the log up to entry {best.last_index}{until}. Anything that "
+        f"{' and '.join(others)} confirmed after that entry would be lost."
     )
     return RecoveryOffer(
         token=token[:TOKEN_LENGTH], survivor=best.name, message=message, survivors=survivors
@@ -85,7 +85,9 @@ def recover_as_acknowledged(situation: Situation) -> Verdict | None:
         started_s=situation.now_s,
         away=tuple(sorted({one.name for one in situation.status.members} - answering)),
     )
-    message = f"The bar is rebuilt as cluster {situation.fresh_cluster_id}. {offer.message}"
+    message = (
+        f"Rebuilding the cluster with the new ID {situation.fresh_cluster_id}. {offer.message}"
+    )
     return _recovering(LatchRecovery(situation.fresh_cluster_id, recovery), recovery, message)
 
 
@@ -97,9 +99,9 @@ def fence_the_old_cluster(situation: Situation) -> Verdict | None:
         return None
     step = _end_pods(recovery, situation) or _sort_claims(recovery, cluster_id, situation)
     if step is not None:
-        return _recovering(step, recovery, "The members of the old cluster are stopped.")
+        return _recovering(step, recovery, "Stopping the members of the old cluster.")
     step = LatchRecovery(cluster_id, msgspec.structs.replace(recovery, is_fenced=True))
-    return _recovering(step, recovery, f"{recovery.survivor} begins the new cluster.")
+    return _recovering(step, recovery, f"Bootstrapping the new cluster on {recovery.survivor}.")
 
 
 def _end_pods(recovery: Recovery, situation: Situation) -> Step | None:
@@ -109,7 +111,7 @@ def _end_pods(recovery: Recovery, situation: Situation) -> Step | None:
     for pod in pods:
         is_forced = pod.name in recovery.away or situation.is_stranded(pod)
         if is_forced or not pod.is_deleting:
-            why = "its cluster is given up"
+            why = "its cluster is being rebuilt"
             return DeletePod(pod.name, pod.uid, pod.resource_version, why, is_forced=is_forced)
     return Wait("pods are stopping") if pods or found is not None else None
 

@@ -21,11 +21,13 @@ def restart_to_rejoin(
     recorded = situation.recorded_operation
     is_its_turn = recorded is not None and (recorded.type, recorded.member) == (operation, pod.name)
     restarted = recorded.evidence if recorded is not None and is_its_turn else ""
-    message = f"{pod.name} was member {identity.member_id}, which is removed; it joins anew."
+    message = (
+        f"{pod.name} is rejoining as a new member because member {identity.member_id} was removed."
+    )
     if restarted not in ("", pod.uid):
         # Once is enough: if it still has the old id, restarting it forever would not help.
         plan = Plan(type=operation, member=pod.name, message=message, evidence=restarted)
         return Verdict(step=Wait(message), plan=plan)
-    step = DeletePod(pod.name, pod.uid, pod.resource_version, "it was removed and joins anew")
+    step = DeletePod(pod.name, pod.uid, pod.resource_version, "it was removed and is rejoining")
     plan = Plan(type=operation, member=pod.name, message=message, evidence=pod.uid)
     return Verdict(step=step, plan=plan)

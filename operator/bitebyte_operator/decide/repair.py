@@ -35,7 +35,7 @@ def withdraw_unwanted_learners(situation: Situation) -> Verdict | None:
         type="ScaleDown",
         member=learner.name,
         member_id=learner.id,
-        message=f"{learner.name} is withdrawn before it votes.",
+        message=f"Removing learner {learner.name} before it becomes a voter.",
     )
     return Verdict(step=WithdrawLearner(learner.id, learner.name), plan=plan)
 
@@ -66,7 +66,7 @@ def replace_lost_members(situation: Situation) -> Verdict | None:
 def _remove_lost(member: Member, situation: Situation) -> Verdict | None:
     if is_change_in_flight(situation) or not may_remove(situation, member):
         return None
-    message = f"Member {member.id} ({member.name}) has lost its disk and is removed."
+    message = f"Removing member {member.id} ({member.name}), which has lost its disk."
     return Verdict(
         step=RemoveMember(member.id, member.name), plan=_repair(member.name, message, member.id)
     )
@@ -86,7 +86,9 @@ def _replace(member: Member, situation: Situation) -> Verdict | None:
         return None
     if is_retired(pod, identity, situation):
         return restart_to_rejoin(pod, identity, situation, "Repair")
-    message = f"{pod.name} joins as member {identity.member_id}, for the lost member {member.id}."
+    message = (
+        f"Adding {pod.name} as member {identity.member_id} to replace lost member {member.id}."
+    )
     return Verdict(
         step=ReplaceMember(member.id, identity.member_id, pod.name, identity.peer_address),
         plan=_repair(pod.name, message, identity.member_id),
@@ -103,11 +105,11 @@ def await_the_successor(situation: Situation) -> Verdict | None:
     successor = situation.successors[lost.id]
     pod = situation.pod_of(successor)
     message = (
-        f"{successor.name} gets the data as member {successor.id}, and then the vote of the lost"
-        f" member {lost.id}."
+        f"{successor.name} is catching up as member {successor.id} and will then replace lost "
+        f"member {lost.id} as a voter."
     )
     if pod is None or pod.identity is None:
-        message = with_reason(f"Waits for {successor.name} to answer", why_not_running(pod))
+        message = with_reason(f"Waiting for {successor.name} to respond", why_not_running(pod))
     plan = _repair(successor.name, message, successor.id)
     return Verdict(step=Wait(message), plan=plan)
 
@@ -126,13 +128,13 @@ def remake_sick_outdated_pods(situation: Situation) -> Verdict | None:
                 type="Upgrade",
                 member=pod.name,
                 member_id=member.id if member is not None else "",
-                message=f"{pod.name} does not work and has an old template; it is made anew.",
+                message=f"Recreating {pod.name}, which is unhealthy and has an outdated template.",
             )
             step = DeletePod(
                 pod.name,
                 pod.uid,
                 pod.resource_version,
-                "it does not work, nor is it wanted so",
+                "it is unhealthy and its template is outdated",
                 unless_leader=member.id if member is not None else "",
             )
             return Verdict(step=step, plan=plan)

@@ -42,7 +42,7 @@ def _stamp(name: str, pod: Pod | None, situation: Situation) -> Verdict | None:
     if retired == NOBODY_KNOWS and claim.retired_member is not None:
         return None
     step = StampClaim(claim.name, claim.uid, claim.resource_version, retired)
-    message = f"{name} is no member any more; its claim {claim.name} is kept and marked."
+    message = f"{name} is no longer a member. Marking and retaining its PVC {claim.name}."
     return Verdict(step=step, plan=_leaving(name, message, retired))
 
 
@@ -59,7 +59,7 @@ def _retired_id(name: str, pod: Pod | None, situation: Situation) -> str | None:
 
 def _one_pod_less(name: str, found: StatefulSet) -> Verdict:
     step = SetReplicas(found.replicas - 1, found.uid, found.resource_version)
-    return Verdict(step=step, plan=_leaving(name, f"{name} is no member; its pod is stopped."))
+    return Verdict(step=step, plan=_leaving(name, f"Stopping pod {name}, which is not a member."))
 
 
 def remove_one_member(situation: Situation) -> Verdict | Refusal | None:
@@ -79,22 +79,22 @@ def remove_one_member(situation: Situation) -> Verdict | Refusal | None:
         return _hand_over(name, member, situation)
     return Verdict(
         step=RemoveMember(member.id, member.name),
-        plan=_leaving(name, f"{name} (member {member.id}) is removed from the cluster.", member.id),
+        plan=_leaving(name, f"Removing {name} (member {member.id}) from the cluster.", member.id),
     )
 
 
 def _why_not(name: str, member: Member, situation: Situation) -> Refusal | None:
     found = obstacle(situation, "ScaleDown", victim=name)
     if found is not None:
-        text = f"Not scaled down while {found.reason}: {found.message}"
+        text = f"Scale-down is blocked by {found.reason}: {found.message}"
         return Refusal(reason="ScaleDownRefused", message=text)
     if is_change_in_flight(situation):
-        text = "Not scaled down while another change of the members is under way."
+        text = "Scale-down is blocked by another membership change."
         return Refusal(reason="ScaleDownRefused", message=text)
     if not may_remove(situation, member):
         text = (
-            f"{name} is not removed: too few voters are healthy and caught up to do it safely."
-            " Bring them back first."
+            f"{name} cannot be removed safely: too few voters are healthy and caught up. Bring "
+            "them back first."
         )
         return Refusal(reason="ScaleDownRefused", message=text)
     return None
@@ -116,7 +116,9 @@ def _hand_over(name: str, member: Member, situation: Situation) -> Verdict:
     successor = min(others, key=turn)  # there is one: `may_remove` has counted them
     return Verdict(
         step=TransferLeader(member.id, successor.id, successor.name),
-        plan=_leaving(name, f"{name} hands leadership over before it is removed.", member.id),
+        plan=_leaving(
+            name, f"Transferring leadership away from {name} before removing it.", member.id
+        ),
     )
 
 

@@ -30,7 +30,7 @@ def add_members(situation: Situation) -> Verdict | Refusal | None:
             return verdict
     if not joining:
         return None
-    message = f"{joining[0]} is a learner; it is given its vote when it has caught up."
+    message = f"{joining[0]} is a learner and will be promoted to voter once it has caught up."
     member = situation.member_of(situation.pods[joining[0]])
     plan = _joining(joining[0], message, member.id if member is not None else "")
     return Verdict(step=Wait(message), plan=plan)
@@ -53,14 +53,14 @@ def _more_pods(situation: Situation, uid: str, resource_version: str) -> Verdict
     if found is not None:
         return _refusal(found.reason, found.message)
     wanted = situation.replicas_wanted
-    plan = _joining("", f"Pods are made until there are {wanted}.")
+    plan = _joining("", f"Scaling the StatefulSet to {wanted} pods.")
     return Verdict(step=SetReplicas(wanted, uid, resource_version), plan=plan)
 
 
 def _answer_awaited(name: str, situation: Situation) -> Verdict | Refusal | None:
     pod = situation.pods.get(name)
     if pod is None or pod.is_deleting or pod.identity is None:
-        message = with_reason(f"Waits for {name} to answer", why_not_running(pod))
+        message = with_reason(f"Waiting for {name} to respond", why_not_running(pod))
         return Verdict(step=Wait(message), plan=_joining(name, message))
     if pod.identity.cluster_id != situation.status.cluster_id:
         found = foreign_database(situation, name, pod.identity.cluster_id)
@@ -72,7 +72,7 @@ def _answer_awaited(name: str, situation: Situation) -> Verdict | Refusal | None
 
 def _to_be_added(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
     member, identity = situation.member_of(pod), pod.identity
-    assert identity is not None, "all that are to join have answered"
+    assert identity is not None, "all joining pods have responded"
     if member is not None and member.wants_vote:
         return None
     found = obstacle(situation, "ScaleUp")
@@ -80,12 +80,12 @@ def _to_be_added(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
         return _refusal(found.reason, found.message)
     return Verdict(
         step=AddLearner(identity.member_id, pod.name, identity.peer_address),
-        plan=_joining(pod.name, f"{pod.name} joins as a learner.", identity.member_id),
+        plan=_joining(pod.name, f"Adding {pod.name} as a learner.", identity.member_id),
     )
 
 
 def _refusal(reason: str, message: str) -> Refusal:
-    return Refusal(reason="ScaleUpRefused", message=f"Not scaled up while {reason}: {message}")
+    return Refusal(reason="ScaleUpRefused", message=f"Scale-up is blocked by {reason}: {message}")
 
 
 def _joining(member: str, message: str, member_id: str = "") -> Plan:

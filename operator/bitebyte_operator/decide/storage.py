@@ -15,7 +15,7 @@ def renew_the_claim_template(situation: Situation) -> Verdict | None:
     if found is None or not situation.has_other_claim_template:
         return None
     if found.is_deleting:
-        return Verdict(step=Wait("the StatefulSet lets go of its pods"), keeps_operation=True)
+        return Verdict(step=Wait("the StatefulSet is orphaning its pods"), keeps_operation=True)
     return Verdict(step=OrphanPods(found.uid, found.resource_version), keeps_operation=True)
 
 

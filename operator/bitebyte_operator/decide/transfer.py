@@ -14,16 +14,18 @@ def transfer_as_ordered(situation: Situation) -> Verdict | Refusal | None:
         return None
     name, _, term = order.partition("@")
     if not term.isdecimal():
-        return _refusal(f"{TRANSFER} must be POD@TERM, with status.leader.term.", situation)
+        return _refusal(
+            f"{TRANSFER} must be POD@TERM, where TERM is status.leader.term.", situation
+        )
     voter = situation.working_voter(name)
     if term != str(answer.term) or (voter is not None and situation.is_leader(voter)):
         return None
     if voter is None or not situation.is_fit(voter):
-        text = "Leadership goes only to a voter that is healthy and has caught up."
-        return _refusal(f"{text} The one that {TRANSFER} names is none.", situation)
+        text = "Leadership can only be transferred to a voter that is healthy and caught up."
+        return _refusal(f"{text} The member named in {TRANSFER} does not qualify.", situation)
     return Verdict(step=TransferLeader(answer.leader_id, voter.id, name), keeps_operation=True)
 
 
 def _refusal(text: str, situation: Situation) -> Refusal:
-    message = f"{text} To take the order back: {remedies.withdraw(situation.desired, TRANSFER)}"
+    message = f"{text} To cancel the request: {remedies.withdraw(situation.desired, TRANSFER)}"
     return Refusal(reason="OrderRefused", message=message)

@@ -16,7 +16,7 @@ def upgrade_one_pod(situation: Situation) -> Verdict | Refusal | None:
     waits_for = unsettled_pod(situation)
     if waits_for is not None:
         message = with_reason(
-            f"Waits for {waits_for} to be ready with the new template",
+            f"Waiting for {waits_for} to become ready with the new template",
             why_not_running(situation.pods.get(waits_for)),
         )
         return Verdict(step=Wait(message), plan=_upgrading(waits_for, message))
@@ -72,11 +72,12 @@ def _restart(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
     found = obstacle(situation, "Upgrade", victim=pod.name)
     if found is not None:
         return Refusal(
-            reason="UpgradeRefused", message=f"Not upgraded while {found.reason}: {found.message}"
+            reason="UpgradeRefused",
+            message=f"The upgrade is blocked by {found.reason}: {found.message}",
         )
     member = situation.member_of(pod)
     if member is None or member.state == "learner":
-        return _delete(pod, member, f"{pod.name} is restarted with the new template.")
+        return _delete(pod, member, f"Restarting {pod.name} with the new template.")
     if len(situation.voters) == 1:
         return _restart_the_only_voter(pod, member, situation)
     if is_change_in_flight(situation):
@@ -84,7 +85,7 @@ def _restart(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
     if situation.is_leader(member):
         return _hand_over(pod, member, situation)
     if may_restart(situation, member):
-        return _delete(pod, member, f"{pod.name} is restarted with the new template.")
+        return _delete(pod, member, f"Restarting {pod.name} with the new template.")
     return _without_enough_voters(pod, situation)
 
 
@@ -94,13 +95,13 @@ def _restart_the_only_voter(
     if situation.replicas_wanted > 1:
         return None  # with more voters nobody notices the restart
     if situation.loses_its_volume(pod):
-        message = f"{pod.name} is not restarted: the bar's only volume would go with it."
+        message = f"{pod.name} cannot be restarted: the cluster's only volume would be lost."
         return Refusal(reason="UpgradeRefused", message=message)
     return _delete(
         pod,
         member,
-        f"{pod.name} is restarted with the new template; a cluster of one is not available"
-        " meanwhile.",
+        f"Restarting {pod.name} with the new template. A single-member cluster is unavailable "
+        "during the restart.",
         is_announced=True,
     )
 
@@ -122,13 +123,15 @@ def _hand_over(pod: Pod, member: Member, situation: Situation) -> Verdict | Refu
     return Verdict(
         step=TransferLeader(member.id, successor.id, successor.name),
         plan=_upgrading(
-            pod.name, f"{pod.name} hands leadership over before its restart.", member.id
+            pod.name,
+            f"Transferring leadership away from {pod.name} before restarting it.",
+            member.id,
         ),
     )
 
 
 def _without_enough_voters(pod: Pod, situation: Situation) -> Verdict | Refusal:
-    message = f"{pod.name} is not restarted until enough of the other voters have caught up."
+    message = f"{pod.name} will not be restarted until enough of the other voters have caught up."
     if len(situation.voters) != situation.replicas_wanted:
         return Refusal(reason="UpgradeRefused", message=message)
     return Verdict(step=Wait(message), plan=_upgrading(pod.name, message))
@@ -141,7 +144,7 @@ def _delete(
         pod.name,
         pod.uid,
         pod.resource_version,
-        "it has an old template",
+        "its template is outdated",
         unless_leader=member.id if member is not None and not is_announced else "",
     )
     plan = _upgrading(pod.name, message, member.id if member is not None else "")

@@ -59,113 +59,117 @@ class Outcome(enum.StrEnum):
 
 IS_LEADER: Final = gauge(
     "bitebyte_operator_is_leader",
-    "1 for the operator that holds the Lease and acts, 0 for a standby.",
+    "1 for the active operator, which holds the Lease; 0 for a standby.",
 )
 RECONCILE_DURATION: Final = histogram(
     "bitebyte_operator_reconcile_duration_seconds",
-    "One pass over one BarCluster: look, decide, write the status, take one step.",
+    "Duration of one BarCluster reconciliation: observe, decide, update the status and take one "
+    "step.",
     buckets=PASS_BUCKETS_S,
 )
 CONVERGENCE_DURATION: Final = histogram(
     "bitebyte_operator_convergence_duration_seconds",
-    "From when a BarCluster was no longer as its spec wants it (it is new, its spec was changed, a"
-    " pod was lost) until it was again. Counted when it is.",
+    "Time for a BarCluster to reach its desired state after creation, a spec change or the loss "
+    "of a pod. Recorded when it gets there.",
     buckets=CONVERGENCE_BUCKETS_S,
 )
 STEPS: Final = counter(
     "bitebyte_operator_steps_total",
-    "Steps taken towards what the specs want, by type.",
+    "Reconciliation steps taken, by type.",
     Label("step", tuple(arg.__name__ for arg in get_args(Step) if arg.__name__ != "Wait")),
 )
 API_REQUESTS: Final = counter(
     "bitebyte_operator_api_requests_total",
-    "Calls to the API server, watches left out. `conflict`: somebody else was first. `refused`: by"
-    " a schema, an immutable field or an admission policy. `forbidden`: by the operator's Role."
-    " `unavailable`: no answer in time, or an error of the server.",
+    "Kubernetes API requests, excluding watches. `conflict`: concurrent update. `refused`: "
+    "rejected by a schema, an immutable field or an admission policy. `forbidden`: denied by "
+    "RBAC. `unavailable`: timeout or server error.",
     Label("verb", VERBS),
     Label("outcome", CALL_OUTCOMES),
 )
 API_REQUEST_DURATION: Final = histogram(
     "bitebyte_operator_api_request_duration_seconds",
-    "The same calls.",
+    "Duration of Kubernetes API requests, excluding watches.",
     Label("verb", VERBS),
     buckets=CALL_BUCKETS_S,
 )
 WATCH_EVENTS: Final = counter(
     "bitebyte_operator_watch_events_total",
-    "Changes that the watches have told of: of BarClusters, and of what they own.",
+    "Watch events received for BarClusters and the objects they own.",
     Label("kind", ("barcluster", "owned")),
 )
 WATCH_LAST_EVENT: Final = gauge(
     "bitebyte_operator_watch_last_event_timestamp_seconds",
-    "When a watch last told of anything. Long ago where nothing changes; a blind watch shows in"
-    " `bitebyte_operator_watch_lag_seconds`.",
+    "Time of the last watch event. An old value is normal when nothing changes; use "
+    "`bitebyte_operator_watch_lag_seconds` to detect a stalled watch.",
 )
 
 # Of each BarCluster ------------------------------------------------------------------------------
 
 RECONCILES: Final = counter(
     "bitebyte_operator_reconciles_total",
-    "Passes over the BarCluster. `conflict`: what was read had changed meanwhile, which is no"
-    " fault. `error`: the API server or a node did not do what was asked. `bug`: what nobody"
-    " expected; the log has the traceback.",
+    "Reconciliations of the BarCluster. `conflict`: a harmless concurrent update. `error`: a "
+    "request to the API server or a member failed. `bug`: an unexpected exception; the log has "
+    "the traceback.",
     *BARCLUSTER,
     Label("outcome", tuple(Outcome)),
 )
 RECONCILE_START: Final = gauge(
     "bitebyte_operator_reconcile_start_timestamp_seconds",
-    "When the pass under way began; there only while one is. One that never ends shows here.",
+    "Start time of the reconciliation in progress; absent when there is none. Use it to detect a "
+    "stuck reconciliation.",
     *BARCLUSTER,
 )
 LAST_SUCCESS: Final = gauge(
     "bitebyte_operator_last_success_timestamp_seconds",
-    "When a pass over the BarCluster last went through; before the first one, when the operator"
-    " began to look after it.",
+    "Time of the last successful reconciliation or, before the first, when the operator started "
+    "managing the BarCluster.",
     *BARCLUSTER,
 )
 WATCH_LAG: Final = gauge(
     "bitebyte_operator_watch_lag_seconds",
-    "For how long a change of the spec has been known, from reading it, that no watch has told of."
-    " Above a minute the watch is blind, and changes are seen late.",
+    "Age of a spec change that the operator has read but no watch has delivered. More than a "
+    "minute means the watch has stalled and changes are detected late.",
     *BARCLUSTER,
 )
 GENERATION_LAG: Final = gauge(
     "bitebyte_barcluster_generation_lag",
-    "Changes of the spec that the status does not take into account yet.",
+    "Spec generations not yet reflected in the status.",
     *BARCLUSTER,
 )
 CONDITION: Final = gauge(
     "bitebyte_barcluster_condition",
-    "Its conditions: 1 is True, 0 is False, -1 is Unknown.",
+    "Status of each condition: 1 is True, 0 is False, -1 is Unknown.",
     *BARCLUSTER,
     Label("condition", CONDITION_TYPES),
 )
 PHASE: Final = gauge(
     "bitebyte_barcluster_phase",
-    "1 for what is under way, 0 for all else. It is the reason of the condition Progressing.",
+    "1 for the current phase, 0 for the others. The phase is the reason of the Progressing "
+    "condition.",
     *BARCLUSTER,
     Label("phase", PHASES),
 )
 MEMBERS: Final = gauge(
     "bitebyte_barcluster_members",
-    "`desired`: spec.replicas. `pods`: that there are. `ready`: of those. `current`: of those, with"
-    " the newest template. `voters`, `learners`: as the leader last confirmed.",
+    "Member counts. `desired`: spec.replicas. `pods`: existing pods. `ready`: ready pods. "
+    "`current`: pods on the latest template. `voters`, `learners`: as last confirmed by the "
+    "leader.",
     *BARCLUSTER,
     Label("state", ("desired", "pods", "ready", "current", "voters", "learners")),
 )
 UPGRADE_IN_PROGRESS: Final = gauge(
     "bitebyte_barcluster_upgrade_in_progress",
-    "1 from a change of the pods' template until every pod has it.",
+    "1 while a pod template change is being rolled out.",
     *BARCLUSTER,
 )
 FAULT_TOLERANCE: Final = gauge(
     "bitebyte_barcluster_fault_tolerance",
-    "Voters that may fail now without orders coming to a halt.",
+    "Number of voters that can fail without stopping orders.",
     *BARCLUSTER,
 )
 DELETION_REQUESTED: Final = gauge(
     "bitebyte_barcluster_deletion_timestamp_seconds",
-    "When its deletion was asked for; there only while it is being deleted.",
+    "Time at which deletion was requested; present only during deletion.",
     *BARCLUSTER,
 )
 

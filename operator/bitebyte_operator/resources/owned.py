@@ -77,8 +77,8 @@ def why_in_the_way(kind: str, there: Manifest) -> str:
     if "deletionTimestamp" in there["metadata"]:
         return f"An earlier {kind} {name} is still being deleted."
     return (
-        f"There is a {kind} {name} that this BarCluster does not own. It is left alone: rename or"
-        " delete it, or give the BarCluster another name."
+        f"{kind} {name} already exists and is not owned by this BarCluster, so the operator will "
+        "not modify it. Rename or delete it, or give the BarCluster another name."
     )
 
 

@@ -79,18 +79,25 @@ class Rotator:
         before = ring.authority
         if not before.is_rotating and (why := steps.why_to_begin(before, given, order, now)):
             after = steps.begun(before, given or keyring.new_authority(naming, purpose, now), order)
-            told = f"is rotated, because {why}. Step 1 of 3: the new one is trusted, too."
+            told = (
+                f"is being rotated because {why}. Step 1 of 3: trusting both the old and the new "
+                "CA."
+            )
         elif await self._is_held_up(cluster, ring, look):
             return UNDER_WAY
         elif not before.is_rotating:
             return at_rest
         else:
             after = steps.advanced(before)
-            step = "2 of 3: the new one signs" if after.is_rotating else "3 of 3: the old one goes"
-            told = f"is rotated. Step {step}."
+            step = (
+                "2 of 3: signing with the new CA"
+                if after.is_rotating
+                else "3 of 3: removing the old CA"
+            )
+            told = f"is being rotated. Step {step}."
         await keyring.write_authority(self._kube, ring.secret, after)
         self._observer.expect_changes()
-        told = f"Authority {cluster.name}-{purpose} {told}"
+        told = f"CA {cluster.name}-{purpose} {told}"
         log.info("rotation.step", told=told)
         await self._events.post(cluster, Event("Normal", "RotatingCertificates", told))
         return UNDER_WAY
@@ -107,8 +114,9 @@ class Rotator:
             return keyring.given_authority(secret, Naming(cluster), purpose, self._utc_now())
         except CertificateUnusable as error:
             told = (
-                f"Secret {name} of spec.certificates is not used: {error}. It needs the certificate"
-                " of a CA as tls.crt, and its key as tls.key. The bar keeps the authority it has."
+                f"Secret {name} in spec.certificates cannot be used: {error}. It must contain a "
+                "CA certificate in tls.crt and its key in tls.key. The cluster keeps its current "
+                "CA."
             )
             await self._events.post(cluster, Event("Warning", "AuthorityUnusable", told))
             return None
@@ -121,8 +129,10 @@ class Rotator:
         late = steps.awaited(ring.authority, ring.pod_digest, sights, waited)
         if late and waited > steps.SILENT_WAIT:
             is_old = any(sights[name] == "too_old" for name in late)
-            remedy = "Upgrade the bar's image." if is_old else "Delete one such pod at a time."
-            told = f"New certificates are not taken up by {', '.join(late)}. {remedy}"
+            remedy = (
+                "Upgrade the cluster's image." if is_old else "Delete these pods one at a time."
+            )
+            told = f"The new certificates have not been loaded by {', '.join(late)}. {remedy}"
             await self._events.post(cluster, Event("Warning", "RotationWaits", told))
         return bool(late)
 

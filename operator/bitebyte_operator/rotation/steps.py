@@ -30,10 +30,10 @@ SILENT_WAIT: Final = timedelta(minutes=15)
 def why_to_begin(authority: Authority, given: Credential | None, order: str, now: datetime) -> str:
     """The reason for a rotation, as part of a sentence; empty if there is none."""
     if order and order != authority.order:
-        return "that was ordered"
+        return "a rotation was requested"
     if given is not None and given != authority.signer:
-        return "spec.certificates names another one"
-    return "it ends soon" if is_authority_old(authority.signer, now) else ""
+        return "spec.certificates refers to a different CA"
+    return "it expires soon" if is_authority_old(authority.signer, now) else ""
 
 
 def awaited(
