@@ -25,7 +25,7 @@ class MetricsPage:
         if scope["type"] != "http":
             return
         if scope["path"] != PATH:
-            await _answer(send, 404, f"Only {PATH} is here.\n".encode())
+            await _answer(send, 404, f"Only {PATH} is served on this port.\n".encode())
         elif scope["method"] not in ("GET", "HEAD"):
             await _answer(send, 405, b"GET is what works here.\n", ((b"allow", b"GET, HEAD"),))
         else:

@@ -51,18 +51,19 @@ from bitebyte.domain.orders.status import RECALLS, OrderStatus, next_statuses
 from bitebyte.domain.people.languages import LANGUAGES
 
 DESCRIPTION = """\
-Ordering for home bars that no dead machine can stop. Any node answers any request.
+Fault-tolerant ordering for home bars and small venues. Any node can serve any request.
 
-Ids are UUIDv7 strings; `{bar}` is the id or the slug of a bar. Money is an integer of minor units;
-`x-minor-unit-digits` in this document says how many digits of each currency those are (ISO 4217),
-which for some differs from what browsers and phones print. `x-order-states` says what each
-status of an order means, where it may go from
-there, where the bar can take it back to (`recall`), and whether whoever ordered is told.
-`x-languages` are those that the site speaks. `x-fault-codes` are the `code`s that a field at fault
-may have beside its English `message`, each with the names of its `values`; more may come.
-Quantities go in as a decimal string and a unit and come out the same, with the exact base quantity.
-Every answer carries `BiteByte-Index`; send it back as `BiteByte-Min-Index` to read your own writes
-at any node. Errors are `application/problem+json` (RFC 9457) with a stable `code`.
+- Ids are UUIDv7 strings; `{bar}` is a bar's id or slug.
+- Money is an integer in minor units. `x-minor-unit-digits` gives each currency's decimal places
+  (ISO 4217), which can differ from what browsers and phones display.
+- Quantities are a decimal string and a unit. Responses add the exact base quantity.
+- Every response carries `BiteByte-Index`. Send it back as `BiteByte-Min-Index` to read your own
+  writes on any node.
+- Errors are `application/problem+json` (RFC 9457) with a stable `code`. `x-fault-codes` lists the
+  `code` and `values` that may accompany a field error's English `message`; more may be added.
+- `x-order-states` describes each order status: its meaning, its transitions, the status that
+  staff can `recall` it to, and whether the customer is notified.
+- `x-languages` lists the site's languages.
 """
 
 

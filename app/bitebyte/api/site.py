@@ -72,7 +72,9 @@ def load_site(site_dir: Path | None) -> dict[str, SiteFile]:
         body = path.read_bytes()
         bytes_total += len(body)
         if len(files) > FILES_MAX or bytes_total > BYTES_MAX:
-            raise SiteError(f"{site_dir} holds more than a site: is it the right folder?")
+            raise SiteError(
+                f"{site_dir} is too large to be the built site: check that it is the right folder"
+            )
         address = "/" + path.relative_to(site_dir).as_posix()
         brotli = path.with_name(f"{path.name}.br")  # made by the build: too slow for a start
         files[address] = _site_file(
@@ -93,7 +95,7 @@ class Site:
         if scope["method"] != "GET":
             refused = problem(
                 "method_not_allowed",
-                "Only GET and HEAD are answered here.",
+                "Allowed methods: GET, HEAD.",
                 request_id=request_id,
                 headers=((b"allow", b"GET, HEAD"),),
             )

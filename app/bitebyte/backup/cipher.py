@@ -46,8 +46,8 @@ class Cipher:
             key = passphrase.decrypt(locked_key.encode(), password)
         except DecryptError:
             raise WrongPassword(
-                "the password does not open these backups. It is the one that was given when the"
-                " first of them was made"
+                "wrong password for these backups. Use the password that was set with the first "
+                "backup"
             ) from None
         return cls.of_key(key.decode())
 
@@ -76,8 +76,8 @@ class Cipher:
             content = unpacking.decompress(decrypt(sealed, [self._identity]), CONTENT_BYTES_MAX)
         except (DecryptError, zlib.error):
             raise BackupDamaged(
-                f"{path} is damaged, or was written with another key: it does not open"
+                f"{path} is damaged, or was encrypted with another key: it cannot be decrypted"
             ) from None
         if not unpacking.eof:
-            raise BackupDamaged(f"{path} is cut, or larger than anything that is written here")
+            raise BackupDamaged(f"{path} is truncated or exceeds the maximum size")
         return content

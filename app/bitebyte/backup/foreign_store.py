@@ -30,7 +30,9 @@ async def open_foreign_store(place: str, secret_dir: Path, endpoint: str | None)
 
 def _read_variables(folder: Path) -> dict[str, str]:
     if not (folder / "password").is_file():
-        raise BackupError(f"{folder} has no file `password`. Is the Secret there, with that key?")
+        raise BackupError(
+            f"{folder} has no file `password`. Check that the Secret exists and has that key"
+        )
     files = (file for file in folder.iterdir() if file.name.startswith(_PROVIDERS))
     return {file.name: file.read_text(encoding="utf-8").strip() for file in files}
 

@@ -210,7 +210,7 @@ def decode_segment(content: bytes, name: SegmentName) -> tuple[Entry, ...]:
     indexes = [entry.index for entry in segment.entries]
     expected = list(range(name.first_index, name.last_index + 1)[: len(indexes) + 1])
     if segment.cluster_id != name.cluster_id or indexes != expected or not indexes:
-        raise BackupDamaged(f"{name.path} holds another part of a log than its name says")
+        raise BackupDamaged(f"{name.path} contains a log range that does not match its name")
     return segment.entries
 
 
@@ -229,7 +229,7 @@ def split_pieces(content: bytes, path: str) -> Iterator[bytes]:
             length = len(content)
         position += _LENGTH.size
         if position + length > len(content):
-            raise BackupDamaged(f"{path} ends in the middle of a piece")
+            raise BackupDamaged(f"{path} ends in the middle of a chunk")
         yield content[position : position + length]
         position += length
 

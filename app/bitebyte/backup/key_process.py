@@ -43,7 +43,7 @@ async def _ask(asked: Asked) -> str:
     if said:
         raise WrongPassword(said.decode())
     told = error.decode(errors="replace").strip().rpartition("\n")[2]
-    raise BackupError(f"the key of the backups cannot be worked with: {told}")
+    raise BackupError(f"cannot process the backup encryption key: {told}")
 
 
 def main() -> int:

@@ -46,12 +46,12 @@ async def read_manifest(store: BackupStore, name: BackupName) -> Manifest:
     """That of a backup. Raises BackupDamaged, or BackupTooNew if this program cannot restore it."""
     manifest = decode(await store.read(name.manifest_path), Manifest, name.manifest_path)
     if (manifest.cluster_id, manifest.index) != (name.cluster_id, name.index):
-        raise BackupDamaged(f"{name.manifest_path} is that of another backup")
+        raise BackupDamaged(f"{name.manifest_path} belongs to another backup")
     known = len(load_migrations())
     if manifest.schema_version > known or manifest.snapshot_format_version > FORMAT_VERSION:
         raise BackupTooNew(
-            f"backup {name.id} was made by BiteByte {manifest.program_version}, whose tables this"
-            " program does not know: use that version, or a newer one"
+            f"backup {name.id} was made by BiteByte {manifest.program_version}, whose schema this "
+            "version does not support: use that version, or a newer one"
         )
     return manifest
 

@@ -33,8 +33,8 @@ async def choose_backup(store: BackupStore, backup_id: str | None, until: Until)
     if fitting:
         return fitting[-1]
     if not whole:
-        raise BackupNotFound(f"{store.place} holds no whole backup yet")
-    what = f"no backup {backup_id}" if backup_id is not None else "no backup as old as that"
+        raise BackupNotFound(f"{store.place} holds no complete backup yet")
+    what = f"no backup {backup_id}" if backup_id is not None else "no backup that old"
     raise BackupNotFound(
         f"{store.place} holds {what}. The oldest is {whole[0].id}, the newest {whole[-1].id}"
     )

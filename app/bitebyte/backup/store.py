@@ -70,8 +70,8 @@ class BackupStore:
             if header is None:
                 if not may_begin:
                     raise BackupNotFound(
-                        f"{place} holds no backups of BiteByte. Is the disk connected, and the"
-                        " address right? `bitebyte backup create` begins with the first one"
+                        f"{place} holds no backups. Check the location and that the disk is "
+                        "connected, or run `bitebyte backup create` to make the first one"
                     )
                 header = await _begin(objects, password)
         locked_key = decode(header, StoreHeader, HEADER_PATH).key
@@ -114,7 +114,9 @@ class BackupStore:
         if sealed is None:
             raise BackupDamaged(f"{path} is missing")
         if part is not None and hashlib.sha256(sealed).hexdigest() != part.sha256:
-            raise BackupDamaged(f"{path} is damaged: it is not what was written")
+            raise BackupDamaged(
+                f"{path} is damaged: its contents have changed since it was written"
+            )
         return sealed
 
     def unseal(self, sealed: bytes, path: str) -> bytes:
@@ -216,8 +218,8 @@ def _objects_at(place: str, *, may_begin: bool) -> "ObjectStore":
         return LocalStore(folder, mkdir=True)
     if place.partition("://")[0] not in SCHEMES:
         raise BackupError(
-            f"{place!r} is no place for backups: give a folder, or an address that begins with"
-            f" {', '.join(f'{scheme}://' for scheme in SCHEMES[1:])}"
+            f"{place!r} is not a valid backup location: give a folder, or a URL that begins with "
+            f"{', '.join(f'{scheme}://' for scheme in SCHEMES[1:])}"
         )
     return from_url(
         place,
@@ -236,8 +238,8 @@ async def _begin(objects: "ObjectStore", password: str) -> bytes:
     """The header of a new store, or of the one that somebody else began at the same time."""
     if len(password) < PASSWORD_LENGTH_MIN:
         raise BackupError(
-            f"the password of backups needs at least {PASSWORD_LENGTH_MIN} characters: whoever"
-            " finds them can try as many as they like"
+            f"the backup password needs at least {PASSWORD_LENGTH_MIN} characters to resist "
+            "offline guessing"
         )
     header = encode(StoreHeader(key=await draw_locked_key(password)))
     try:

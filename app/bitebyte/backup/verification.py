@@ -47,5 +47,5 @@ async def compare(database: Database, name: BackupName, manifest: Manifest) -> N
     wrong = [kind for kind, value in manifest.digests.items() if found.get(kind) != value]
     if is_comparable and wrong:
         raise BackupDamaged(
-            f"backup {name.id} was restored, but differs from what the bar held: {', '.join(wrong)}"
+            f"backup {name.id} was restored, but differs from the original data: {', '.join(wrong)}"
         )

@@ -30,7 +30,7 @@ from bitebyte.cli import (
 
 app = typer.Typer(
     name="bitebyte",
-    help="Ordering for home bars and small venues that no dead machine can stop.",
+    help="Fault-tolerant ordering for home bars and small venues.",
     no_args_is_help=True,
     add_completion=False,
     rich_markup_mode="markdown",

@@ -29,8 +29,8 @@ AdminUrls = Annotated[
     typer.Option(
         "--admin",
         envvar="BITEBYTE_ADMIN",
-        help="Admin address of a node, such as http://127.0.0.1:9080; repeat it for several (in the"
-        " environment: separated by spaces). Any node will do.  [default: the demo's three]",
+        help="Admin URL of any node, such as http://127.0.0.1:9080. Repeatable "
+        "(space-separated in the environment).  [default: the three demo nodes]",
         show_default=False,
     ),
 ]
@@ -40,7 +40,7 @@ AdminCa = Annotated[
     typer.Option(
         "--admin-ca",
         envvar="BITEBYTE_ADMIN_CA_FILE",
-        help="CA that the nodes' admin certificates are of.",
+        help="CA that issued the nodes' admin certificates.",
     ),
 ]
 AdminCert = Annotated[
@@ -48,14 +48,18 @@ AdminCert = Annotated[
     typer.Option(
         "--admin-cert",
         envvar="BITEBYTE_ADMIN_CERTIFICATE_FILE",
-        help="Your certificate for the admin API.",
+        help="Client certificate for the admin API.",
     ),
 ]
 AdminKey = Annotated[
     Path | None,
-    typer.Option("--admin-key", envvar="BITEBYTE_ADMIN_KEY_FILE", help="The certificate's key."),
+    typer.Option(
+        "--admin-key",
+        envvar="BITEBYTE_ADMIN_KEY_FILE",
+        help="Private key of the client certificate.",
+    ),
 ]
-AsJson = Annotated[bool, typer.Option("--json", help="Answer as JSON, for programs.")]
+AsJson = Annotated[bool, typer.Option("--json", help="Print JSON.")]
 TimeoutS = Annotated[
     float, typer.Option("--timeout", min=1.0, max=86_400.0, help="Seconds to keep trying.")
 ]
@@ -174,7 +178,7 @@ def open_client(
     """From the options of a command. Ends the program if they cannot be used."""
     chosen = tuple(dict.fromkeys(url.rstrip("/") for url in urls or ADMIN_URLS_DEFAULT))
     if len(chosen) > ADMIN_URLS_MAX:
-        fail(f"--admin: at most {ADMIN_URLS_MAX} addresses can be asked", exit_code=USAGE)
+        fail(f"--admin: at most {ADMIN_URLS_MAX} addresses are allowed", exit_code=USAGE)
     for one in chosen:
         check_url(one, "--admin")
     tls = _tls_context(ca_file, certificate_file, key_file)
@@ -199,7 +203,7 @@ def _tls_context(
     if ca_file is None and certificate_file is None and key_file is None:
         return None
     if ca_file is None or certificate_file is None or key_file is None:
-        fail("--admin-ca, --admin-cert and --admin-key go together", exit_code=USAGE)
+        fail("--admin-ca, --admin-cert and --admin-key must be set together", exit_code=USAGE)
     from bitebyte.transport.tls import PeerTls, TlsConfigError
 
     try:
@@ -213,7 +217,7 @@ def _accepted(answer: Answer) -> Answer:
         return answer
     code = answer.field("code")
     if not isinstance(code, str):
-        raise Refused("not_a_node", f"this is no admin address of BiteByte: {answer.text}")
+        raise Refused("not_a_node", f"not a BiteByte admin address: {answer.text}")
     text = str(answer.field("detail"))
     faults = answer.field("errors")
     if isinstance(faults, list) and faults:

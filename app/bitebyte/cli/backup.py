@@ -33,7 +33,9 @@ if TYPE_CHECKING:
 def register(app: typer.Typer) -> None:
     """Adds the commands to the program."""
     group = typer.Typer(
-        help="Back a bar up, and put it back.", no_args_is_help=True, rich_markup_mode="markdown"
+        help="Create, verify and restore backups.",
+        no_args_is_help=True,
+        rich_markup_mode="markdown",
     )
     group.command("create")(create)
     group.command("list")(list_)
@@ -50,18 +52,19 @@ def create(
     database_dsn_file: DatabaseDsnFile = None,
     with_trial: Annotated[
         bool,
-        typer.Option("--verify/--no-verify", help="Restore it at once, to see that it counts."),
+        typer.Option("--verify/--no-verify", help="Verify the backup with a test restore."),
     ] = True,
     as_json: AsJson = False,
 ) -> None:
-    """Back up the bar, which may stay open meanwhile.
+    """Back up the bar, even while it is running.
 
-    A bar at home goes on there by itself: new orders within seconds, everything once a night.
+    A home install then keeps backing up to the same location: new orders within seconds, and a full
+    backup every night.
 
-    The first backup in a place asks for a password, which every later one and every restore needs:
-    without it nobody can read them, you included.
+    The first backup to a location sets the encryption password. Every later backup and restore
+    needs it, and it cannot be recovered.
 
-    Exit codes: 0 the backup is there, and counts; 1 it is not; 2 wrong options.
+    Exit codes: 0 done; 1 backup or verification failed; 2 usage error.
     """
     database = given_database(data, data_dir, database_dsn_file)
 
@@ -90,8 +93,9 @@ def create(
         typer.echo(f"Backup {name.id}: {_size(found.bytes)}, {_state(found)}.")
         if is_news:
             typer.echo(
-                "From now on the bar does it by itself: new orders within seconds, everything once"
-                " a night. Keep the password elsewhere: without it nobody can read the backups."
+                "Backups are now automatic: new orders within seconds, and a full backup every "
+                "night. Keep a copy of the password elsewhere: backups cannot be restored "
+                "without it."
             )
 
     finishing(run, as_json=as_json)
@@ -109,9 +113,9 @@ def list_(
     data: Data = None,
     as_json: AsJson = False,
 ) -> None:
-    """Show the backups in a place, the oldest first, and how far the log reaches.
+    """List backups, oldest first, and show how far the log is archived.
 
-    Exit codes: 0 told; 1 the place or the password is wrong; 2 wrong options.
+    Exit codes: 0 listed; 1 wrong location or password; 2 usage error.
     """
 
     async def run() -> None:
@@ -135,7 +139,7 @@ def list_(
             made_at = f"{datetime.fromtimestamp(name.made_at_s).astimezone():%Y-%m-%d %H:%M}"
             typer.echo(f"{name.id:<30} {made_at}  {_size(backup.bytes):>9}  {_state(backup)}")
         if found:
-            typer.echo(f"The log is copied up to entry {reached[found[-1].name.cluster_id]:,}.")
+            typer.echo(f"The log is archived up to entry {reached[found[-1].name.cluster_id]:,}.")
         else:
             typer.echo("There is no backup yet: `bitebyte backup create` makes one.")
 
@@ -151,12 +155,13 @@ def verify(
     database_dsn_file: DatabaseDsnFile = None,
     as_json: AsJson = False,
 ) -> None:
-    """Restore a backup into a database for a while, and compare all of it with what the bar held.
+    """Verify a backup by restoring it into a temporary database.
 
-    That needs room for a second copy of the bar: beside the database of a node, if one is given,
-    else in the folder for temporary files. Nothing of the bar is touched.
+    Every table is checked against the original. This needs space for a second copy of the data:
+    next to a node's database if you give one, otherwise in the temporary folder. Live data is not
+    touched.
 
-    Exit codes: 0 it can be restored; 1 it cannot; 2 wrong options.
+    Exit codes: 0 verified; 1 verification failed; 2 usage error.
     """
 
     async def run() -> None:
@@ -174,8 +179,8 @@ def verify(
             tell_json({"outcome": "done", "id": name.id, "log_index": verified.log_index})
             return
         typer.echo(
-            f"Backup {name.id} was restored, and every table is what it was. The log that follows"
-            f" is whole up to entry {verified.log_index:,}."
+            f"Backup {name.id} is verified: every restored table matches. The archived log is "
+            f"complete up to entry {verified.log_index:,}."
         )
 
     finishing(run, as_json=as_json)
@@ -196,11 +201,11 @@ def _described(backup: "FoundBackup") -> dict[str, Any]:
 
 def _state(backup: "FoundBackup") -> str:
     if not backup.is_whole:
-        return "not finished: interrupted, or still being written"
+        return "incomplete: interrupted, or still being written"
     return (
-        "restored once, and right"
+        "verified by a test restore"
         if backup.is_verified
-        else "never tried out: `bitebyte backup verify`"
+        else "not verified: run `bitebyte backup verify`"
     )
 
 

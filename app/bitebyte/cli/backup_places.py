@@ -28,31 +28,35 @@ Store = Annotated[
     str | None,
     typer.Option(
         envvar="BITEBYTE_BACKUP_STORE",
-        help="Where backups lie: a folder, such as that of another disk, or s3://BUCKET/FOLDER.",
+        help="Backup location: a folder, for example on another disk, or s3://BUCKET/FOLDER.",
     ),
 ]
 PasswordFile = Annotated[
     Path | None,
     typer.Option(
         envvar="BITEBYTE_BACKUP_PASSWORD_FILE",
-        help=f"Their password; else it is asked for, or taken from {PASSWORD_VARIABLE}.",
+        help=f"File with the backup password. If omitted, reads {PASSWORD_VARIABLE} or prompts.",
     ),
 ]
 DataDir = Annotated[
     Path | None,
     typer.Option(
-        envvar="BITEBYTE_DATA_DIR", help="Folder of the node's embedded PostgreSQL (--data-dir)."
+        envvar="BITEBYTE_DATA_DIR", help="Data directory of the node's embedded PostgreSQL."
     ),
 ]
 DatabaseDsnFile = Annotated[
     Path | None,
     typer.Option(
         envvar="BITEBYTE_DATABASE_DSN_FILE",
-        help="Instead: a file with the DSN of the node's database.",
+        help="File with the DSN of the node's database, instead of --data-dir.",
     ),
 ]
 BackupId = Annotated[
-    str | None, typer.Argument(metavar="[BACKUP]", help="As `list` names it.  [default: newest]")
+    str | None,
+    typer.Argument(
+        metavar="[BACKUP]",
+        help="Backup name, as shown by `bitebyte backup list`.  [default: newest]",
+    ),
 ]
 
 
@@ -141,12 +145,12 @@ async def open_store(
         os.environ.update(known.variables)
         place, password_file = known.store, password_file or home / "backup-password"
     if place is None:
-        fail("say where backups lie: --store, or BITEBYTE_BACKUP_STORE", exit_code=USAGE)
+        fail("no backup location: set --store or BITEBYTE_BACKUP_STORE", exit_code=USAGE)
     is_new = may_begin and not await is_begun(place)
     password = read_password(
         password_file,
         is_new=is_new,
-        what="Password of the backups",
+        what="Backup password",
         variable=PASSWORD_VARIABLE,
     )
     return ChosenStore(await BackupStore.open(place, password, may_begin=may_begin), password)

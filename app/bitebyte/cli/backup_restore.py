@@ -43,15 +43,15 @@ UntilText = Annotated[
     typer.Option(
         "--until",
         metavar="TIME",
-        help='Put it back to that moment, such as "2026-12-23 21:30", by this machine\'s clock.'
-        "  [default: as far as the log reaches]",
+        help='Point in time to restore to, such as "2026-12-23 21:30" (local time).  '
+        "[default: end of the archived log]",
     ),
 ]
 ThroughIndex = Annotated[
-    int | None, typer.Option(min=1, help="Instead: the last entry of the log that counts.")
+    int | None, typer.Option(min=1, help="Last log index to restore, instead of --until.")
 ]
 Name = Annotated[
-    str | None, typer.Option(help="What the new member is called.  [default: as this machine]")
+    str | None, typer.Option(help="Name of the new member.  [default: this machine's name]")
 ]
 
 
@@ -67,12 +67,13 @@ def restore(
     name: Name = None,
     as_json: AsJson = False,
 ) -> None:
-    """Make a new bar of a backup, in an EMPTY folder or database, as it was at a moment.
+    """Restore a backup into an EMPTY folder or database.
 
-    It is the first member of a new cluster; members of the old one are refused by it. Everybody has
-    to sign in again, and webhooks are not told again what they were told before.
+    Use `--until` for point-in-time recovery. The restored node is the first member of a new cluster
+    and rejects members of the old one. Everyone must sign in again. Past webhook events are not
+    delivered again.
 
-    Exit codes: 0 the bar is there; 1 it is not, and nothing was changed; 2 wrong options.
+    Exit codes: 0 restored; 1 failed, nothing changed; 2 usage error.
     """
     until_ms = None if until is None else _parse_time_ms(until)
     database = given_database(data, data_dir, database_dsn_file)
@@ -125,7 +126,7 @@ def new_folder(folder: Path) -> Generator[Path]:
     """A folder to fill, which gets its name in the end: what goes wrong leaves nothing there."""
     folder = folder.absolute()
     if folder.exists() and (not folder.is_dir() or any(folder.iterdir())):
-        fail(f"{folder} is not empty: a backup is restored into a new folder", exit_code=USAGE)
+        fail(f"{folder} is not empty: restore into a new folder", exit_code=USAGE)
     folder.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
     making = Path(tempfile.mkdtemp(prefix=f"{folder.name}.new-", dir=folder.parent))
     try:
@@ -139,8 +140,8 @@ def check_no_bar(home: Path) -> None:
     """Ends the program if there is a bar in the folder."""
     if read_identity(home) is not None or database_dir(home).exists():
         fail(
-            f"this machine has a bar already, in {home}. To put a backup beside it, choose another"
-            " folder with --data",
+            f"this machine already has a bar in {home}. To restore alongside it, choose another "
+            "folder with --data",
             exit_code=USAGE,
         )
 
@@ -158,8 +159,8 @@ def _parse_time_ms(text: str) -> int:
         return int(datetime.fromisoformat(text).astimezone().timestamp() * 1000)
     except ValueError:
         fail(
-            f'--until: {text!r} is no time: write "2026-12-23 21:30", or with a zone'
-            ' "2026-12-23T21:30:00+01:00"',
+            f'--until: {text!r} is not a valid time: use "2026-12-23 21:30", or '
+            '"2026-12-23T21:30:00+01:00" with an offset',
             exit_code=USAGE,
         )
 
@@ -188,14 +189,14 @@ def _tell(
         return
     moment = f"at {at.astimezone():%Y-%m-%d %H:%M:%S}" if restored.time_ms else "before it opened"
     typer.echo(
-        f"The bar is back as it was {moment}, from backup"
-        f" {restored.backup.id} and the log up to entry {restored.index:,}.\n"
-        f"Everybody has to sign in again ({settled.sessions_ended:,} sign-ins were ended)."
+        f"Restored the bar as it was {moment}, from backup {restored.backup.id} and the log up to "
+        f"entry {restored.index:,}.\n"
+        f"Everyone must sign in again ({settled.sessions_ended:,} sessions were revoked)."
     )
     typer.echo(_NEXT_AT_HOME if is_home else next_steps(ids, options=f"--name {new.name} "))
 
 
 _NEXT_AT_HOME: Final = (
-    "Open it with `bitebyte serve`, and look whether the newest orders are there. `bitebyte invite`"
-    " adds other machines."
+    "Start it with `bitebyte serve` and check that the latest orders are there. Add other "
+    "machines with `bitebyte invite`."
 )

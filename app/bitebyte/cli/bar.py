@@ -28,7 +28,7 @@ from bitebyte.cli.status import URLS_DEFAULT, URLS_MAX
 from bitebyte.config import Address
 
 bar = typer.Typer(
-    help="Bulk work of merchants: menus in and out, stocktakes. Any node will do.",
+    help="Import and export menus, and run stocktakes.",
     no_args_is_help=True,
     rich_markup_mode="markdown",
 )
@@ -47,37 +47,38 @@ def register(app: typer.Typer) -> None:
 @bar.command("sign-in")
 def sign_in(
     email: Annotated[
-        str, typer.Option(envvar="BITEBYTE_EMAIL", prompt=True, help="Of your account.")
+        str,
+        typer.Option(envvar="BITEBYTE_EMAIL", prompt=True, help="Your account's e-mail address."),
     ],
     password_file: Annotated[
         Path | None,
         typer.Option(
             envvar="BITEBYTE_PASSWORD_FILE",
-            help="File with your password; `-` reads it from stdin. Otherwise it is taken from"
-            f" {PASSWORD_VARIABLE} in the environment, or asked for.",
+            help="File with your password, or `-` for stdin. If omitted, reads "
+            f"{PASSWORD_VARIABLE} or prompts.",
         ),
     ] = None,
     url: Annotated[
         list[str] | None,
         typer.Option(
             envvar="BITEBYTE_URL",
-            help="A node's or the site's address; repeat it for several (in the environment:"
-            " separated by spaces).  [default: the demo's three]",
+            help="URL of the site or any node. Repeatable (space-separated in the "
+            "environment).  [default: the three demo nodes]",
             show_default=False,
         ),
     ] = None,
     session: SignInFile = None,
 ) -> None:
-    """Sign in for the commands that follow, for twelve hours at most.
+    """Sign in for up to 12 hours.
 
-    The token is kept in a file that only you can read, with the addresses that it is good for. A
-    password is never an argument: others on the machine could read it.
+    The token and its URLs are saved in a file that only you can read. The password cannot be passed
+    as an argument, where other users of the machine could see it.
 
-    Exit codes: 0 signed in; 1 refused, or no node answers; 2 wrong options.
+    Exit codes: 0 signed in; 1 refused, or no node responds; 2 usage error.
     """
     urls = tuple(dict.fromkeys(one.rstrip("/") for one in url or URLS_DEFAULT))
     if len(urls) > URLS_MAX:
-        fail(f"--url: at most {URLS_MAX} addresses can be kept", exit_code=USAGE)
+        fail(f"--url: at most {URLS_MAX} addresses are allowed", exit_code=USAGE)
     for one in urls:
         check_url(one, "--url")
     warn_if_readable(urls)
@@ -99,9 +100,9 @@ def sign_in(
 
 @bar.command("sign-out")
 def sign_out(session: SignInFile = None) -> None:
-    """End the sign-in everywhere and delete its file.
+    """Revoke the session and delete the session file.
 
-    Exit codes: 0 signed out; 1 nobody was signed in, or no node answers; 2 wrong options.
+    Exit codes: 0 signed out; 1 not signed in, or no node responds; 2 usage error.
     """
     path = session_path(session)
     kept = load_session(path)
@@ -121,7 +122,7 @@ def warn_if_readable(urls: Iterable[str]) -> None:
         is_local = Address(host=parts.hostname or "", port=parts.port or 0).is_loopback
         if parts.scheme == "http" and not is_local:
             typer.echo(
-                f"warning: {url} is not encrypted: others in its network can read your password",
+                f"warning: {url} is not encrypted: others on the network can read your password",
                 err=True,
             )
 

@@ -99,30 +99,31 @@ def import_menu(
         typer.Argument(
             exists=True,
             dir_okay=False,
-            help="A menu or recipes: a table (`.csv`, `.xlsx`, `.ods`), JSON, a saved web page.",
+            help="Menu or recipe file: a spreadsheet (`.csv`, `.xlsx`, `.ods`), JSON or a "
+            "saved web page.",
         ),
     ],
     dry_run: Annotated[
-        bool, typer.Option("--dry-run", help="Only show what would change, and every note.")
+        bool, typer.Option("--dry-run", help="Preview the changes and all notes without importing.")
     ] = False,
     sizes: Annotated[
         str,
-        typer.Option(help="What measures without a size hold at your bar: `shot:4 cl; part:1 oz`."),
+        typer.Option(help="Your sizes for measures that vary, such as `shot:4 cl; part:1 oz`."),
     ] = "",
     leave_out: Annotated[
         bool,
-        typer.Option("--leave-out", help="Leave out drinks with a bad row, and take the others."),
+        typer.Option("--leave-out", help="Skip drinks with an invalid row and import the rest."),
     ] = False,
     encoding: Encoding = None,
     bar: BarSlug = None,
     session: SignInFile = None,
 ) -> None:
-    """Make a file the menu: all of it, or nothing.
+    """Import a menu from a file, all or nothing.
 
-    Shows every bad row and what changes. Drinks that the file does not name stay on the menu.
+    Lists every invalid row and every change. Drinks that are not in the file stay on the menu.
 
-    Exit codes: 0 done, or nothing wrong in a dry run; 1 refused, and nothing was changed; 2 wrong
-    options; 3 not known, as no node answered in the end: run it again.
+    Exit codes: 0 done, or dry run passed; 1 refused, nothing changed; 2 usage error; 3 outcome
+    unknown (safe to retry).
     """
     content = _content(file)
     merchant = open_merchant(session, bar)
@@ -134,13 +135,13 @@ def import_menu(
     if preview.errors:
         count = len(preview.errors)
         rows = "a bad row" if count == 1 else f"{count:,} bad rows"
-        fail(f"{file} has {rows}; the menu is as it was")
+        fail(f"{file} has {rows}; the menu was not changed")
     if dry_run:
         typer.echo("Nothing was changed: this was a dry run.")
         return
     answer = merchant.ask("POST", f"/bars/{{bar}}/menu-imports/{preview.id}/commit", decides=True)
-    accepted(answer, f"make {file} the menu")
-    typer.echo(f"The menu of {merchant.bar.name} is what {file} says.")
+    accepted(answer, f"import {file}")
+    typer.echo(f"Imported {file} into the menu of {merchant.bar.name}.")
 
 
 def export_menu(
@@ -152,16 +153,16 @@ def export_menu(
     ] = None,
     format: Annotated[
         Literal["json", "csv", "xlsx"] | None,
-        typer.Option(help="Taken from the file's name, or json."),
+        typer.Option(help="Output format. Defaults to the file extension, or json."),
     ] = None,
     bar: BarSlug = None,
     session: SignInFile = None,
 ) -> None:
-    """Write the menu as a file that imports to the same menu.
+    """Export the menu to a file that can be imported again.
 
-    JSON has everything; the others are for spreadsheets and have no translations and conversions.
+    JSON includes everything. Spreadsheet formats omit translations and unit conversions.
 
-    Exit codes: 0 written; 1 refused, or no node answers; 2 wrong options.
+    Exit codes: 0 written; 1 refused, or no node responds; 2 usage error.
     """
     suffix = "" if output is None else output.suffix.lower().removeprefix(".")
     chosen = format or (suffix if suffix in {"csv", "xlsx"} else "json")
@@ -206,11 +207,11 @@ def preview_lines(preview: Preview, *, is_complete: bool) -> Iterable[str]:
                 )
     if preview.without_price:
         names = ", ".join(preview.without_price)
-        yield f"No price yet, so off the menu until an owner sets one: {names}"
+        yield f"Hidden from the menu until an owner sets a price: {names}"
     counts = Counter(change.change for change in preview.changes)
     yield (
-        f"{counts['new']} new, {counts['changed']} changed, {counts['unchanged']} unchanged;"
-        f" {counts['not_in_file']} not in the file stay"
+        f"{counts['new']} new, {counts['changed']} changed, {counts['unchanged']} unchanged; "
+        f"{counts['not_in_file']} not in the file (kept)"
     )
 
 
@@ -221,7 +222,7 @@ def _content(file: Path) -> bytes:
     except OSError as error:
         fail(f"{file}: {error.strerror}", exit_code=USAGE)
     if len(content) > FILE_BYTES_MAX:
-        fail(f"{file}: a menu file has at most {FILE_BYTES_MAX // 2**20} MiB")
+        fail(f"{file}: a menu file can be at most {FILE_BYTES_MAX // 2**20} MiB")
     return content
 
 
@@ -252,6 +253,6 @@ def _unsized(measure: Unsized) -> str:
     example = f"{size.amount} {size.unit}" if size else "..."
     rows = "1 line" if measure.lines == 1 else f"{measure.lines:,} lines"
     return (
-        f"{measure.measure} has no size of its own ({rows}): say what yours holds with"
-        f" --sizes '{measure.measure}:{example}'"
+        f"{measure.measure} has no standard size ({rows}): set yours with --sizes "
+        f"'{measure.measure}:{example}'"
     )

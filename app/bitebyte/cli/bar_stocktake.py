@@ -52,32 +52,35 @@ def stocktake(
         typer.Argument(
             exists=True,
             dir_okay=False,
-            help="A filled-in sheet: CSV, or a workbook. Without one, everything is asked for, one"
-            " after the other.",
+            help="Completed count sheet (CSV or workbook). If omitted, prompts for each "
+            "ingredient.",
         ),
     ] = None,
     sheet: Annotated[
-        bool, typer.Option("--sheet", help="Print an empty sheet to fill in, as CSV.")
+        bool, typer.Option("--sheet", help="Print a blank count sheet as CSV.")
     ] = False,
     dry_run: Annotated[
-        bool, typer.Option("--dry-run", help="Only show how far the books are off.")
+        bool, typer.Option("--dry-run", help="Show the variances without changing stock.")
     ] = False,
     encoding: Encoding = None,
     bar: BarSlug = None,
     session: SignInFile = None,
 ) -> None:
-    """Say what is on the shelf, and correct the books: all counts, or none.
+    """Record a stock count and update stock levels, all or nothing.
 
-    Shows by how much the books are off. What is not in the sheet, or has no amount there, stays
-    as it is. The bar may go on serving, so count what is sold a lot at the end.
+    Shows the variance for each ingredient. Ingredients without a count are unchanged. The bar can
+    keep serving, so count your best sellers last.
 
-    Exit codes: 0 done; 1 refused, and nothing was changed; 2 wrong options; 3 not known, as no node
-    answered in the end: look at the stock before you count again.
+    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 outcome unknown (check stock
+    levels before counting again).
     """
     if sheet and file is not None:
-        fail("--sheet prints an empty sheet: leave out the file", exit_code=USAGE)
+        fail("--sheet prints a blank sheet and takes no file", exit_code=USAGE)
     if file is None and not sheet and not sys.stdin.isatty():
-        fail("there is nobody to ask: give a sheet (--sheet prints an empty one)", exit_code=USAGE)
+        fail(
+            "cannot prompt without a terminal: give a count sheet (--sheet prints a blank one)",
+            exit_code=USAGE,
+        )
     content = None if file is None else _content(file)
     merchant = open_merchant(session, bar)
     shelf = _shelf(merchant)
@@ -97,11 +100,11 @@ def stocktake(
     if dry_run:
         typer.echo("Nothing was changed: this was a dry run.")
         return
-    if content is None and not typer.confirm("Correct the books?", err=True):
-        fail("the books are as they were")
+    if content is None and not typer.confirm("Update stock levels?", err=True):
+        fail("stock was not changed")
     _commit(merchant, counts)
     off = sum(not count.is_as_expected for count in counts)
-    typer.echo(f"{len(counts):,} counted at {merchant.bar.name}; the books were off for {off:,}.")
+    typer.echo(f"{len(counts):,} counted at {merchant.bar.name}; {off:,} with a variance.")
 
 
 def _content(file: Path) -> bytes:
@@ -111,7 +114,7 @@ def _content(file: Path) -> bytes:
     except OSError as error:
         fail(f"{file}: {error.strerror}", exit_code=USAGE)
     if len(content) > SHEET_BYTES_MAX:
-        fail(f"{file}: a sheet has at most {SHEET_BYTES_MAX // 2**20} MiB")
+        fail(f"{file}: a count sheet can be at most {SHEET_BYTES_MAX // 2**20} MiB")
     try:
         return plain_cells(content)
     except WorkbookRefused as refused:
@@ -142,12 +145,12 @@ def _read(
         typer.echo(f"! {fault}")
     if faults:
         rows = "a bad row" if len(faults) == 1 else f"{len(faults):,} bad rows"
-        fail(f"{file} has {rows}; the books are as they were")
+        fail(f"{file} has {rows}; stock was not changed")
     return counts
 
 
 def _ask_along_the_shelf(shelf: Sequence[Shelved]) -> Sequence[Count]:
-    typer.echo(f"Enter skips, {STOP} ends. Another unit may follow: `250 ml`.", err=True)
+    typer.echo(f"Press Enter to skip, or {STOP} to finish. You can add a unit: `250 ml`.", err=True)
     counts: list[Count] = []
     for one in shelf:
         prompt = f"{one.name}, {one.expected} {one.counting_unit} expected"
@@ -184,10 +187,10 @@ def _commit(merchant: Merchant, counts: Sequence[Count]) -> None:
     merchant.ask("POST", f"{path}/finish", decides=True)
     if counted.field("code") == "stock_below_reserved":
         fail(f"{describe_refusal(counted)} {_orders(counted)}")
-    accepted(counted, "correct the books")
+    accepted(counted, "update stock levels")
 
 
 def _orders(answer: Answer) -> str:
     orders = answer.field("orders")
     numbers = [f"#{order.get('number')}" for order in orders] if isinstance(orders, list) else []
-    return f"Orders at stake: {', '.join(numbers) or 'unknown'}. The books are as they were."
+    return f"Affected orders: {', '.join(numbers) or 'unknown'}. Stock was not changed."

@@ -32,12 +32,14 @@ def register(app: typer.Typer) -> None:
 
 def demo(
     data: Annotated[
-        Path, typer.Option(help="Folder that keeps the nodes' databases between two starts.")
+        Path, typer.Option(help="Folder for the nodes' databases, kept between runs.")
     ] = Path("data/demo"),
     http_port: Annotated[
         int,
         typer.Option(
-            min=1, max=PORT_BASE_MAX, help="Site and API of node-1; the others take the next two."
+            min=1,
+            max=PORT_BASE_MAX,
+            help="Site and API port of node-1; the other nodes use the next two.",
         ),
     ] = HTTP_PORT_DEFAULT,
     peer_port: Annotated[
@@ -45,7 +47,7 @@ def demo(
         typer.Option(
             min=1,
             max=PORT_BASE_MAX,
-            help="Peer link of node-1; the others take the next two.",
+            help="Peer port of node-1; the other nodes use the next two.",
         ),
     ] = PEER_PORT_DEFAULT,
     admin_port: Annotated[
@@ -53,11 +55,12 @@ def demo(
         typer.Option(
             min=1,
             max=PORT_BASE_MAX,
-            help="Admin API of node-1; the others take the next two.",
+            help="Admin API port of node-1; the other nodes use the next two.",
         ),
     ] = ADMIN_PORT_DEFAULT,
     site_dir: Annotated[
-        Path, typer.Option(help="The built site. Without it the nodes serve the API only.")
+        Path,
+        typer.Option(help="Folder with the built site. Without it, the nodes serve only the API."),
     ] = Path("web/dist"),
     monitoring: Annotated[
         Path | None,
@@ -65,7 +68,7 @@ def demo(
             metavar="RULES",
             exists=True,
             dir_okay=False,
-            help="Also start this machine's Prometheus, with the alerts of this file, such as "
+            help="Also start a local Prometheus with this alert rules file, such as "
             "dashboards/rules.yaml.",
         ),
     ] = None,
@@ -74,25 +77,24 @@ def demo(
         typer.Option(
             min=1,
             max=PORT_BASE_MAX - 1,
-            help="With --monitoring: metrics of node-1; the others take the next two, and "
-            "Prometheus the one after.",
+            help="Metrics port of node-1, with --monitoring. The other nodes and Prometheus "
+            "use the next three.",
         ),
     ] = METRICS_PORT_DEFAULT,
 ) -> None:
     """Run three nodes with a stocked demo bar on this machine.
 
-    Everything listens on 127.0.0.1 only. The first start makes three databases and loads the
-    menu; later starts find them again. A node that dies is started again after a few seconds.
-    Ctrl-C stops everything.
+    Everything listens on 127.0.0.1 only. The first run creates three databases and loads the menu;
+    later runs reuse them. A failed node is restarted after a few seconds. Ctrl-C stops everything.
 
-    Exit codes: 0 stopped on request; 1 could not run, the reason is on stderr; 2 wrong options.
+    Exit codes: 0 stopped on request; 1 could not run, the reason is on stderr; 2 usage error.
     """
     if overlapping_ports(http_port, peer_port, admin_port):
-        fail("--http-port, --peer-port and --admin-port must lie at least 3 apart", exit_code=USAGE)
+        fail("--http-port, --peer-port and --admin-port must be at least 3 apart", exit_code=USAGE)
     if monitoring and overlapping_ports(
         http_port, peer_port, admin_port, metrics_port, metrics_port + NODES_COUNT
     ):
-        fail("--metrics-port must lie at least 6 below, or 3 above, the others", exit_code=USAGE)
+        fail("--metrics-port must be at least 6 below or 3 above the other ports", exit_code=USAGE)
     options = DemoOptions(
         data_dir=data.resolve(),
         http_port=http_port,

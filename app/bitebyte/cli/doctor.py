@@ -59,35 +59,37 @@ def doctor(
     data: Annotated[
         Path | None,
         # Else typer refuses what another account owns, and does not say whose it is.
-        typer.Option(readable=False, help="As of `serve`.  [default: ~/.local/share/bitebyte]"),
+        typer.Option(
+            readable=False, help="Same as for `serve`.  [default: ~/.local/share/bitebyte]"
+        ),
     ] = None,
-    listen: Annotated[str, typer.Option(help="As of `serve`.")] = "0.0.0.0:8080",
-    peer_port: Annotated[int, typer.Option(min=1, max=65_535, help="As of `serve`.")] = 7080,
-    admin_port: Annotated[int, typer.Option(min=1, max=65_535, help="As of `serve`.")] = 9080,
+    listen: Annotated[str, typer.Option(help="Same as for `serve`.")] = "0.0.0.0:8080",
+    peer_port: Annotated[int, typer.Option(min=1, max=65_535, help="Same as for `serve`.")] = 7080,
+    admin_port: Annotated[int, typer.Option(min=1, max=65_535, help="Same as for `serve`.")] = 9080,
     url: Annotated[
         list[str] | None,
         typer.Option(
             envvar="BITEBYTE_URL",
-            help="The site at another machine of this bar, to compare its clock and version;"
-            " repeat it for several (in the environment: separated by spaces).",
+            help="Site URL of another machine in this bar, to compare clocks and versions. "
+            "Repeatable (space-separated in the environment).",
         ),
     ] = None,
     as_json: Annotated[bool, typer.Option("--json", help="Print one JSON object.")] = False,
     **options: object,
 ) -> None:
-    """Say what is wrong with this machine, and what to do.
+    """Check this machine for problems and suggest fixes.
 
-    Type it in place of `serve`, or in place of `node` with all of that node's options. It changes
-    nothing, and may be typed while the bar is open.
+    Pass the same options as for `serve` or `node`. It changes nothing and is safe to run while the
+    bar is open.
 
-    Exit codes: 0 no problem, 1 there is one, 2 wrong options.
+    Exit codes: 0 no problems; 1 problems found; 2 usage error.
     """
     try:
         findings = _examine(_patient(data, listen, peer_port, admin_port, options), url or [])
     except FolderError as error:
         findings = (problem("folder", str(error), ""),)
     except ConfigProblems as error:
-        remedy = "`bitebyte node --help` says what is allowed"
+        remedy = "See `bitebyte node --help` for valid options"
         findings = tuple(problem("options", line, remedy) for line in str(error).splitlines())
     is_well = all(one.level is not Level.PROBLEM for one in findings)
     if as_json:

@@ -121,7 +121,7 @@ class HomeNode:
         self._backups = read_backups(self._folder)
         self._site = site_files(self._folder)
         if self._site is not None and place.is_one_address:
-            fail("with a certificate the site is at --listen 0.0.0.0:PORT", exit_code=USAGE)
+            fail("a site certificate requires --listen 0.0.0.0:PORT", exit_code=USAGE)
         try:
             config = load_node_config(
                 name=identity.name,
@@ -145,7 +145,7 @@ class HomeNode:
                 **backup_options(self._folder, self._backups),
             )
         except ConfigProblems as problems:
-            fail(f"the options cannot be used:\n{problems}", exit_code=USAGE)
+            fail(f"invalid options:\n{problems}", exit_code=USAGE)
         running = Running(
             admin_url=place.admin_url,
             address=self._address,

@@ -13,23 +13,22 @@ from bitebyte.home.addresses import own_addresses
 
 Data = Annotated[
     Path | None,
-    typer.Option(help="Folder that keeps the bar.  [default: ~/.local/share/bitebyte]"),
+    typer.Option(help="Folder for the bar's data.  [default: ~/.local/share/bitebyte]"),
 ]
 Listen = Annotated[
-    str, typer.Option(help="Where browsers find it; 127.0.0.1:8080 for this machine alone.")
+    str, typer.Option(help="Listen address of the site. Use 127.0.0.1:8080 for local access only.")
 ]
 PeerPort = Annotated[
-    int, typer.Option(min=1, max=65_535, help="For the other machines of the bar.")
+    int, typer.Option(min=1, max=65_535, help="Port for traffic between the bar's machines.")
 ]
 AdminPort = Annotated[
-    int, typer.Option(min=1, max=65_535, help="On this machine, for `bitebyte member`.")
+    int, typer.Option(min=1, max=65_535, help="Local admin API port, used by `bitebyte member`.")
 ]
 OwnAddress = Annotated[
     str | None,
     typer.Option(
         "--address",
-        help="Where other machines reach this one, if it has several addresses and the wrong one is"
-        " taken.",
+        help="Address that other machines use to reach this one, if the wrong one is detected.",
     ),
 ]
 

@@ -45,19 +45,21 @@ def invite(
     data: Data = None,
     replace: Annotated[
         str | None,
-        typer.Option(metavar="NAME", help="The machine whose place it takes, dead or alive."),
+        typer.Option(metavar="NAME", help="Machine to replace, whether or not it is running."),
     ] = None,
     port: Annotated[
-        int, typer.Option(min=1, max=65_535, help="Where the new machine asks to be let in.")
+        int,
+        typer.Option(
+            min=1, max=65_535, help="Port that the new machine connects to in order to join."
+        ),
     ] = 7079,
 ) -> None:
-    """Let another machine join this bar, while it stays open.
+    """Add another machine to this bar, without downtime.
 
-    Prints what to type there, waits until the new machine has everything, and says what the bar can
-    bear from then on.
+    Prints the command to run on the new machine, waits for it to catch up, and reports how many
+    machine failures the bar now tolerates.
 
-    Exit codes: 0 the machine belongs to the bar; 1 it does not, and nothing was changed, unless it
-    says otherwise; 2 wrong options.
+    Exit codes: 0 joined; 1 not joined (nothing changed, unless stated otherwise); 2 usage error.
     """
     folder = data_folder(data)
     try:
@@ -67,8 +69,8 @@ def invite(
         address = bar.running.address
         if address.startswith("127."):
             fail(
-                "the bar is open on this machine alone, so no other one can join. Start"
-                " `bitebyte serve` without --listen, or with an address of this machine's network"
+                "the bar only accepts local connections, so no other machine can join. Start "
+                "`bitebyte serve` without --listen, or with this machine's network address"
             )
         authority = _authority(folder)
         with inviting(address, port) as invitation:
@@ -77,17 +79,17 @@ def invite(
             with invitation.newcomer(until_s=until_s) as (newcomer, asks):
                 name = _choose_name(newcomer, asks, roster, replaced)
                 newcomer.say(Welcome(bar.identity.cluster_id, name, *authority))
-                typer.echo(f"{name} has come, and makes its database.")
+                typer.echo(f"{name} has connected and is creating its database.")
                 member_id = _add(newcomer, name, bar, replaced)
         _see_in(bar, name, member_id, replaced)
     except FolderError as problem:
         fail(str(problem))
     except InvitationError as problem:
-        fail(f"{problem}. Nothing was changed; `bitebyte invite` shows a new code")
+        fail(f"{problem}. Nothing was changed; run `bitebyte invite` for a new code")
     except (Refused, Unknown) as problem:
         fail(in_plain_words(problem))
     except OSError as error:
-        fail(f"nobody can be invited at port {port}: {error.strerror}. Choose another --port")
+        fail(f"cannot listen on port {port}: {error.strerror}. Choose another --port")
 
 
 def _authority(folder: Path) -> Authority:
@@ -95,14 +97,17 @@ def _authority(folder: Path) -> Authority:
         return read_authority(folder)
     except OSError as error:
         raise FolderError(
-            f"this machine cannot invite: {error.filename} is missing. Another one of the bar can"
+            f"this machine cannot invite: {error.filename} is missing. Use another of the bar's "
+            "machines"
         ) from error
 
 
 def _choose_name(newcomer: Conversation, asks: Asks, roster: Roster, replaced: str | None) -> str:
     """What it is called from now on. Raises InvitationError if its program is too old."""
     if asks.level < roster.cluster_version:
-        reason = "the new machine has an older BiteByte than this bar: install the same there"
+        reason = (
+            "the new machine has an older BiteByte than this bar: install the same version on it"
+        )
         newcomer.say(Refusal(reason))
         raise InvitationError(reason)
     return machine_name(asks.host_name, [one.name for one in roster.members if one.id != replaced])
@@ -126,7 +131,7 @@ def _add(newcomer: Conversation, name: str, bar: RunningBar, replaced: str | Non
 
 def _see_in(bar: RunningBar, name: str, member_id: str, replaced: str | None) -> None:
     """Until it has everything and counts. Raises Unknown at the deadline."""
-    typer.echo(f"{name} belongs to the bar, and gets everything that the others have.")
+    typer.echo(f"{name} has joined the bar and is copying its data.")
     client = bar.client(CATCH_UP_S)
     silent_since_s = time.monotonic()
     is_told = False
@@ -136,18 +141,20 @@ def _see_in(bar: RunningBar, name: str, member_id: str, replaced: str | None) ->
         if seen is not None and row is not None:
             if row.state == "voter" and (replaced is None or seen.member(replaced) is None):
                 voters = sum(one.state == "voter" for one in seen.members)
-                typer.echo(f"{name} has everything.\n{strength(voters)}")
+                typer.echo(f"{name} has caught up.\n{strength(voters)}")
                 return
             if row.healthy:
                 silent_since_s = time.monotonic()
         if time.monotonic() - silent_since_s > SILENCE_S and not is_told:
             is_told = True
             typer.echo(
-                f"{name} is not heard. Does it run, and may the machines reach each other at port"
-                f" {bar.running.peer_port}? This goes on when they do."
+                f"{name} is unreachable. Check that it is running and that port "
+                f"{bar.running.peer_port} is open between the machines. Still waiting."
             )
         if client.left_s <= 0:
-            raise Unknown(f"{name} has not caught up in time; it counts as soon as it has")
+            raise Unknown(
+                f"{name} has not caught up in time; it becomes a full member as soon as it does"
+            )
         pause(LOOK_INTERVAL_S)
 
 

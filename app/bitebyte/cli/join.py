@@ -39,7 +39,7 @@ def register(app: typer.Typer) -> None:
 
 def join(
     code: Annotated[
-        list[str], typer.Argument(metavar="CODE", help="What `bitebyte invite` shows.")
+        list[str], typer.Argument(metavar="CODE", help="Join code shown by `bitebyte invite`.")
     ],
     data: Data = None,
     listen: Listen = "0.0.0.0:8080",
@@ -47,16 +47,17 @@ def join(
     admin_port: AdminPort = 9080,
     address: OwnAddress = None,
     put_aside: Annotated[
-        bool, typer.Option("--put-aside", help="Give up the bar that this machine has.")
+        bool,
+        typer.Option("--put-aside", help="Move this machine's existing bar aside before joining."),
     ] = False,
 ) -> None:
-    """Join the bar of another machine, and serve it from here, too.
+    """Join this machine to a bar that runs on another machine.
 
-    Goes on like `bitebyte serve`, which is also what later starts are. If it is refused, nothing
-    was changed here.
+    After joining, it keeps running like `bitebyte serve`; use `serve` for later starts. If the join
+    is refused, nothing is changed.
 
-    Exit codes: 0 stopped as told; 1 not let in, or the folder cannot be used; 2 wrong options; 3, 4
-    and 5 as those of `bitebyte node`.
+    Exit codes: 0 stopped on request; 1 refused, or the folder cannot be used; 2 usage error; 3, 4
+    and 5 as for `bitebyte node`.
     """
     folder = data_folder(data)
     place = place_of(listen, peer_port, admin_port, address)
@@ -75,7 +76,7 @@ def join(
                 )
                 move_in(folder, identity)
                 write_authority(folder, Authority(welcome.certificate, welcome.key))
-                typer.echo(f"This machine is called {welcome.name} now. It makes its database.")
+                typer.echo(f"This machine is now called {welcome.name}. Creating its database.")
                 node = HomeNode(
                     folder,
                     identity,
@@ -85,7 +86,7 @@ def join(
                 )
                 raise typer.Exit(node.run())
     except BadCode as problem:
-        fail(f"{problem}. Compare it with the one on the other machine", exit_code=USAGE)
+        fail(f"{problem}. Check it against the code on the other machine", exit_code=USAGE)
     except (FolderError, InvitationError) as problem:
         fail(str(problem))
 
@@ -102,6 +103,6 @@ class _Entering:
             self._bar.hear(Added, timeout_s=ADDED_S)
         except InvitationError as problem:
             raise HomeNodeEnds(
-                f"this machine was not added to the bar: {problem}. Type `bitebyte invite` there"
-                " again"
+                f"this machine was not added to the bar: {problem}. Run `bitebyte invite` on the "
+                "other machine again"
             ) from problem

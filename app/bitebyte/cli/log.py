@@ -23,7 +23,7 @@ from bitebyte.cli.admin_client import (
 from bitebyte.cli.outcome import tell_json, telling_outcome
 
 log = typer.Typer(
-    help="What the replicated log holds.", no_args_is_help=True, rich_markup_mode="markdown"
+    help="Inspect the replicated log.", no_args_is_help=True, rich_markup_mode="markdown"
 )
 
 LIMIT_MAX = 500
@@ -74,15 +74,19 @@ def show(
     admin: AdminUrls = None,
     first: Annotated[
         int | None,
-        typer.Option("--from", min=1, help="Index of the first entry.  [default: the newest ones]"),
+        typer.Option(
+            "--from", min=1, help="Index of the first entry.  [default: the latest entries]"
+        ),
     ] = None,
     limit: Annotated[
-        int, typer.Option(min=1, max=LIMIT_MAX, help="How many entries at most.")
+        int, typer.Option(min=1, max=LIMIT_MAX, help="Maximum number of entries.")
     ] = 20,
-    full: Annotated[bool, typer.Option("--full", help="All fields of every entry.")] = False,
+    full: Annotated[bool, typer.Option("--full", help="Show all fields of every entry.")] = False,
     personal: Annotated[
         bool,
-        typer.Option("--personal", help="Also e-mail addresses, names and texts of people."),
+        typer.Option(
+            "--personal", help="Include personal data: e-mail addresses, names and free text."
+        ),
     ] = False,
     as_json: AsJson = False,
     timeout_s: TimeoutS = 10.0,
@@ -90,14 +94,14 @@ def show(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Show entries of the log of the first node that answers, decoded: one line for each, with as
-    many of its fields as fit, and (+n) where there are more. `--full` shows them.
+    """Show decoded log entries from the first node that responds.
 
-    Passwords and sessions are always left out, and people are unless `--personal` asks for them.
-    Entries that are not committed yet are marked: they may still vanish. What is compacted is not
-    in the log any more.
+    Each entry takes one line; (+n) counts the fields that do not fit, which `--full` shows.
+    Passwords and sessions are always redacted, as is personal data without `--personal`.
+    Uncommitted entries are marked, since they may still be discarded. Compacted entries are no
+    longer available.
 
-    Exit codes: 0 shown; 1 refused, or no node answers; 2 wrong options.
+    Exit codes: 0 shown; 1 refused, or no node responds; 2 usage error.
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     path = f"/admin/v1/log?limit={limit}" + (f"&from={first}" if first is not None else "")
@@ -110,11 +114,11 @@ def show(
         try:
             page = msgspec.convert(body, type=LogPage)
         except msgspec.ValidationError as error:
-            raise Refused("not_a_node", f"no admin address of BiteByte: {error}") from None
+            raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None
         console = Console(file=sys.stdout)
         console.print(_described(page) if full else _overview(page, console.width))
         if not all(row.committed for row in page.entries):
-            typer.echo(f"{OPEN_MARK} not committed yet: may still vanish")
+            typer.echo(f"{OPEN_MARK} not committed yet: may still be discarded")
         if page.next is not None:
             typer.echo(f"more with --from {page.next}")
 

@@ -15,7 +15,7 @@ from bitebyte.home.keepalived import NoSuchNetwork, keepalived_conf
 from bitebyte.home.wording import strength
 
 machine = typer.Typer(
-    help="Which machines the bar has, and how one leaves. Type it on any that runs.",
+    help="Manage the machines of a home install, from any running machine.",
     no_args_is_help=True,
     rich_markup_mode="markdown",
 )
@@ -28,9 +28,9 @@ def register(app: typer.Typer) -> None:
 
 @machine.command("list")
 def list_machines(data: Data = None) -> None:
-    """Show the machines of this bar, where each is, and whether it runs.
+    """List this bar's machines with their addresses and status.
 
-    Exit codes: 0 shown; 1 the bar does not run on this machine.
+    Exit codes: 0 shown; 1 the bar is not running on this machine.
     """
     try:
         bar = running_bar(data_folder(data))
@@ -41,15 +41,18 @@ def list_machines(data: Data = None) -> None:
 
 @machine.command()
 def remove(
-    name: Annotated[str, typer.Argument(metavar="NAME", help="As `bitebyte machine list` says.")],
+    name: Annotated[
+        str,
+        typer.Argument(metavar="NAME", help="Machine name, as shown by `bitebyte machine list`."),
+    ],
     data: Data = None,
 ) -> None:
-    """Let a machine leave the bar for good, dead or alive. Orders go on.
+    """Permanently remove a machine, running or not, without interrupting orders.
 
-    Refused if those that remain could not go on. To put another one in its place, type `bitebyte
+    Refused if the remaining machines could not take orders. To replace a machine, run `bitebyte
     invite --replace NAME` instead.
 
-    Exit codes: 0 it has left; 1 it has not.
+    Exit codes: 0 removed; 1 not removed.
     """
     try:
         bar = running_bar(data_folder(data))
@@ -68,25 +71,28 @@ def remove(
 @machine.command()
 def keepalived(
     address: Annotated[
-        str, typer.Argument(metavar="ADDRESS", help="Of this network, and nobody's so far.")
+        str, typer.Argument(metavar="ADDRESS", help="An unused IP address on this network.")
     ],
     data: Data = None,
 ) -> None:
-    """Print the settings by which keepalived gives the bar one address.
+    """Print a keepalived configuration that gives the bar a virtual IP address.
 
-    Phones that know this address find the bar whichever machine fails. Type it on each machine: the
-    settings name its own network card.
+    The address fails over between machines, so phones can always use it. Run this on each machine,
+    because the configuration names its network interface.
 
-    Exit codes: 0 printed; 1 the bar does not run on this machine; 2 the address cannot be that.
+    Exit codes: 0 printed; 1 the bar is not running on this machine; 2 invalid address.
     """
     try:
         bar = running_bar(data_folder(data))
         taken = [host_of(one) for one in bar.roster().members]
         card = card_of(bar.running.address)
         if card is None or bar.running.address.startswith("127."):
-            fail("the bar is open on this machine alone, so there is nothing to share")
+            fail("the bar only accepts local connections, so it cannot have a virtual IP address")
         if address in taken:
-            fail(f"{address} is that of a machine: choose one that nobody has", exit_code=USAGE)
+            fail(
+                f"{address} belongs to one of the machines: choose an unused address",
+                exit_code=USAGE,
+            )
         typer.echo(keepalived_conf(address, card, bar.running.site_url), nl=False)
     except NoSuchNetwork as problem:
         fail(str(problem), exit_code=USAGE)
@@ -111,4 +117,4 @@ def host_of(member: MemberRow) -> str:
 def _state(member: MemberRow) -> str:
     if not member.healthy:
         return "does not answer"
-    return "runs" if member.state == "voter" else "runs, and does not have everything yet"
+    return "runs" if member.state == "voter" else "catching up"

@@ -22,22 +22,22 @@ from bitebyte.home.folder import (
 )
 
 WARNING: Final = """\
-{name} would go on as the only machine of the bar.
+{name} would become the bar's only machine.
 
-  It knows everything until {newest}.
-  Lost is what only the others know: orders that were confirmed after that.
-  The others are left out for ever. They can join again, as new machines.
+  It has all data up to {newest}.
+  Orders that the other machines confirmed after that will be lost.
+  The other machines are removed permanently. They can rejoin as new machines.
 
-If one of the others can be started again in any way, do that instead.
-If several are left, type this on each, and go on with the one whose log is longest. This
-machine's is {term}.{index}; the number before the point counts first.
+If there is any way to restart one of the others, do that instead.
+If several machines survive, run this on each and choose the highest log position. This
+machine's is {term}.{index}; compare the number before the dot first.
 
-To go on, type:
+To continue, run:
 
   {command}"""
 DONE: Final = """\
-{name} is the only machine of the bar now. `bitebyte serve` opens it, and `bitebyte invite` adds
-others. One that belonged to it before joins with --put-aside."""
+{name} is now the bar's only machine. Start it with `bitebyte serve`, and add machines with
+`bitebyte invite`. Former machines must join with --put-aside."""
 
 
 def register(app: typer.Typer) -> None:
@@ -48,16 +48,18 @@ def register(app: typer.Typer) -> None:
 
 def alone(
     confirm: Annotated[
-        str | None, typer.Option(help="What this command printed, when you have read it.")
+        str | None,
+        typer.Option(
+            help="Confirmation code, printed when you run this command without --confirm."
+        ),
     ] = None,
     data: Data = None,
 ) -> None:
-    """Go on with this machine alone, because more than half of the bar's are lost **for good**.
+    """Recover on this machine alone after **permanently** losing most of the bar's machines.
 
-    Without `--confirm` nothing is changed: it tells what would be lost. The bar must not run here
-    meanwhile.
+    Stop the bar on this machine first. Without `--confirm`, this only reports what would be lost.
 
-    Exit codes: 0 told, or done; 1 refused, and nothing was changed.
+    Exit codes: 0 report shown, or done; 1 refused, nothing changed.
     """
     from bitebyte.repository.errors import RepositoryError
 
@@ -66,7 +68,7 @@ def alone(
         with hold(folder):
             identity = read_identity(folder)
             if identity is None or not identity.has_served or identity.has_left:
-                fail(f"no bar was ever open in {folder}; --data names another")
+                fail(f"no bar found in {folder}; choose another folder with --data")
             typer.echo(asyncio.run(_go_on(folder, identity, confirm)))
     except (FolderError, RepositoryError, OSError) as error:
         fail(str(error))
@@ -83,7 +85,7 @@ async def _go_on(folder: Path, identity: Identity, confirm: str | None) -> str:
         now = report.identity
         if (now.cluster_id, now.member_id) == (identity.cluster_id, identity.member_id):
             if len(report.conf_state.voters) == 1:
-                return f"{now.name} is the only machine of the bar already."
+                return f"{now.name} is already the bar's only machine."
             if confirm is None:
                 return _warning(report)
             now = await recover(server.dsn, confirmation=confirm)

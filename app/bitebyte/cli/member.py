@@ -35,7 +35,7 @@ from bitebyte.cli.roster_view import (
 )
 
 member = typer.Typer(
-    help="Who belongs to the cluster, and who leads it. Any node can be asked.",
+    help="Manage cluster membership and leadership, through any node.",
     no_args_is_help=True,
     rich_markup_mode="markdown",
 )
@@ -48,10 +48,11 @@ LOOK_INTERVAL_S = 0.5
 Who = Annotated[str, typer.Argument(metavar="MEMBER", help="Name or id of a member.")]
 Force = Annotated[
     bool,
-    typer.Option("--force", help="Also if those who remain cannot confirm orders at this moment."),
+    typer.Option("--force", help="Proceed even if the remaining voters have no quorum right now."),
 ]
 Wait = Annotated[
-    bool, typer.Option("--wait/--no-wait", help="Wait until it votes, and tell how far it is.")
+    bool,
+    typer.Option("--wait/--no-wait", help="Show progress and wait until the member is a voter."),
 ]
 
 
@@ -79,17 +80,17 @@ def list_members(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Show all members: voter or learner, who leads, how far each has come.
+    """List members with their role and replication progress.
 
-    All addresses are asked, and the best answer is shown: the leader's own, if it is among them.
-    Another member knows less of the others; then ? stands for what it does not know, and the last
-    line says which node to ask as well. What has no room in the table stands below it.
+    Queries every address and shows the leader's view if available. Otherwise ? marks values that
+    only the leader knows, and the last line names the node to add. Columns that do not fit are
+    shown below the table.
 
-    *state*: voter, learner, or leaving. *lag*: entries committed and not applied there.
-    *flushed*: applied and in its database. *log*: newest entry known to be there. *sending*: how
-    the leader sends to it, by probe, replicate or snapshot. `--json` has all of it.
+    *state*: voter, learner or leaving. *lag*: entries committed but not yet applied. *flushed*:
+    last index applied to the member's database. *log*: last index known to be replicated.
+    *sending*: replication mode (probe, replicate or snapshot). `--json` includes every field.
 
-    Exit codes: 0 shown; 1 no node answers; 2 wrong options.
+    Exit codes: 0 shown; 1 no node responds; 2 usage error.
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     with telling_outcome(as_json=as_json):
@@ -104,16 +105,18 @@ def list_members(
 def add(
     node: Annotated[
         str,
-        typer.Argument(metavar="URL", help="Admin address of the new node, which says who it is."),
+        typer.Argument(metavar="URL", help="Admin URL of the new node."),
     ],
     admin: AdminUrls = None,
     learner: Annotated[
-        bool, typer.Option("--learner", help="Keep it a copy without a vote.")
+        bool, typer.Option("--learner", help="Keep it as a non-voting learner.")
     ] = False,
-    name: Annotated[str | None, typer.Option(help="Another name than it gives itself.")] = None,
+    name: Annotated[
+        str | None, typer.Option(help="Override the name that the node reports.")
+    ] = None,
     peer_address: Annotated[
         str | None,
-        typer.Option(help="Where the members reach it (host:port), if not where it says."),
+        typer.Option(help="Override the peer address (host:port) that the node advertises."),
     ] = None,
     wait: Wait = True,
     as_json: AsJson = False,
@@ -124,11 +127,11 @@ def add(
 ) -> None:
     """Add a node that was started with `--join` and an empty database.
 
-    It becomes a learner at once and gets everything; when it has caught up, the leader makes it a
-    voter, whether this command still waits or not.
+    The node joins as a learner. The leader promotes it to voter once it has caught up, even if this
+    command is no longer waiting.
 
-    Exit codes: 0 done; 1 refused, and nothing was changed; 2 wrong options; 3 not finished in
-    time, or not known: the same command again tells, and is safe.
+    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 timed out or outcome unknown
+    (safe to retry).
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     check_url(node, "URL")
@@ -145,11 +148,11 @@ def add(
 
 @member.command()
 def replace(
-    old: Annotated[str, typer.Argument(metavar="OLD", help="Name or id of who leaves.")],
+    old: Annotated[str, typer.Argument(metavar="OLD", help="Name or id of the member to replace.")],
     new: Annotated[
         str,
         typer.Argument(
-            metavar="NEW", help="Admin address of the node that comes, or name or id of a learner."
+            metavar="NEW", help="Admin URL of the new node, or name or id of a learner."
         ),
     ],
     admin: AdminUrls = None,
@@ -160,13 +163,13 @@ def replace(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Let a node take the place of a member, dead or alive.
+    """Replace a failed or running member with a new node.
 
-    The new node is added as a learner; when it has caught up, it gets the vote and the old one
-    leaves, in one change: at no moment are there more voters than before, or fewer.
+    The new node joins as a learner. Once it has caught up, a single membership change promotes it
+    and removes the old member, so the number of voters stays the same.
 
-    Exit codes: 0 done; 1 refused, and nothing was changed; 2 wrong options; 3 not finished in
-    time, or not known: the same command again tells, and is safe.
+    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 timed out or outcome unknown
+    (safe to retry).
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     with telling_outcome(as_json=as_json) as say:
@@ -178,13 +181,13 @@ def replace(
             row = roster.find(new)
             coming = Node(roster.cluster_id, row.id, row.name, row.state, row.peer_address)
         if "://" in new and _has_taken_place(roster, coming.id, old):
-            say(f"{old} ({coming.id}) has that place already")
+            say(f"{old} ({coming.id}) is already the replacement")
             _tell_done(roster, coming.id, as_json=as_json)
             return
         old_id = _id_of(roster, old, besides=coming.id)
         path = f"{MEMBERS_PATH}/{old_id}/replace"
         seen = parse_roster(client.request("POST", path, _described(coming)).body)
-        say(f"{coming.name} ({coming.id}) is to take the place of {old}")
+        say(f"{coming.name} ({coming.id}) will replace {old}")
         if wait:
             seen = _wait_voter(client, coming.id, old_id, seen, say)
         _tell_done(seen, coming.id, as_json=as_json)
@@ -201,10 +204,10 @@ def promote(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Make a voter of a learner, as soon as it has caught up.
+    """Promote a learner to voter once it has caught up.
 
-    Exit codes: 0 done; 1 refused, and nothing was changed; 2 wrong options; 3 not finished in
-    time, or not known: the same command again tells, and is safe.
+    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 timed out or outcome unknown
+    (safe to retry).
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     with telling_outcome(as_json=as_json) as say:
@@ -226,10 +229,10 @@ def demote(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Make a learner of a voter. A leader hands over first.
+    """Demote a voter to learner. A leader transfers leadership first.
 
-    Exit codes: 0 done; 1 refused, and nothing was changed; 2 wrong options; 3 not known: the same
-    command again tells, and is safe.
+    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 outcome unknown (safe to
+    retry).
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     with telling_outcome(as_json=as_json):
@@ -249,20 +252,20 @@ def remove(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Remove a member for good. A leader hands over first.
+    """Permanently remove a member. A leader transfers leadership first.
 
-    Its id never comes back; the node can be stopped then, and ends with exit code 5. To let it in
+    Member ids are never reused. You can then stop the node, which exits with code 5. To add it
     again, start it with `--join` and an empty database.
 
-    Exit codes: 0 done; 1 refused, and nothing was changed; 2 wrong options; 3 not known: the same
-    command again, with the id, tells, and is safe.
+    Exit codes: 0 done; 1 refused, nothing changed; 2 usage error; 3 outcome unknown (safe to retry
+    with the member id).
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     with telling_outcome(as_json=as_json) as say:
         member_id = _id_of(best_roster(client), who)
         path = f"{MEMBERS_PATH}/{member_id}{_force(force)}"
         seen = parse_roster(client.request("DELETE", path).body)
-        say(f"{who} ({member_id}) is no member any more: its node can be stopped")
+        say(f"{who} ({member_id}) is no longer a member: its node can be stopped")
         _tell_done(seen, member_id, as_json=as_json)
 
 
@@ -276,10 +279,9 @@ def transfer(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Let a voter lead. Orders go on meanwhile.
+    """Transfer leadership to a voter without interrupting orders.
 
-    Exit codes: 0 it leads; 1 refused; 2 wrong options; 3 not known: the same command again tells,
-    and is safe.
+    Exit codes: 0 done; 1 refused; 2 usage error; 3 outcome unknown (safe to retry).
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     with telling_outcome(as_json=as_json):
@@ -294,7 +296,7 @@ def ask_who(client: AdminClient, url: str) -> Node:
     try:
         return msgspec.convert(client.ask_node(url, "/admin/v1/identity").body, type=Node)
     except msgspec.ValidationError as error:
-        raise Refused("not_a_node", f"{url} is no admin address of BiteByte: {error}") from None
+        raise Refused("not_a_node", f"{url} is not a BiteByte admin address: {error}") from None
 
 
 def _ask_newcomer(
@@ -316,14 +318,14 @@ def _ask_newcomer(
     if said.state == "removed":
         raise Refused(
             "member_retired",
-            f"{said.name} ({said.id}) was removed, and an id never comes back: start the node with"
-            " --join and an empty database, so that it gets a new one",
+            f"{said.name} ({said.id}) was removed, and ids are never reused: start the node with "
+            "--join and an empty database to get a new id",
         )
     node = msgspec.structs.replace(
         said, name=name or said.name, peer_address=peer_address or said.peer_address
     )
     if not node.peer_address:
-        raise Refused("no_address", f"{url} does not say its peer address: give --peer-address")
+        raise Refused("no_address", f"{url} does not advertise a peer address: give --peer-address")
     return node
 
 
@@ -362,15 +364,16 @@ def _wait_voter(
         row = seen.member(member_id)
         has_left = old_id is None or seen.member(old_id) is None
         if row is not None and row.state == "voter" and has_left:
-            say(f"{row.name} votes")
+            say(f"{row.name} is a voter")
             return seen
-        text = f"{member_id} is not seen yet" if row is None else _progress(row, seen)
+        text = f"{member_id} is not listed yet" if row is None else _progress(row, seen)
         if text != told:
             say(text)
             told = text
         if client.left_s <= 0:
             raise Unknown(
-                f"it has not caught up in time ({text}); the leader makes it a voter when it has"
+                f"the member has not caught up in time ({text}); the leader will promote it when "
+                "it does"
             )
         pause(LOOK_INTERVAL_S)
         try:
@@ -382,9 +385,9 @@ def _wait_voter(
 
 def _progress(row: MemberRow, seen: Roster) -> str:
     if not row.healthy:
-        return f"{row.name}: {row.state}, does not answer the members"
+        return f"{row.name}: {row.state}, unreachable from the other members"
     if row.progress == "snapshot":
-        return f"{row.name}: {row.state}, gets a snapshot"
+        return f"{row.name}: {row.state}, receiving a snapshot"
     has = number(row.flushed_index)
     return f"{row.name}: {row.state}, has {has} of {seen.commit_index:,} entries"
 

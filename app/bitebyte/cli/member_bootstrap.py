@@ -18,7 +18,7 @@ def register(app: typer.Typer) -> None:
 def bootstrap(
     node: Annotated[
         str,
-        typer.Argument(metavar="URL", help="Admin address of the node that shall begin a cluster."),
+        typer.Argument(metavar="URL", help="Admin URL of the node to bootstrap."),
     ],
     as_json: AsJson = False,
     timeout_s: Annotated[
@@ -28,13 +28,13 @@ def bootstrap(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Begin a cluster with a node that was started with `--join` and an empty database.
+    """Create a cluster from a node that was started with `--join` and an empty database.
 
-    It becomes the only voter, in the same process; others are added to it with `member add`. Once
-    in the life of a cluster, and never to repair one: a node that belongs to a cluster refuses.
+    The node becomes the only voter, without a restart; add others with `member add`. Use this once
+    per cluster, never for repair: a node that already belongs to a cluster refuses.
 
-    Exit codes: 0 done, also if it was already; 1 refused, and nothing was changed; 2 wrong options;
-    3 not known: the same command again tells, and is safe.
+    Exit codes: 0 done or already done; 1 refused, nothing changed; 2 usage error; 3 outcome unknown
+    (safe to retry).
     """
     check_url(node, "URL")
     client = open_client([node], ca, cert, key, timeout_s=timeout_s)

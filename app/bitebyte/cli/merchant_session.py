@@ -24,8 +24,7 @@ SignInFile = Annotated[
     typer.Option(
         "--session",
         envvar="BITEBYTE_SESSION_FILE",
-        help="File that keeps your sign-in.  [default: bitebyte/session.json where your"
-        " programs keep their settings]",
+        help="Session file.  [default: bitebyte/session.json in your user configuration folder]",
         show_default=False,
     ),
 ]
@@ -34,13 +33,16 @@ BarSlug = Annotated[
     typer.Option(
         "--bar",
         envvar="BITEBYTE_BAR",
-        help="The bar, as its address names it; needed if you work at several.",
+        help="The bar's slug (its name in URLs). Required if you work at several bars.",
     ),
 ]
 
 Encoding = Annotated[
     CodePage | None,
-    typer.Option(help="Of a CSV file that does not tell, such as windows-1250.", metavar="NAME"),
+    typer.Option(
+        help="Character encoding of a CSV file, such as windows-1250, if it cannot be detected.",
+        metavar="NAME",
+    ),
 ]
 
 
@@ -91,7 +93,7 @@ class Merchant(msgspec.Struct, frozen=True):
             if not decides:
                 fail(str(error))
             fail(
-                f"not known whether it was done: {error}. Look, or run the command again.",
+                f"outcome unknown: {error}. Check the result, or run the command again.",
                 exit_code=UNKNOWN,
             )
 
@@ -133,7 +135,7 @@ def load_session(path: Path) -> MerchantSession:
     try:
         return msgspec.json.decode(content, type=MerchantSession)
     except msgspec.DecodeError:
-        fail(f"{path} holds no sign-in: run `bitebyte bar sign-in`")
+        fail(f"{path} is not a valid session file: run `bitebyte bar sign-in`")
 
 
 def open_api(urls: tuple[str, ...]) -> PublicApi:
@@ -149,18 +151,21 @@ def open_merchant(session_file: Path | None, slug: str | None) -> Merchant:
     session = load_session(session_path(session_file))
     api = open_api(session.urls)
     api.token = session.token
-    answer = accepted(ask(api, "GET", "/me"), "look who you are")
+    answer = accepted(ask(api, "GET", "/me"), "load your account")
     bars = msgspec.convert(answer.body, type=_Profile).bars
     names = ", ".join(bar.slug for bar in bars)
     if slug is not None:
         found = next((bar for bar in bars if bar.slug == slug), None)
         if found is None:
-            fail(f"{session.email} does not work at a bar {slug!r}; there are: {names or 'none'}")
+            fail(
+                f"{session.email} does not work at a bar {slug!r}; available bars: "
+                f"{names or 'none'}"
+            )
         return Merchant(api, found)
     if not bars:
-        fail(f"{session.email} works at no bar: open one on the site first")
+        fail(f"{session.email} does not work at any bar: create one on the site first")
     if len(bars) > 1:
-        fail(f"you work at several bars: say which with --bar ({names})")
+        fail(f"you work at several bars: choose one with --bar ({names})")
     return Merchant(api, bars[0])
 
 
@@ -175,7 +180,7 @@ def ask(api: PublicApi, method: str, path: str, *, json: object = None) -> Answe
 def accepted(answer: Answer, intent: str) -> Answer:
     """The answer, if it is what was asked for. Ends the program with the server's words if not."""
     if answer.status == 401:
-        fail("your sign-in is over: run `bitebyte bar sign-in`")
+        fail("your session has ended: run `bitebyte bar sign-in`")
     if answer.status >= 300:
         fail(f"could not {intent}: {describe_refusal(answer)}")
     return answer

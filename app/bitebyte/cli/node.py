@@ -20,16 +20,16 @@ def register(app: typer.Typer) -> None:
 def node(**options: object) -> None:
     """Run one member of a cluster.
 
-    Each option can also be given in the environment: --http-listen is BITEBYTE_HTTP_LISTEN.
+    Every option also has an environment variable: --http-listen is BITEBYTE_HTTP_LISTEN.
 
-    Exit codes: 0 stopped as told, 2 bad configuration, 3 the database refuses or belongs to
-    somebody else, 4 the member failed while running (restart it), 5 stopped as told, and it is
-    no member any more: starting it again is of no use.
+    Exit codes: 0 stopped on request; 2 invalid configuration; 3 the database is unusable or belongs
+    to another member; 4 runtime failure (restart the node); 5 stopped on request after removal from
+    the cluster (do not restart).
     """
     try:
         config = load_node_config(**options)
     except ConfigProblems as problems:
-        typer.echo(f"bitebyte node: the configuration cannot be used:\n{problems}", err=True)
+        typer.echo(f"bitebyte node: invalid configuration:\n{problems}", err=True)
         raise typer.Exit(EXIT_BAD_CONFIG) from None
     run = import_server()
     raise typer.Exit(run(config))

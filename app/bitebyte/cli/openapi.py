@@ -13,8 +13,7 @@ def register(app: typer.Typer) -> None:
 def openapi() -> None:
     """Print the OpenAPI document of the HTTP API as JSON.
 
-    The same program prints the same bytes, so a difference in the output is a change of the
-    API. Exit code: 0.
+    The output is deterministic, so you can diff it to find API changes. Exit code: 0.
     """
     # Imported here, because loading the whole API would slow every other command down.
     from bitebyte.api.openapi import openapi_document

@@ -37,4 +37,4 @@ def telling_outcome(*, as_json: bool) -> Generator[Callable[[str], None]]:
     except Unknown as error:
         if as_json:
             tell_json({"outcome": "unknown", "code": "outcome_unknown", "detail": str(error)})
-        fail(f"not known yet: {error}", exit_code=UNKNOWN)
+        fail(f"outcome unknown: {error}", exit_code=UNKNOWN)

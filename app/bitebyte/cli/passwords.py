@@ -28,7 +28,7 @@ def read_password(
     except OSError as error:
         fail(f"--password-file: {file}: {error.strerror}", exit_code=USAGE)
     except UnicodeDecodeError:
-        fail(f"--password-file: {file} is no text in UTF-8", exit_code=USAGE)
+        fail(f"--password-file: {file} is not UTF-8 text", exit_code=USAGE)
     # Editors end a file with a line break; no password has one.
     return text.rstrip("\r\n")
 
@@ -36,5 +36,8 @@ def read_password(
 def ask_hidden(what: str, variable: str, *, is_new: bool = False) -> str:
     """What somebody types and nobody sees. Ends the program if nobody is there."""
     if not sys.stdin.isatty():
-        fail(f"there is nobody to ask for the {what.lower()}: set {variable}", exit_code=USAGE)
+        fail(
+            f"cannot prompt for the {what.lower()} without a terminal: set {variable}",
+            exit_code=USAGE,
+        )
     return typer.prompt(what, hide_input=True, err=True, confirmation_prompt=is_new)

@@ -13,14 +13,15 @@ from bitebyte.cli.outcome import tell_json
 
 DataDir = Annotated[
     Path | None,
-    typer.Option(help="Folder of the stopped node's embedded PostgreSQL (its --data-dir)."),
+    typer.Option(help="Data directory of the stopped node's embedded PostgreSQL."),
 ]
 DsnFile = Annotated[
-    Path | None, typer.Option(help="Instead: a file with the DSN of the stopped node's database.")
+    Path | None,
+    typer.Option(help="File with the DSN of the stopped node's database, instead of --data-dir."),
 ]
 Confirm = Annotated[
     str | None,
-    typer.Option(help="The value that this command printed, when you have read what it means."),
+    typer.Option(help="Confirmation code, printed when you run this command without --confirm."),
 ]
 
 
@@ -35,18 +36,18 @@ def recover(
     confirm: Confirm = None,
     as_json: AsJson = False,
 ) -> None:
-    """Make a stopped member the only one of a new cluster, because a quorum is lost **for good**.
+    """Recover from **permanent** quorum loss by forming a new cluster from one stopped member.
 
-    Without `--confirm` nothing is changed: it tells what this member holds and what may be lost.
-    Run it so on every database that is left and choose the one with the largest last term, and of
-    those the largest last index. Members of the old cluster are refused by the new one.
+    Without `--confirm`, this only reports what the member holds and what may be lost. Run the
+    report on every surviving database and choose the highest last term, then the highest last
+    index. The new cluster rejects members of the old one.
 
-    Exit codes: 0 told, or recovered; 1 refused, and nothing was changed; 2 wrong options.
+    Exit codes: 0 report shown, or recovered; 1 refused, nothing changed; 2 usage error.
     """
     if (data_dir is None) == (database_dsn_file is None):
         fail("give either --data-dir or --database-dsn-file", exit_code=USAGE)
     if data_dir is not None and not (data_dir / "postgres" / "PG_VERSION").is_file():
-        fail(f"--data-dir: {data_dir} holds no database of a node", exit_code=USAGE)
+        fail(f"--data-dir: {data_dir} holds no node database", exit_code=USAGE)
     from bitebyte.repository.embedded import EmbeddedPostgres
     from bitebyte.repository.errors import RepositoryError
     from bitebyte.repository.recovery import inspect
@@ -128,21 +129,19 @@ def _warning(report: dict[str, Any]) -> str:
         f"  applied             through index {report['applied_index']:,}, newest command of"
         f" {report['log_time'] or 'no time'}",
         "",
-        "If you go on:",
-        f"  - Left out for ever: {left_out}. They can come back with empty databases only.",
+        "If you continue:",
+        f"  - Permanently removed: {left_out}. They can rejoin only with empty databases.",
         "  - Lost: every order that was confirmed and is not among the entries above.",
-        f"  - {report['uncertain_entries']:,} entries above the known commit index will count,"
-        " whether or not anybody was told so.",
+        f"  - {report['uncertain_entries']:,} entries above the known commit index will be "
+        "committed, whether or not they were acknowledged.",
     ]
     if report["changes_to_void"]:
-        lines.append(f"  - {report['changes_to_void']} changes of members under way are dropped.")
+        lines.append(f"  - {report['changes_to_void']} pending membership changes are dropped.")
     if report["has_lost_log"]:
-        lines.append(
-            "  - This disk once LOST entries that it had acknowledged: take any other one."
-        )
+        lines.append("  - This disk has LOST acknowledged entries before: prefer any other member.")
     lines += [
         "",
-        "If a majority of the voters can be started again in any way, do that instead.",
+        "If there is any way to restart a majority of the voters, do that instead.",
         "Otherwise stop all other members, compare their databases with this command, and on the",
         "one with the largest last term and index run it again with",
         f"  --confirm {report['confirm']}",
@@ -155,12 +154,12 @@ def next_steps(ids: dict[str, str], *, options: str = "") -> str:
     that it has to be started with."""
     return "\n".join(
         (
-            f"{ids['name']} is member {ids['id']}, the only one, of the new cluster"
-            f" {ids['cluster_id']}.",
+            f"{ids['name']} is now the only member (id {ids['id']}) of the new cluster "
+            f"{ids['cluster_id']}.",
             f"1. Start it with {options}--cluster-id {ids['cluster_id']}, without --bootstrap and"
             " --join.",
-            "2. Look whether the newest orders are there.",
-            f"3. Start others with --cluster-id {ids['cluster_id']}, --join and EMPTY databases,"
-            " and add each with `bitebyte member add URL`, its admin address.",
+            "2. Check that the latest orders are there.",
+            f"3. Start the other nodes with --cluster-id {ids['cluster_id']}, --join and EMPTY "
+            "databases, and add each by its admin address with `bitebyte member add URL`.",
         )
     )

@@ -72,7 +72,9 @@ class Roster(msgspec.Struct, frozen=True):
                 "ambiguous", f"several members are called {reference}: give an id ({ids})"
             )
         names = ", ".join(f"{member.name} ({member.id})" for member in self.members)
-        raise Refused("member_not_found", f"no member is called {reference}; there are {names}")
+        raise Refused(
+            "member_not_found", f"no member is called {reference}; the members are {names}"
+        )
 
     @property
     def rank(self) -> tuple[bool, int, bool]:
@@ -87,7 +89,7 @@ def parse_roster(body: object) -> Roster:
     try:
         return msgspec.convert(body, type=Roster)
     except msgspec.ValidationError as error:
-        raise Refused("not_a_node", f"this is no admin address of BiteByte: {error}") from None
+        raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None
 
 
 def best_answer(client: AdminClient) -> object:
@@ -137,10 +139,13 @@ def source_text(roster: Roster) -> str:
     )
     leader = next((member for member in roster.members if member.id == roster.leader_id), None)
     if leader is None:
-        return f"Told by {told_by}, which knows no leader: only a leader knows what stands as ?."
+        return (
+            f"Reported by {told_by}, which knows no leader. Only a leader knows the values marked "
+            "?."
+        )
     return (
-        f"Told by {told_by}. Only {leader.name}, which leads, knows what stands as ?:"
-        f" add the admin address of {leader.name} with --admin."
+        f"Reported by {told_by}. Only the leader, {leader.name}, knows the values marked ?: add "
+        f"the admin address of {leader.name} with --admin."
     )
 
 
@@ -149,9 +154,9 @@ def state_text(member: MemberRow, members: Sequence[MemberRow]) -> str:
     if member.state != "learner" or not member.wants_vote:
         return member.state
     if member.replaces is None:
-        return "learner, to vote"
+        return "learner, promoting"
     old = next((one.name for one in members if one.id == member.replaces), member.replaces)
-    return f"learner, to replace {old}"
+    return f"learner, replacing {old}"
 
 
 def _cells(member: MemberRow, members: Sequence[MemberRow]) -> tuple[str | Text, ...]:

@@ -40,10 +40,10 @@ def running_bar(folder: Path) -> RunningBar:
     """Raises FolderError if no bar of that folder runs."""
     running, identity = read_running(folder), read_identity(folder)
     if identity is None or identity.member_id is None:
-        raise FolderError(f"no bar was ever open in {folder}; --data names another")
+        raise FolderError(f"no bar found in {folder}; choose another folder with --data")
     own = {"cluster_id": str(identity.cluster_id), "id": str(identity.member_id)}
     if identity_at(running.admin_url, own) is None:
-        raise FolderError("the bar does not run on this machine: type `bitebyte serve` first")
+        raise FolderError("the bar is not running on this machine: run `bitebyte serve` first")
     return RunningBar(identity, running)
 
 
@@ -54,18 +54,20 @@ def in_plain_words(problem: Refused | Unknown) -> str:
     if isinstance(problem, Refused) and problem.code not in ("no_answer", "not_a_node"):
         return f"nothing was changed: {problem}"
     return (
-        "the bar's machines cannot agree now: more than half of them have to run and reach each"
-        f" other. Type `bitebyte machine list` to see which do ({problem}). If the others are lost"
-        " for good, stop this one and type `bitebyte machine alone`"
+        "no quorum: more than half of the bar's machines must be running and connected. Check "
+        f"them with `bitebyte machine list` ({problem}). If the others are permanently lost, stop "
+        "this one and run `bitebyte machine alone`"
     )
 
 
 _REFUSALS: Final = {
-    "quorum_at_risk": "the machines that would remain could not go on by themselves, since too few"
-    " of them run. Start those first",
-    "last_voter": "this is the only machine that the bar has",
-    "member_not_found": "the bar has no machine of that name. Type `bitebyte machine list` to see"
-    " which there are",
+    "quorum_at_risk": (
+        "too few of the remaining machines are running to take orders. Start them first"
+    ),
+    "last_voter": "this is the bar's only machine",
+    "member_not_found": (
+        "the bar has no machine of that name. Run `bitebyte machine list` to see the names"
+    ),
 }
 
 

@@ -16,13 +16,13 @@ from bitebyte.service.kernel.sealing_keys import (
     parse_keys,
 )
 
-File = Annotated[Path, typer.Argument(help="What members get as --sealing-keys-file.")]
+File = Annotated[Path, typer.Argument(help="Key file that members use as --sealing-keys-file.")]
 
 
 def register(app: typer.Typer) -> None:
     """Adds the commands to the program."""
     group = typer.Typer(
-        help="Keys that seal the secrets in the database.",
+        help="Manage the keys that encrypt secrets in the database.",
         no_args_is_help=True,
         rich_markup_mode="markdown",
     )
@@ -32,28 +32,31 @@ def register(app: typer.Typer) -> None:
 
 
 def add_key(file: File) -> None:
-    """Add a key that opens, and seals nothing yet. A file that is not there is made.
+    """Add a key, for decryption only at first. Creates the file if needed.
 
     Exit codes: 0 done, 1 the file is damaged or cannot be written.
     """
     key = SealingKey()
     _change(file, lambda keys: SealingKeys((*keys.opening, key), keys.sealing))
-    typer.echo(f"Key {key.id} is added. Give the file to every member, then go on with use-key.")
+    typer.echo(f"Key {key.id} added. Copy the file to every member, then run use-key.")
 
 
 def use_key(file: File) -> None:
-    """Let the key that was added last seal. Every member must have it by now.
+    """Start encrypting with the newest key. Every member must already have it.
 
-    Exit codes: 0 done, 1 the file is not there, is damaged or cannot be written.
+    Exit codes: 0 done; 1 the file is missing, damaged or not writable.
     """
 
     def use_last(keys: SealingKeys) -> SealingKeys:
         if not keys.opening:
-            fail(f"{file} is not there: add-key makes it")
+            fail(f"{file} does not exist: create it with add-key")
         return SealingKeys(keys.opening, keys.opening[-1])
 
     key = _change(file, use_last).opening[-1]
-    typer.echo(f"Key {key.id} seals. Give the file to every member, and keep a copy elsewhere.")
+    typer.echo(
+        f"Key {key.id} is now the encryption key. Copy the file to every member, and keep a copy "
+        "elsewhere."
+    )
 
 
 def _change(file: Path, change: Callable[[SealingKeys], SealingKeys]) -> SealingKeys:

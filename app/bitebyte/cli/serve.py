@@ -45,27 +45,26 @@ def serve(
     peer_port: PeerPort = 7080,
     admin_port: AdminPort = 9080,
     address: OwnAddress = None,
-    bar: Annotated[
-        str | None, typer.Option(help="At the first start: what the bar is called.")
-    ] = None,
-    currency: Annotated[str, typer.Option(help="Its currency, by ISO 4217.")] = "EUR",
+    bar: Annotated[str | None, typer.Option(help="Name of the bar (first start only).")] = None,
+    currency: Annotated[str, typer.Option(help="The bar's currency, as an ISO 4217 code.")] = "EUR",
     email: Annotated[
-        str | None, typer.Option(help="At the first start: the owner's e-mail.")
+        str | None, typer.Option(help="The owner's e-mail address (first start only).")
     ] = None,
     password_file: Annotated[
         Path | None,
         typer.Option(
-            help=f"The owner's password; else it is asked for, or taken from {PASSWORD_VARIABLE}."
+            help=f"File with the owner's password. If omitted, reads {PASSWORD_VARIABLE} or "
+            "prompts."
         ),
     ] = None,
 ) -> None:
-    """Open a bar on this machine, for everybody in its network.
+    """Run a bar on this machine and serve it to the local network.
 
-    The first start makes the bar and its owner: with the options, by asking, or on the site, where
-    you register as a merchant. Later starts find everything again. `bitebyte invite` adds machines.
+    On first start, create the bar and its owner with the options, at the prompts, or by registering
+    as a merchant on the site. Data is kept between starts. Add machines with `bitebyte invite`.
 
-    Exit codes: 0 stopped as told; 1 the folder cannot be used; 2 wrong options; 3, 4 and 5 as those
-    of `bitebyte node`.
+    Exit codes: 0 stopped on request; 1 the folder cannot be used; 2 usage error; 3, 4 and 5 as for
+    `bitebyte node`.
     """
     folder = data_folder(data)
     place = place_of(listen, peer_port, admin_port, address)
@@ -93,7 +92,7 @@ def _ask(
     bar = bar or (typer.prompt("What is the bar called?") if can_ask else None)
     email = email or (typer.prompt("Your e-mail address") if can_ask else None)
     if bar is None or email is None:
-        fail("--bar and --email belong together", exit_code=USAGE)
+        fail("--bar and --email must be set together", exit_code=USAGE)
     password = read_password(password_file, is_new=True)
     return Opening(bar, currency, email, password, machine_timezone())
 
@@ -114,10 +113,10 @@ class Greeter:
             try:
                 self._bar_path = self._opening.open(api)
             except Unreachable as error:
-                typer.echo(f"bitebyte: the bar could not be opened yet: {error}", err=True)
+                typer.echo(f"bitebyte: the bar could not be created yet: {error}", err=True)
                 return
             except ValueError as error:
-                typer.echo(f"bitebyte: {error}. Open the bar on the site instead.", err=True)
+                typer.echo(f"bitebyte: {error}. Create the bar on the site instead.", err=True)
             self._opening = None
         urls = self._urls()
         qr = qr_text(urls[0] + self._bar_path) if urls else ""

@@ -22,7 +22,7 @@ SYSTEMD_RUNS: Final = Path("/run/systemd/system")
 SYSTEMCTL_S_MAX: Final = 120.0
 
 service = typer.Typer(
-    help="The bar opens by itself whenever this machine starts, and again if it fails.",
+    help="Run the bar as a systemd service that starts at boot and restarts on failure.",
     no_args_is_help=True,
     rich_markup_mode="markdown",
 )
@@ -41,18 +41,18 @@ def install(
     admin_port: AdminPort = 9080,
     address: OwnAddress = None,
     user: Annotated[
-        str | None, typer.Option(help="Who it runs as.  [default: who types this]")
+        str | None, typer.Option(help="User to run the service as.  [default: the invoking user]")
     ] = None,
     only_print: Annotated[
-        bool, typer.Option("--print", help="Show the unit, and change nothing.")
+        bool, typer.Option("--print", help="Print the unit file without installing it.")
     ] = False,
 ) -> None:
-    """Have systemd run `bitebyte serve`, with these options.
+    """Install a systemd service that runs `bitebyte serve` with these options.
 
-    It runs as you, in the folder that you have opened the bar in, and can write nowhere else. Close
-    a bar that runs in a terminal first.
+    The service runs as your user, with write access limited to the bar's data and backup locations.
+    If the bar is running in a terminal, stop it first.
 
-    Exit codes: 0 done; 1 it could not be installed; 2 wrong options.
+    Exit codes: 0 done; 1 it could not be installed; 2 usage error.
     """
     account = _account(user)
     place = place_of(listen, peer_port, admin_port, address)
@@ -70,9 +70,9 @@ def install(
         return
     _require_root("install")
     if not folder.is_dir():
-        fail(f"there is no bar in {folder}: type `bitebyte serve` once, or give --data")
+        fail(f"there is no bar in {folder}: run `bitebyte serve` once, or give --data")
     if not (UNITS / UNIT).exists() and identity_at(place.admin_url, {}) is not None:
-        fail("a bar is open in a terminal of this machine: close it there with Ctrl-C first")
+        fail("a bar is running in a terminal on this machine: stop it with Ctrl-C first")
     try:
         (UNITS / UNIT).write_text(unit, encoding="utf-8")
     except OSError as error:
@@ -81,31 +81,33 @@ def install(
         _systemctl("daemon-reload")
     _systemctl("enable", UNIT)
     if not SYSTEMD_RUNS.is_dir():
-        typer.echo("systemd does not run here now: the bar opens when the machine starts with it.")
+        typer.echo(
+            "systemd is not running: the bar will start when the machine next boots with systemd."
+        )
         return
     _systemctl("restart", UNIT)
     typer.echo(
-        "The bar is open, and opens by itself from now on. What it says:"
-        f" journalctl --unit={UNIT.removesuffix('.service')}"
+        "The bar is open and will start automatically at boot. Logs: journalctl "
+        f"--unit={UNIT.removesuffix('.service')}"
     )
 
 
 @service.command()
 def uninstall() -> None:
-    """Close the bar, and have it open by hand only. What it knows stays.
+    """Stop the bar and remove its systemd service. Data is kept.
 
-    Exit codes: 0 done; 1 it could not be done.
+    Exit codes: 0 done; 1 failed.
     """
     _require_root("uninstall")
     if not (UNITS / UNIT).exists():
-        fail("it is not installed")
+        fail("the service is not installed")
     if SYSTEMD_RUNS.is_dir():
         _systemctl("stop", UNIT)
     _systemctl("disable", UNIT)
     (UNITS / UNIT).unlink()
     if SYSTEMD_RUNS.is_dir():
         _systemctl("daemon-reload")
-    typer.echo("The bar is closed, and no longer opens by itself.")
+    typer.echo("The bar is stopped and will no longer start at boot.")
 
 
 def _account(user: str | None) -> pwd.struct_passwd:
@@ -117,8 +119,8 @@ def _account(user: str | None) -> pwd.struct_passwd:
         fail(f"--user: there is no account {name} on this machine", exit_code=USAGE)
     if account.pw_uid == 0:
         fail(
-            "a bar that anybody in the network talks to does not run as root: give --user, and a"
-            " folder of theirs with --data",
+            "the service must not run as root: give --user, and a folder owned by that user with "
+            "--data",
             exit_code=USAGE,
         )
     return account
@@ -132,10 +134,7 @@ def _program() -> Path:
 def _require_root(command: str) -> None:
     if os.geteuid() != 0:
         # sudo has a PATH of its own.
-        fail(
-            f"this changes the machine, so type: sudo {shlex.quote(str(_program()))} service"
-            f" {command}"
-        )
+        fail(f"this requires root. Run: sudo {shlex.quote(str(_program()))} service {command}")
 
 
 def _systemctl(*words: str) -> None:

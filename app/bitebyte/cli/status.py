@@ -36,7 +36,7 @@ EVERYWHERE = {"0.0.0.0": "127.0.0.1", "::": "::1"}
 """Addresses to listen on that nobody can call, and what to call instead."""
 LISTEN_VARIABLE = "BITEBYTE_HTTP_LISTEN"
 """The option of the node that says where it listens. Any node knows how the others are."""
-GUESSED = " where those of the demo are: say with --url or BITEBYTE_URL where yours is"
+GUESSED = " at the demo's addresses: set --url or BITEBYTE_URL to your node's address"
 
 HEADINGS = ("node", "role", "vote", "health", "lag", "applied", "commit", "progress", "version")
 NUMBERS = frozenset(("lag", "applied", "commit", "progress"))
@@ -73,19 +73,19 @@ def register(app: typer.Typer) -> None:
 
 
 def status(
-    watch: Annotated[bool, typer.Option("--watch", help="Keep looking until Ctrl-C.")] = False,
+    watch: Annotated[bool, typer.Option("--watch", help="Refresh until Ctrl-C.")] = False,
     url: Annotated[
         list[str] | None,
         typer.Option(
             envvar="BITEBYTE_URL",
-            help="A node's address; repeat it for several (in the environment: separated by"
-            " spaces).  [default: the node whose environment this is, as in its pod; else the"
-            " demo's three]",
+            help="URL of a node. Repeatable (space-separated in the environment).  [default: "
+            "the node configured in the environment, as in a pod; otherwise the three demo "
+            "nodes]",
             show_default=False,
         ),
     ] = None,
     interval_s: Annotated[
-        float, typer.Option("--interval", min=0.2, max=60.0, help="Seconds between two looks.")
+        float, typer.Option("--interval", min=0.2, max=60.0, help="Seconds between refreshes.")
     ] = 1.0,
     timeout_s: Annotated[
         float, typer.Option("--timeout", min=0.1, max=60.0, help="Seconds to wait for a node.")
@@ -93,10 +93,10 @@ def status(
 ) -> None:
     """Show leader, term, indexes, lag and health of every node.
 
-    Every address is asked, and the answers are put together: the newest term wins.
+    Queries every address and merges the responses; the highest term wins.
 
-    Exit codes: 0 there is a leader with a quorum; 1 there is not, or no node answers;
-    2 wrong options.
+    Exit codes: 0 there is a leader with a quorum; 1 there is not, or no node responds; 2 usage
+    error.
     """
     own_url = _own_url(os.environ.get(LISTEN_VARIABLE))
     chosen = url or ([own_url] if own_url else URLS_DEFAULT)
@@ -237,7 +237,7 @@ def _own_url(listen: str | None) -> str | None:
 
 def _check_urls(urls: Sequence[str]) -> None:
     if len(urls) > URLS_MAX:
-        fail(f"at most {URLS_MAX} addresses can be asked", exit_code=USAGE)
+        fail(f"at most {URLS_MAX} addresses are allowed", exit_code=USAGE)
     for url in urls:
         try:
             parts = urlsplit(url)

@@ -170,7 +170,7 @@ def read_sheet(
         if not name:
             faults.append(f"row {number}: has an amount, but no ingredient")
         elif found is None:
-            faults.append(f"row {number}: {name!r} is nothing that this bar counts")
+            faults.append(f"row {number}: {name!r} is not an ingredient that this bar counts")
         elif found.id in counts:
             faults.append(f"row {number}: {found.name} was counted in a row above")
         else:

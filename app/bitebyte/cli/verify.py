@@ -64,14 +64,14 @@ def verify(
     cert: AdminCert = None,
     key: AdminKey = None,
 ) -> None:
-    """Have all members digest their databases at the same place in the log, and compare.
+    """Check that all members hold the same data at the same log index.
 
-    Orders go on meanwhile. `history` is the chained hash of everything that was applied; the
-    other kinds are the rows that the members' databases hold. While members run programs with
-    different schemas, as during an upgrade, their rows cannot be compared.
+    Ordering continues during the check. `history` is the chained hash of all applied entries; the
+    other checksums cover the rows in each member's database. Rows cannot be compared while members
+    have different schemas, such as during an upgrade.
 
-    Exit codes: 0 all equal; 1 a member differs, or has another schema, or refused; 2 wrong
-    options; 3 not all members have reported in time.
+    Exit codes: 0 all equal; 1 data or schema differs, or refused; 2 usage error; 3 not all members
+    reported in time.
     """
     client = open_client(admin, ca, cert, key, timeout_s=timeout_s)
     with telling_outcome(as_json=as_json) as say:
@@ -104,7 +104,8 @@ def verdict_lines(found: Verification) -> list[str]:
             f"{member.name} has {member.schema_version or '?'}" for member in found.members
         )
         lines.append(
-            f"different schema: {schemas}. Rows are comparable when all run the same program"
+            f"different schema: {schemas}. Rows can be compared once all members run the same "
+            "version"
         )
     return lines
 
@@ -113,7 +114,7 @@ def _line(one: Checked) -> str:
     if one.state != "done":
         return f"{one.name}: {one.state}{f' ({one.error})' if one.error else ''}"
     short = (one.state_hash or "")[:16]
-    return f"{one.name}: history {short}, {len(one.digests or {})} kinds of rows digested"
+    return f"{one.name}: history {short}, {len(one.digests or {})} row types checksummed"
 
 
 def _wait(client: AdminClient, found: Verification) -> object:
@@ -137,4 +138,4 @@ def _parse(body: object) -> Verification:
     try:
         return msgspec.convert(body, type=Verification)
     except msgspec.ValidationError as error:
-        raise Refused("not_a_node", f"no admin address of BiteByte: {error}") from None
+        raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None

@@ -67,221 +67,249 @@ class NodeConfig(BaseSettings):
     """This member's name, such as node-1."""
 
     cluster_id: Annotated[int, Field(gt=0, lt=2**63)]
-    """Number that says which cluster this is.
+    """Numeric id of the cluster.
 
-    Drawn at random when the cluster is created, and the same for all members."""
+    Chosen at random when the cluster is created. Must be the same on all members.
+    """
 
     member: Annotated[tuple[Member, ...], NoDecode] = ()
-    """A member as name=id@host:port; once for each, this one too.
+    """A member as name=id@host:port. Repeat for each member, including this one.
 
-    The address is that of its peer listener. With `--bootstrap` all of them have to be there; later
-    they only say where to look before anything else is known, and in place of addresses that the
-    cluster has written down. In the environment they are separated by commas."""
+    Use the member's peer address. `--bootstrap` requires the full list. After that, the entries
+    serve as seed addresses and override those stored in the cluster. Comma-separated in the
+    environment.
+    """
 
     bootstrap: bool = False
-    """Create a new cluster in an empty database. Once, never to repair.
+    """Create a new cluster in an empty database. Use once, never for repair.
 
-    The members that are named become its voters. Never give it because a disk is empty."""
+    The listed members become its voters. Never use it to recover from a lost disk.
+    """
 
     join: bool = False
-    """Enter a cluster with an empty database, under a new id.
+    """Join a cluster with an empty database and a new member id.
 
-    Nobody ever had that id, and the member waits to be added (`bitebyte member add`). Without
-    effect on a database that belongs to a member, unless it is [damaged](damaged-disks.md)."""
+    The node waits to be added with `bitebyte member add`. Ignored if the database already belongs
+    to a member, unless it is [damaged](../operating/damaged-disks.md).
+    """
 
     recover_from: str | None = None
-    """With it: the survivor of a cluster whose quorum is lost for good, as CLUSTERID:MEMBERID.
+    """Surviving member to recover from after permanent quorum loss, as CLUSTERID:MEMBERID. Requires
+    --join.
 
-    That member becomes the only voter of `--cluster-id`, as by `bitebyte recover`; what it never
-    received is lost. The others set their data aside and wait to be added. Without effect on any
-    other database."""
+    That member becomes the only voter of `--cluster-id`, as with `bitebyte recover`; entries it
+    never received are lost. The other members set their data aside and wait to be added. Ignored
+    for any other database.
+    """
 
     data_dir: Path | None = None
-    """Folder of the embedded PostgreSQL."""
+    """Data directory of the embedded PostgreSQL."""
 
     database_dsn_file: Path | None = None
-    """Instead: a file with the DSN of this node's database.
+    """File with the DSN of this node's database, instead of --data-dir.
 
-    No other node may use that PostgreSQL. A node whose name stands in a file `fenced` beside this
-    one stops, and waits at its next start until it stands there no more."""
+    No other node may use that PostgreSQL server. If a file named `fenced` in the same folder lists
+    this node, the node stops, and waits at its next start until it is no longer listed.
+    """
 
     database_volume: Path | None = None
-    """With it: a folder on its volume, to tell how full that is.
+    """Folder on the database's volume, used to monitor free space. Requires --database-dsn-file.
 
-    So that writes stop in time, if this machine has that volume. Nothing is read there."""
+    Lets the node stop writing before the volume fills up. No files in it are read.
+    """
 
     sealing_keys_file: Path | None = None
-    """File with the keys that seal secrets in the database. Without it they are stored as they are.
+    """File with the keys that encrypt secrets in the database. If unset, secrets are stored
+    unencrypted.
 
-    The same for all members, and in no backup. A file that is replaced is taken up without a
-    restart. See [sealing.md](sealing.md)."""
+    Must be the same on all members, and is not included in backups. Changes are reloaded without a
+    restart. See [encryption](../operating/encryption.md).
+    """
 
     backup_store: str | None = None
-    """Where backups lie: a folder, such as that of another disk, or s3://BUCKET/FOLDER.
+    """Backup location: a folder, for example on another disk, or s3://BUCKET/FOLDER.
 
-    The same for all members; folders may be each machine's own. Without it there are no backups.
-    In a folder, `bitebyte backup create` has to make the first one."""
+    Must be the same on all members, except that folders can be local to each machine. If unset,
+    backups are disabled. For a folder, make the first backup with `bitebyte backup create`.
+    """
 
     backup_password_file: Path | None = None
-    """File with the password of the backups. Without it nobody can read them, you included."""
+    """File with the backup password. Backups cannot be restored without it."""
 
     backup_hour: Annotated[int, Field(ge=0, le=23)] = 5
-    """Hour of the day, by this machine's clock, at which the whole bar is backed up.
+    """Hour of the daily full backup, in local time.
 
-    The log is copied all the time."""
+    The log is archived continuously.
+    """
 
     backup_days: Annotated[int, Field(ge=1, le=3650)] = 30
-    """Days for which backups are kept. The newest three that count stay in any case."""
+    """Backup retention in days. The three newest verified backups are always kept."""
 
     restore_backup: str | None = None
-    """Backup that a new cluster begins with: newest, or its name.
+    """Backup to bootstrap a new cluster from: a backup name, or newest.
 
-    `bitebyte backup list` names them. Only when a member that was started with `--join` is told to
-    found the cluster, as the operator on Kubernetes does; later it has no effect. Elsewhere
-    `bitebyte backup restore` does the same."""
+    See `bitebyte backup list` for names. Applies only when a node started with `--join` is asked to
+    bootstrap the cluster, as the Kubernetes operator does. Elsewhere, use `bitebyte backup
+    restore`.
+    """
 
     restore_until: AwareDatetime | None = None
-    """With it: the moment to go back to, such as 2026-12-23T21:30:00+01:00."""
+    """Point in time to restore to, such as 2026-12-23T21:30:00+01:00. Requires --restore-backup."""
 
     restore_store: str | None = None
-    """With it: where that backup lies, if not in the store of backups. It is only read."""
+    """Location to restore from (read-only), if different from --backup-store."""
 
     restore_secret_dir: Path | None = None
-    """Folder with the secrets of that store: a file named password, and one for each variable.
+    """Folder with the secrets for --restore-store: a file named password, and one file per
+    environment variable.
 
-    Such as `AWS_ACCESS_KEY_ID`. This is how Kubernetes mounts a Secret."""
+    For example `AWS_ACCESS_KEY_ID`. This is the layout of a mounted Kubernetes Secret.
+    """
 
     restore_endpoint: str | None = None
-    """Address of that store, if it speaks S3 and is not Amazon's."""
+    """Endpoint URL for --restore-store, for S3-compatible storage other than AWS."""
 
     http_listen: Annotated[Address, NoDecode] = Address(host="127.0.0.1", port=8080)
-    """Site and API."""
+    """Listen address for the site and API."""
 
     site_certificate_file: Path | None = None
-    """Certificate of the site, with which it speaks HTTPS.
+    """TLS certificate for the site. Enables HTTPS.
 
-    PEM, and behind it the intermediate ones, as in the `fullchain.pem` of most programs that fetch
-    one. Certificate and key go together. Files that are replaced are taken up within five seconds,
-    without a restart. See [https.md](https.md)."""
+    PEM, followed by any intermediates, as in `fullchain.pem`. Requires `--site-key-file`. Changed
+    files are reloaded within five seconds, without a restart. See [HTTPS](../installing/https.md).
+    """
 
     site_key_file: Path | None = None
-    """That certificate's key, without a passphrase."""
+    """Private key of the site certificate, without a passphrase."""
 
     peer_listen: Annotated[Address, NoDecode] = Address(host="127.0.0.1", port=7080)
-    """Other members."""
+    """Listen address for traffic from other members."""
 
     peer_advertise: Annotated[Address | None, NoDecode] = None
-    """Where other members reach it, if not at peer-listen.
+    """Peer address advertised to other members, if different from --peer-listen.
 
-    By default its address in `--member`, if it is there."""
+    Defaults to this node's address in `--member`, if listed.
+    """
 
     peer_ca_file: Path | None = None
-    """CA of the peers (mTLS).
+    """CA certificate for peer traffic (mTLS).
 
-    CA, certificate and key go together. Without them members speak plain TCP, on loopback addresses
-    only."""
+    Set the CA, certificate and key together. Without them, members use plain TCP, on loopback
+    addresses only.
+    """
 
     peer_certificate_file: Path | None = None
     """This member's certificate, with its name as DNS SAN."""
 
     peer_key_file: Path | None = None
-    """The certificate's key."""
+    """Private key of the peer certificate."""
 
     admin_listen: Annotated[Address | None, NoDecode] = None
-    """Admin API for operators, such as 127.0.0.1:9080. Without it there is none."""
+    """Listen address for the admin API, such as 127.0.0.1:9080. Disabled if unset."""
 
     admin_ca_file: Path | None = None
-    """CA whose certificates may use the admin API (mTLS).
+    """CA that issues client certificates for the admin API (mTLS).
 
-    Whoever holds one may do everything there. CA, certificate and key go together; without them
-    the address has to be a loopback one."""
+    Any certificate from this CA grants full admin access. Set the CA, certificate and key together.
+    Without them, the admin API must listen on a loopback address.
+    """
 
     admin_certificate_file: Path | None = None
     """Certificate of the admin API, with its host in the SAN."""
 
     admin_key_file: Path | None = None
-    """That certificate's key."""
+    """Private key of the admin API certificate."""
 
     metrics_listen: Annotated[Address | None, NoDecode] = None
-    """/metrics for Prometheus, such as 127.0.0.1:9180. Without it there are none.
+    """Listen address for Prometheus /metrics, such as 127.0.0.1:9180. Disabled if unset.
 
-    Over plain HTTP. It names members and ingredients, and nobody can change anything there."""
+    Read-only, over plain HTTP. Labels include member and ingredient names.
+    """
 
     leader_endpointslice: str | None = None
-    """On Kubernetes: the EndpointSlice (NAMESPACE/NAME) that the leader points at itself.
+    """Kubernetes EndpointSlice (NAMESPACE/NAME) that the leader points at itself.
 
-    Made by somebody else; the pod's role needs get and patch of that one object. Goes together with
-    `--pod-ip`."""
+    The node does not create it, and the pod's role needs get and patch on it. Requires `--pod-ip`.
+    """
 
     pod_ip: IPvAnyAddress | None = None
-    """The address that it writes there."""
+    """IP address to publish in the leader EndpointSlice."""
 
     service_account_dir: Path = Path("/var/run/secrets/kubernetes.io/serviceaccount")
-    """Token and CA for the API server of Kubernetes."""
+    """Folder with the token and CA for the Kubernetes API server."""
 
     shutdown_delay_s: Annotated[float, Field(ge=0, le=60)] = 0.0
-    """Seconds to go on serving, not ready, when told to stop.
+    """Seconds to keep serving after a stop signal, while reporting not ready.
 
-    Until those who send requests here have heard of it. It does not lead any more then."""
+    Gives load balancers time to drain the node. It gives up leadership first.
+    """
 
     log_entries_kept: Annotated[int, Field(ge=1, le=1_000_000)] = 10_000
     """Log entries kept for lagging members.
 
-    Applied ones, as far as they fit into 16 MiB; whoever lags more gets a snapshot."""
+    Counts applied entries, up to 16 MiB. A member that lags further receives a snapshot.
+    """
 
     site_dir: Path | None = None
-    """The built site (web/dist). Without it the node serves the API alone."""
+    """Folder with the built site (web/dist). If unset, the node serves only the API."""
 
     http_proxies: Annotated[int, Field(ge=0, le=5)] = 0
-    """Proxies that every request comes through, such as an ingress.
+    """Number of trusted reverse proxies in front of the node, such as an ingress.
 
-    One behind the other. Each adds to `X-Forwarded-For` where a request came to it from; what
-    stands before that is anybody's word."""
+    Every request must pass through all of them. Each appends its client's address to
+    `X-Forwarded-For`; earlier entries are not trusted.
+    """
 
     rate_limit_percent: Annotated[int, Field(ge=0, le=100_000)] = 100
-    """Scales how fast accounts, bars and uploads may be made; 0 lifts the limits.
+    """Scales the rate limits on new accounts, bars and uploads; 0 disables them.
 
-    At 100, in an hour: 1,000 accounts from an address; 100 bars and 1,000 uploads of an account.
-    Requests from loopback and private addresses are not counted."""
+    At 100, the hourly limits are 1,000 accounts per IP address, and 100 bars and 1,000 uploads per
+    account. Loopback and private addresses are exempt.
+    """
 
     insecure_cookie: bool = False
-    """Cookies for plain HTTP, where no proxy speaks HTTPS for it.
+    """Allow session cookies over plain HTTP, when no proxy terminates TLS.
 
-    They lack `Secure`, so that browsers send them there, too; anybody in between can read them."""
+    Omits the `Secure` attribute, so anyone on the network path can read the cookies.
+    """
 
     webhooks_to_loopback: bool = False
-    """Webhooks and browsers may also name http:// addresses of this machine, to develop receivers.
+    """Allow webhooks and push subscriptions to use local http:// URLs, for development.
 
-    Whoever owns a bar, or sits in one, can then reach everything that listens here."""
+    Any bar owner or guest can then reach every service that listens on this machine.
+    """
 
     outbound_host: Annotated[tuple[str, ...], NoDecode] = ()
-    """A host that webhooks, news for browsers and payments may go to; once for each.
+    """Allowed destination for webhooks, push notifications and payments. Repeatable.
 
-    Without it they go to any public one. As `host` or `*.domain`, with `:port` if that is not 443;
-    in the environment separated by commas. The same for all members. See
-    [connections](security.md#connections)."""
+    If unset, any public host is allowed. Use `host` or `*.domain`, with `:port` unless it is 443;
+    comma-separated in the environment. Must be the same on all members. See
+    [connections](../operating/security.md#connections).
+    """
 
     log_format: Literal["console", "json"] = "json"
-    """How log lines are written: for people or for programs."""
+    """Log format: human-readable or JSON."""
 
     otlp_endpoint: AnyHttpUrl | None = Field(
         None, validation_alias=_standard("OTLP_ENDPOINT", "OTEL_EXPORTER_OTLP_ENDPOINT")
     )
-    """Trace requests, and send that to this collector, such as http://127.0.0.1:4318.
+    """OpenTelemetry collector to send traces to, such as http://127.0.0.1:4318.
 
-    The base URL of one that takes OTLP over HTTP. Without it nothing is traced."""
+    The base URL for OTLP over HTTP. If unset, tracing is disabled.
+    """
 
     traces_sampler: SamplerName | None = Field(
         None, validation_alias=_standard("TRACES_SAMPLER", "OTEL_TRACES_SAMPLER")
     )
-    """Which requests are traced. Without it all, and under load one a second.
+    """Trace sampler. By default all requests are traced, dropping to one per second under load.
 
-    One that writes and one that reads, to be exact."""
+    That limit applies to reads and writes separately.
+    """
 
     traces_sampler_arg: float = Field(
         1.0, ge=0, le=1, validation_alias=_standard("TRACES_SAMPLER_ARG", "OTEL_TRACES_SAMPLER_ARG")
     )
-    """Share of requests that the samplers with traceidratio in their name take."""
+    """Sampling ratio for the traceidratio samplers."""
 
     traces_schedule_delay_ms: int = Field(
         5_000,
@@ -289,9 +317,10 @@ class NodeConfig(BaseSettings):
         le=60_000,
         validation_alias=_standard("TRACES_SCHEDULE_DELAY_MS", "OTEL_BSP_SCHEDULE_DELAY"),
     )
-    """Time between two exports of traces.
+    """Interval between trace exports.
 
-    A crash loses what was not sent."""
+    Unsent spans are lost in a crash.
+    """
 
     @field_validator("member", mode="before")
     @classmethod
@@ -324,7 +353,7 @@ class NodeConfig(BaseSettings):
     def _check_together(self) -> Self:
         problems: list[str] = []
         if self.bootstrap and self.join:
-            problems.append("bootstrap begins a cluster and join enters one: give one of them")
+            problems.append("bootstrap and join are mutually exclusive: give one of them")
         if self.bootstrap and self.name not in {member.name for member in self.member}:
             problems.append(f"name {self.name!r} is not among the members")
         if not NAME.fullmatch(self.name):
@@ -336,25 +365,31 @@ class NodeConfig(BaseSettings):
         if (self.data_dir is None) == (self.database_dsn_file is None):
             problems.append("give either data_dir or database_dsn_file")
         if self.database_volume is not None and self.database_dsn_file is None:
-            problems.append("database_volume goes with database_dsn_file; data_dir needs none")
+            problems.append(
+                "database_volume requires database_dsn_file and is not used with data_dir"
+            )
         if (self.backup_store is None) != (self.backup_password_file is None):
-            problems.append("backup_store and backup_password_file go together")
+            problems.append("backup_store and backup_password_file must be set together")
         if self.restore_backup is not None and not (self.backup_store or self.restore_store):
             problems.append("restore_backup needs backup_store or restore_store")
         elsewhere = (self.restore_store, self.restore_secret_dir)
         if any((*elsewhere, self.restore_endpoint)) and not all((*elsewhere, self.restore_backup)):
-            problems.append("restore_store, restore_secret_dir and restore_backup go together")
+            problems.append(
+                "restore_store, restore_secret_dir and restore_backup must be set together"
+            )
         if self.restore_until is not None and self.restore_backup is None:
-            problems.append("restore_until goes with restore_backup")
+            problems.append("restore_until requires restore_backup")
         files = (self.peer_ca_file, self.peer_certificate_file, self.peer_key_file)
         if any(files) and not all(files):
-            problems.append("peer_ca_file, peer_certificate_file and peer_key_file go together")
+            problems.append(
+                "peer_ca_file, peer_certificate_file and peer_key_file must be set together"
+            )
         if not any(files):
             advertised = [self.peer_advertise] if self.peer_advertise else []
             addresses = [self.peer_listen, *advertised, *(m.address for m in self.member)]
             problems.extend(
-                f"{address.host}:{address.port} is not a loopback address: peers speak plain TCP "
-                "on one machine only, anything else needs the peer_*_file options"
+                f"{address.host}:{address.port} is not a loopback address: peer traffic between "
+                "machines requires TLS, so set the peer_*_file options"
                 for address in addresses
                 if not address.is_loopback
             )
@@ -374,13 +409,13 @@ class NodeConfig(BaseSettings):
         elif self.survivor[0] == self.cluster_id:
             yield "recover_from names the lost cluster: cluster_id has to be a new one"
         if not self.join:
-            yield "recover_from goes with join"
+            yield "recover_from requires join"
 
     def _site_problems(self) -> Iterator[str]:
         if (self.site_certificate_file is None) != (self.site_key_file is None):
-            yield "site_certificate_file and site_key_file go together"
+            yield "site_certificate_file and site_key_file must be set together"
         if self.site_certificate_file is not None and self.insecure_cookie:
-            yield "insecure_cookie is for plain HTTP: leave it out where the site has a certificate"
+            yield "insecure_cookie is for plain HTTP and cannot be used with a site certificate"
         if self.site_dir is not None and not (self.site_dir / "index.html").is_file():
             yield f"site_dir {self.site_dir} holds no index.html; build the site first"
 
@@ -388,19 +423,18 @@ class NodeConfig(BaseSettings):
         files = (self.admin_ca_file, self.admin_certificate_file, self.admin_key_file)
         listen = self.admin_listen
         if any(files) and not all(files):
-            yield "admin_ca_file, admin_certificate_file and admin_key_file go together"
+            yield "admin_ca_file, admin_certificate_file and admin_key_file must be set together"
         if any(files) and listen is None:
             yield "the admin_*_file options need admin_listen"
         if listen is not None and not any(files) and not listen.is_loopback:
             yield (
-                f"admin_listen {listen.host}:{listen.port} is not a loopback address: whoever can"
-                " reach the admin API may remove members, so anything else needs the admin_*_file"
-                " options"
+                f"admin_listen {listen.host}:{listen.port} is not a loopback address: the admin "
+                "API can remove members, so remote access requires the admin_*_file options"
             )
 
     def _kubernetes_problems(self) -> Iterator[str]:
         if (self.leader_endpointslice is None) != (self.pod_ip is None):
-            yield "leader_endpointslice and pod_ip go together"
+            yield "leader_endpointslice and pod_ip must be set together"
         name = self.leader_endpointslice
         if name is not None and not _SLICE.fullmatch(name):
             yield f"leader_endpointslice {name!r} is not NAMESPACE/NAME"

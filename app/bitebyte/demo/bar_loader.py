@@ -159,7 +159,7 @@ def _upload_menu(api: PublicApi, menu: object) -> None:
 def _translate_texts(api: PublicApi, translations: object) -> None:
     """Sections and ingredients; the drinks bring their own with the menu."""
     answer = api.request("PATCH", f"/bars/{BAR_SLUG}", json={"language": LANGUAGE})
-    _expect(answer, 200, "say the language of the menu")
+    _expect(answer, 200, "set the menu language")
     answer = api.request("PUT", f"/bars/{BAR_SLUG}/translations", json=translations)
     _expect(answer, 200, "translate sections and ingredients")
 
@@ -174,7 +174,7 @@ def _ingredients(api: PublicApi) -> tuple[IngredientReport, ...]:
         try:
             page = msgspec.convert(answer.body, type=IngredientPage)
         except msgspec.ValidationError as error:
-            raise BarNotLoaded(f"the list of ingredients has another form: {error}") from error
+            raise BarNotLoaded(f"unexpected format of the ingredient list: {error}") from error
         found.extend(page.items)
         cursor = page.next_cursor
     return tuple(found)

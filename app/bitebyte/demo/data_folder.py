@@ -69,8 +69,8 @@ def read_or_draw_cluster(data_dir: Path) -> ClusterFile:
         orphan = next(data_dir.glob("node-*/postgres"), None)
         if orphan is not None:
             raise DataFolderBroken(
-                f"{orphan} holds a database, but {path} is missing, so nobody knows which "
-                f"cluster it belongs to. Put the file back, or delete {data_dir} to begin anew"
+                f"{orphan} holds a database, but {path} is missing, so its cluster is unknown. "
+                f"Restore the file, or delete {data_dir} to start over"
             ) from None
         cluster = cluster_file.draw_cluster(secrets.randbits)
         write_cluster(data_dir, cluster)

@@ -67,7 +67,7 @@ class NodeKeeper:
             process = await self._start()
             self._process = process
             if failures:
-                self._say(f"{self.plan.name} was started again, pid {process.pid}.")
+                self._say(f"{self.plan.name} was restarted, pid {process.pid}.")
             try:
                 await self._until_exit_or_stop(process)
             finally:
@@ -80,8 +80,8 @@ class NodeKeeper:
             delay_s = self._delay_s(failures)
             self.state = ProcessState.WAITING
             self._say(
-                f"{self.plan.name} {ending(process.returncode or 0)}; "
-                f"it will be started again in {delay_s:.0f} s."
+                f"{self.plan.name} {ending(process.returncode or 0)}; restarting in {delay_s:.0f} "
+                "s."
             )
             await _wait(self._stopping, delay_s)
         self.state = ProcessState.STOPPED

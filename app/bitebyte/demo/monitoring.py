@@ -88,7 +88,7 @@ async def run_prometheus(
     try:
         await asyncio.wait((ended, stopped), return_when=asyncio.FIRST_COMPLETED)
         if not stopping.is_set():
-            say(f"Prometheus has ended; {log_path} says why. The bar goes on without it.")
+            say(f"Prometheus has exited; see {log_path}. The bar keeps running without it.")
     finally:
         ended.cancel()
         stopped.cancel()

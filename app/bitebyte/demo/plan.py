@@ -121,9 +121,9 @@ def decide_entry(
     lost = sorted({*cluster.bootstrapped} - {*databases})
     if 2 * len(lost) > len(cluster.members) or (lost and not cluster.is_bar_loaded):
         raise DatabaseVanished(
-            f"gone from {plan.data_dir.parent}: the database of {' and of '.join(lost)}. What is"
-            " left may lack confirmed orders, so nothing is started. Put the folder back, or delete"
-            f" {plan.data_dir.parent} to begin anew with an empty cluster."
+            f"missing from {plan.data_dir.parent}: the database of {' and of '.join(lost)}. The "
+            "remaining data may lack confirmed orders, so no node was started. Restore the "
+            f"folder, or delete {plan.data_dir.parent} to start over with an empty cluster."
         )
     return Entry.JOIN if plan.name in lost else None
 

@@ -67,6 +67,6 @@ def _why_not_free(port: int) -> str | None:
             if error.errno == errno.EADDRINUSE:
                 return "is taken by another program"
             if error.errno == errno.EACCES:
-                return "needs more rights than this user has"
+                return "requires privileges that this user lacks"
             return f"cannot be used: {error.strerror}"
     return None

@@ -141,7 +141,7 @@ class _Demo:
             for keeper in self._keepers:
                 keeper.kill()
             return
-        self._screen.say("Stopping the nodes (once more to kill them).")
+        self._screen.say("Stopping the nodes (Ctrl-C again to kill them).")
         self._stopping.set()
         self._threads_stopping.set()
 

@@ -84,8 +84,8 @@ def welcome(options: DemoOptions, plans: Sequence[NodePlan]) -> str:
         ]
     lines += [
         "  Try: order as the guest at one node and watch the merchant's board at another. Then",
-        "  kill the leader for real (kill -9 and the pid in its line) and go on ordering.",
-        f"  Ctrl-C stops everything; what was ordered stays in {options.data_dir}.",
+        "  kill the leader (kill -9 with the pid shown for it) and keep ordering.",
+        f"  Ctrl-C stops everything; orders are kept in {options.data_dir}.",
         "",
     ]
     return "\n".join(lines)
@@ -96,8 +96,8 @@ def how_to_return(plan: NodePlan, other: NodePlan, *, is_listed: bool) -> str:
     `is_listed` as a member."""
     order = f"replace {plan.name}" if is_listed else "add"
     return (
-        f"{plan.name} has lost its database, and waits until you type"
-        f" `.venv/bin/bitebyte member {order} {plan.admin_url} --admin {other.admin_url}`"
+        f"{plan.name} has lost its database. To add it back, run `.venv/bin/bitebyte member "
+        f"{order} {plan.admin_url} --admin {other.admin_url}`"
     )
 
 
@@ -111,20 +111,20 @@ def where_to_look(options: DemoOptions, *, has_prometheus: bool) -> str:
     url = f"http://{HOST}:{options.prometheus_port}"
     return (
         f"  Monitoring: {url}/alerts has the alerts, /targets the nodes.\n"
-        f"  Orders a minute: {url}/graph?g0.expr={quote(ORDERS_PER_MINUTE)}&g0.tab=0\n"
-        f"  For the dashboards, give a Grafana {url} as its data source, and import\n"
-        "  dashboards/*.json there.\n"
+        f"  Orders per minute: {url}/graph?g0.expr={quote(ORDERS_PER_MINUTE)}&g0.tab=0\n"
+        f"  For the dashboards, add {url} as a data source in Grafana and import\n"
+        "  dashboards/*.json.\n"
     )
 
 
 def ending(return_code: int) -> str:
     """How a process ended, for people. asyncio tells a signal as a negative code."""
     if return_code < 0:
-        return f"was ended by signal {-return_code}"
+        return f"was killed by signal {-return_code}"
     known = {
-        0: "stopped by itself",
-        2: "refused its configuration",
-        3: "was refused by its database",
+        0: "exited unexpectedly",
+        2: "has an invalid configuration",
+        3: "could not open its database",
         4: "failed while running",
     }
-    return known.get(return_code, f"ended with exit code {return_code}")
+    return known.get(return_code, f"exited with code {return_code}")

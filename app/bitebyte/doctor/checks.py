@@ -41,7 +41,7 @@ CLOCK_S_WRONG: Final = 30.0
 CERTIFICATE_S_LOW: Final = 7 * DAY_S
 """As the alert."""
 
-NETWORK_TIME: Final = "Switch on network time in the system's settings"
+NETWORK_TIME: Final = "Enable network time (NTP) in the system settings"
 
 
 def examine(readings: Readings) -> tuple[Finding, ...]:
@@ -76,14 +76,14 @@ def _volume(volume: Volume) -> Iterator[Finding]:
     if volume.write_error is not None:
         yield problem(
             about,
-            f"nothing can be written to {volume.folder}, which belongs to {volume.owner}:"
-            f" {volume.write_error}",
-            f"Start the program as {volume.owner}, as before, or give the folder to your account"
+            f"cannot write to {volume.folder}, which belongs to {volume.owner}: "
+            f"{volume.write_error}",
+            f"Run BiteByte as {volume.owner}, or make your account the owner of the folder"
             if volume.is_there
-            else "Choose another folder, or have this one made for your account",
+            else "Choose another folder, or create this one with your account as its owner",
         )
     elif not volume.is_there:
-        yield ok(about, f"nothing is kept in {volume.folder} yet; the first start makes it")
+        yield ok(about, f"no data in {volume.folder} yet; it is created on first start")
     else:
         yield ok(about, f"{volume.folder} belongs to {volume.owner}")
     yield _room(volume)
@@ -94,7 +94,7 @@ def _volume(volume: Volume) -> Iterator[Finding]:
 
 def _room(volume: Volume) -> Finding:
     text = f"{_size(volume.free_bytes)} of {_size(volume.size_bytes)} are free"
-    remedy = "Delete what is not the bar's from this disk, or move the folder to a larger one"
+    remedy = "Delete unrelated files from this disk, or move the folder to a larger one"
     few_files = volume.files_max > 0 and volume.free_files < FREE_FILES_LOW
     if few_files:
         text += f", and room for {volume.free_files:,} more files"
@@ -106,25 +106,32 @@ def _room(volume: Volume) -> Finding:
 
 
 def _file_system(kind: str | None) -> Iterator[Finding]:
-    about, elsewhere = "disk", "Choose a folder on the machine's own disk"
+    about, elsewhere = "disk", "Choose a folder on a local disk"
     if kind in IN_MEMORY:
-        yield problem(about, f"the folder is in memory ({kind}): a power cut takes all", elsewhere)
+        yield problem(
+            about, f"the folder is in memory ({kind}): all data is lost in a power cut", elsewhere
+        )
     elif kind in IN_CONTAINER:
-        text = f"the folder is inside a container ({kind}), and goes when that is replaced"
-        yield warning(about, text, "Give the container a volume for it")
+        text = (
+            f"the folder is inside a container ({kind}), and is lost when the container is replaced"
+        )
+        yield warning(about, text, "Mount a volume for the folder")
     elif kind in FOR_EXCHANGE:
-        text = f"the disk has a format for carrying files around ({kind}): no database runs there"
+        text = f"the disk's file system ({kind}) cannot host a database"
         yield problem(about, text, f"{elsewhere}, or format this one as ext4")
     elif kind in OVER_NETWORK:
-        text = f"the folder is on another machine ({kind}): when that is away, nobody can order"
+        text = (
+            f"the folder is on another machine ({kind}): ordering stops whenever that machine is "
+            "unavailable"
+        )
         yield warning(about, text, elsewhere)
 
 
 def _flush(flush_s: float) -> Finding:
-    text = f"a write is on the disk after {1000 * flush_s:.1f} ms"
+    text = f"a disk flush takes {1000 * flush_s:.1f} ms"
     if flush_s > FLUSH_S_SLOW:
-        remedy = "Use an SSD: SD cards, USB sticks and dying disks are that slow"
-        return warning("disk speed", f"{text}, and every order waits for that", remedy)
+        remedy = "Use an SSD: this latency is typical of SD cards, USB sticks and failing disks"
+        return warning("disk speed", f"{text}, which delays every order", remedy)
     return ok("disk speed", text)
 
 
@@ -136,12 +143,12 @@ def _database(database: Database) -> Finding:
     if found is not None and found != brought:
         return problem(
             about,
-            f"it was made by PostgreSQL {found}, and this program brings {brought}",
-            "Use the version of BiteByte that made it",
+            f"created by PostgreSQL {found}, but this version bundles {brought}",
+            "Use the version of BiteByte that created it",
         )
     if database.given_to is not None:
-        text = f"PostgreSQL refuses root, so the data will belong to {database.given_to}"
-        return warning(about, text, "Start the program as an ordinary user, and always as the same")
+        text = f"PostgreSQL cannot run as root, so the data will belong to {database.given_to}"
+        return warning(about, text, "Always run BiteByte as the same non-root user")
     return ok(about, f"PostgreSQL {brought} runs on this machine")
 
 
@@ -149,23 +156,25 @@ def _memory(readings: Readings) -> Iterator[Finding]:
     about, whole, free = "memory", readings.memory_bytes, readings.free_memory_bytes
     if whole is None or free is None:
         return
-    remedy = "Close other programs, or use a machine with more"
+    remedy = "Close other programs, or use a machine with more memory"
     if whole < MEMORY_BYTES_MIN:
-        yield warning(about, f"the machine has {_size(whole)}, which is little", remedy)
+        yield warning(about, f"the machine has only {_size(whole)}", remedy)
     elif free < FREE_MEMORY_BYTES_MIN and readings.own is None:
-        yield warning(about, f"{_size(free)} are free, and a bar needs more", remedy)
+        yield warning(about, f"only {_size(free)} free, which is not enough for a bar", remedy)
     else:
         yield ok(about, f"{_size(free)} of {_size(whole)} are free")
 
 
 def _clock(*, is_kept: bool) -> Finding:
     if is_kept:
-        return ok("clock", "the system keeps it right")
-    return warning("clock", "nothing keeps it right, and machines drift apart", NETWORK_TIME)
+        return ok("clock", "synchronized")
+    return warning(
+        "clock", "not synchronized, so the machines' clocks will drift apart", NETWORK_TIME
+    )
 
 
 def _timezone(timezone: str) -> Finding:
-    text = f"a new bar gets that of this machine, {timezone}"
+    text = f"a new bar uses this machine's time zone, {timezone}"
     if timezone == "UTC" or timezone.startswith("Etc/"):
         remedy = "If the bar is elsewhere, set the system's time zone before its first start"
         return warning("time zone", text, remedy)
@@ -179,19 +188,24 @@ def _running(readings: Readings) -> Iterator[Finding]:
         return
     report = next((one for one in own.members if own.node and one.id == own.node.id), None)
     if report is not None and report.version not in (None, readings.own_version):
-        text = f"the bar runs with version {report.version}, and {readings.own_version} is here"
-        yield warning("version", text, "Start the bar again")
+        text = (
+            f"the bar is running version {report.version}, but {readings.own_version} is installed"
+        )
+        yield warning("version", text, "Restart the bar")
     else:
         yield ok("version", f"the bar is running, with version {readings.own_version}")
     for member in own.members:
         if member is report:
             continue
         if not member.is_healthy:
-            text = f"the others do not hear {member.name}"
-            yield warning("members", text, "See whether it runs, and its network")
+            text = f"the other members cannot reach {member.name}"
+            yield warning("members", text, "Check that it is running and connected to the network")
         elif member.version not in (None, readings.own_version):
-            text = f"{member.name} has version {member.version}, and here is {readings.own_version}"
-            yield warning("members", text, "Bring all members to the same version")
+            text = (
+                f"{member.name} has version {member.version}, but this machine has "
+                f"{readings.own_version}"
+            )
+            yield warning("members", text, "Upgrade all members to the same version")
 
 
 def _port(port: Port) -> Finding:
@@ -201,62 +215,69 @@ def _port(port: Port) -> Finding:
         return ok(about, f"{port.address} is free")
     if port.error_number == errno.EADDRINUSE:
         return problem(
-            about, f"{port.address} is taken", f"End the program that has it, or {other}"
+            about, f"{port.address} is taken", f"Stop the program that is using it, or {other}"
         )
     if port.error_number == errno.EACCES:
-        return problem(about, "only root may listen there", f"From 1024 on everybody may: {other}")
+        return problem(
+            about,
+            "only root can listen on this port",
+            f"Ports from 1024 up need no privileges: {other}",
+        )
     if port.error_number == errno.EADDRNOTAVAIL:
         return problem(about, f"this machine has no address {port.address}", other.capitalize())
     reason = errno.errorcode.get(port.error_number, str(port.error_number))
-    return problem(about, f"nobody can listen at {port.address} ({reason})", other.capitalize())
+    return problem(about, f"cannot listen on {port.address} ({reason})", other.capitalize())
 
 
 def _certificate(certificate: Certificate) -> Finding:
     about, days = f"certificate ({certificate.name})", int(certificate.left_s / DAY_S)
-    remedy = "Put a new one in its place, with its key, and see why it was not renewed"
+    remedy = "Replace the certificate and key, and check why renewal failed"
     if certificate.error is not None:
-        return problem(about, certificate.error, "Name the right files")
+        return problem(about, certificate.error, "Check the file paths")
     if certificate.left_s <= 0:
-        return problem(about, "it has ended, and is refused everywhere", remedy)
+        return problem(about, "expired, so connections are refused", remedy)
     if certificate.left_s < CERTIFICATE_S_LOW:
-        return warning(about, f"it ends in {days} days", remedy)
-    return ok(about, f"it is good for {days} days")
+        return warning(about, f"expires in {days} days", remedy)
+    return ok(about, f"valid for {days} days")
 
 
 def _peer(peer: Peer) -> Finding:
     about = f"member {peer.name}"
     if peer.error is None:
-        return ok(about, f"it is there at {peer.address}")
-    text = f"nobody answers at {peer.address}: {peer.error}"
-    remedy = "See whether it runs, and whether a firewall on it lets this port through"
+        return ok(about, f"reachable at {peer.address}")
+    text = f"unreachable at {peer.address}: {peer.error}"
+    remedy = "Check that it is running and that its firewall allows this port"
     return warning(about, text, remedy)
 
 
 def _other(other: Other, readings: Readings) -> Iterator[Finding]:
     if other.error is not None:
-        remedy = "See whether it runs, and whether a firewall on it lets this port through"
+        remedy = "Check that it is running and that its firewall allows this port"
         yield warning(other.url, other.error, remedy)
         return
     seconds = f"{abs(other.ahead_s):.0f} s {'ahead' if other.ahead_s > 0 else 'behind'}"
     if abs(other.ahead_s) > CLOCK_S_WRONG:
-        text = f"its clock is {seconds}: one-time codes are refused at one of the two"
+        text = f"its clock is {seconds}: one-time codes will fail on one of the two machines"
         yield problem(other.url, text, f"{NETWORK_TIME} of both machines")
     elif abs(other.ahead_s) > CLOCK_S_MAX:
         yield warning(other.url, f"its clock is {seconds}", f"{NETWORK_TIME} of both machines")
     else:
-        yield ok(other.url, "it answers, and its clock is like ours")
+        yield ok(other.url, "reachable, and the clocks agree")
     own, theirs = readings.own, other.report
     if own is not None and theirs is not None and own.cluster_id != theirs.cluster_id:
-        yield warning(other.url, "it is another bar's", "Name a machine of this one")
+        yield warning(
+            other.url, "belongs to another bar", "Give the address of one of this bar's machines"
+        )
 
 
 def _phones(urls: tuple[str, ...]) -> Finding:
     if not urls:
-        return ok("phones", "only this machine finds the site")
+        return ok("phones", "the site is only reachable from this machine")
     return ok(
         "phones",
-        f"open {urls[0]} on one in the same network while the bar runs",
-        "If nothing comes, a firewall on this machine or the router's guest network is between",
+        f"while the bar is running, open {urls[0]} on a phone on the same network",
+        "If the page does not load, check this machine's firewall and the router's guest network "
+        "isolation",
     )
 
 

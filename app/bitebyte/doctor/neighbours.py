@@ -35,9 +35,9 @@ def ask_other(url: str) -> Other:
         report = parse_report(answer.json())
         theirs = email.utils.parsedate_to_datetime(answer.headers["date"])
     except httpx.HTTPError as error:
-        return Other(url, f"no answer came: {error}")
+        return Other(url, f"no response: {error}")
     except (NotAClusterReport, ValueError, KeyError):
-        return Other(url, "no BiteByte answers there")
+        return Other(url, "not a BiteByte node")
     return Other(url, None, ahead_s=theirs.timestamp() - now_s, report=report)
 
 

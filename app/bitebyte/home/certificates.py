@@ -167,7 +167,7 @@ def _named(name: str) -> x509.Name:
 def _read_key(pem: bytes) -> ec.EllipticCurvePrivateKey:
     key = serialization.load_pem_private_key(pem, password=None)
     if not isinstance(key, ec.EllipticCurvePrivateKey):
-        raise ValueError("a key of another kind was put there")
+        raise ValueError("unsupported key type")
     return key
 
 

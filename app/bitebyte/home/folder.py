@@ -75,7 +75,7 @@ def hold(folder: Path) -> Generator[None]:
         try:
             fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError:
-            raise FolderError(f"a bar is running on {folder} already") from None
+            raise FolderError(f"a bar is already running on {folder}") from None
         yield
 
 
@@ -91,8 +91,8 @@ def read_or_draw_identity(folder: Path, name: str = "node-1") -> Identity:
     if identity is None:
         if has_database:
             raise FolderError(
-                f"{folder} holds a database, but {path.name} is missing, so nobody knows whose it"
-                " is. Put the file back, or choose another folder with --data"
+                f"{folder} holds a database, but {path.name} is missing, so its bar is unknown. "
+                "Restore the file, or choose another folder with --data"
             )
         drawn = Identity(
             cluster_id=1 + secrets.randbelow(2**_ID_BITS - 1),
@@ -103,13 +103,13 @@ def read_or_draw_identity(folder: Path, name: str = "node-1") -> Identity:
         return drawn
     if identity.has_left:
         raise HasLeft(
-            "this machine was removed from its bar. To bring it back, type `bitebyte invite` on a"
-            " machine of the bar, and here what that prints"
+            "this machine was removed from its bar. To rejoin, run `bitebyte invite` on one of "
+            "the bar's machines, then run the printed command here"
         )
     if identity.has_served and not has_database:
         raise FolderError(
-            f"the database of this bar is gone from {folder}. Put the folder back as it was; to"
-            " begin anew without what it held, choose another one with --data"
+            f"this bar's database is missing from {folder}. Restore the folder, or choose another "
+            "one with --data to start over without the data"
         )
     return identity
 
@@ -142,7 +142,7 @@ def read_running(folder: Path) -> Running:
     try:
         return msgspec.json.decode(path.read_bytes(), type=Running)
     except FileNotFoundError:
-        raise FolderError(f"no bar was ever started in {folder}; --data names another") from None
+        raise FolderError(f"no bar found in {folder}; choose another folder with --data") from None
     except (OSError, msgspec.DecodeError) as error:
         raise FolderError(f"{path} cannot be read: {error}") from error
 
@@ -158,8 +158,8 @@ def check_room(folder: Path) -> None:
     identity = read_identity(folder)
     if identity is not None and identity.has_served and not identity.has_left:
         raise FolderError(
-            f"this machine has a bar already, in {folder}. If you give that one up, join with"
-            f" --put-aside: it is kept in {folder / 'former'}"
+            f"this machine already has a bar in {folder}. To join anyway, use --put-aside, which "
+            f"moves that bar to {folder / 'former'}"
         )
 
 

@@ -96,7 +96,7 @@ class Conversation:
         try:
             self._connection.sendall(msgspec.json.encode(line) + b"\n")
         except OSError as error:
-            raise InvitationError("the connection broke") from error
+            raise InvitationError("the connection was lost") from error
 
     def hear(self, kind: type[_Line], *, timeout_s: float) -> _Line:
         """The next line. Raises InvitationError, also with the other side's refusal."""
@@ -104,9 +104,9 @@ class Conversation:
         try:
             line = msgspec.json.decode(self._read_line(until_s), type=kind | Refusal)
         except TimeoutError:
-            raise InvitationError("the other machine does not answer any more") from None
+            raise InvitationError("the other machine stopped responding") from None
         except (OSError, msgspec.DecodeError) as error:
-            raise InvitationError("the connection broke") from error
+            raise InvitationError("the connection was lost") from error
         if isinstance(line, Refusal):
             raise InvitationError(line.reason)
         return line
@@ -154,19 +154,19 @@ class Invitation:
                     return
                 wrong_tries += 1
                 with contextlib.suppress(InvitationError):
-                    conversation.say(Refusal("the code is not the one that is shown there now"))
-        raise InvitationError(f"{TRIES_MAX} wrong codes came, so nobody is let in any more")
+                    conversation.say(Refusal("the code does not match the current invitation"))
+        raise InvitationError(f"the invitation was cancelled after {TRIES_MAX} wrong codes")
 
     @contextlib.contextmanager
     def _accept(self, until_s: float) -> Generator[ssl.SSLSocket | None]:
         left_s = until_s - time.monotonic()
         if left_s <= 0:
-            raise InvitationError("nobody came in time")
+            raise InvitationError("the invitation expired before a machine joined")
         self._listening.settimeout(left_s)
         try:
             plain, _ = self._listening.accept()
         except TimeoutError:
-            raise InvitationError("nobody came in time") from None
+            raise InvitationError("the invitation expired before a machine joined") from None
         with plain:
             plain.settimeout(ANSWER_S)
             try:
@@ -201,24 +201,24 @@ def accepting(code: Code, asks: Callable[[bytes], Asks]) -> Generator[tuple[Conv
         plain = socket.create_connection((code.address, code.port), timeout=ANSWER_S)
     except ConnectionRefusedError:
         raise InvitationError(
-            f"nobody is invited at {where} any more. A code is good for one machine and for some"
-            " minutes: type `bitebyte invite` there again"
+            f"there is no open invitation at {where}. A code works once and expires after a few "
+            "minutes: run `bitebyte invite` there again"
         ) from None
     except OSError as error:
         raise InvitationError(
-            f"{where} does not answer ({error.strerror or 'no answer'}). Are both machines in the"
-            " same network, and does no firewall stand between them?"
+            f"{where} does not answer ({error.strerror or 'no answer'}). Check that both machines "
+            "are on the same network and that no firewall blocks the connection"
         ) from None
     with plain:
         try:
             connection = context.wrap_socket(plain)
         except OSError as error:
-            raise InvitationError(f"{where} speaks something else: {error}") from None
+            raise InvitationError(f"unexpected response from {where}: {error}") from None
         with connection:
             shown = connection.getpeercert(binary_form=True) or b""
             if _fingerprint(shown) != code.fingerprint:
                 raise InvitationError(
-                    "the code is an old one: another is shown on that machine now"
+                    "the code is out of date: that machine now shows a different one"
                 )
             conversation = Conversation(connection)
             conversation.say(asks(code.secret))

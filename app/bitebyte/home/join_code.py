@@ -61,10 +61,10 @@ def parse_code(text: str) -> Code:
     try:
         content = base64.b32decode(typed.translate(_FROM_CROCKFORD))
     except ValueError:
-        raise BadCode("there is a character in it that no code has") from None
+        raise BadCode("the code contains an invalid character") from None
     said, check_sum = content[:-2], content[-2:]
     if _check_sum(said) != check_sum:
-        raise BadCode("a character in it is wrong, or two have changed places")
+        raise BadCode("the code has a mistyped or swapped character")
     end = 6 + FINGERPRINT_BYTES
     return Code(
         address=str(ipaddress.IPv4Address(said[:4])),

@@ -54,15 +54,14 @@ def keepalived_conf(shared: str, card: Card, site_url: str) -> str:
     try:
         address = ipaddress.IPv4Address(shared)
     except ValueError:
-        raise NoSuchNetwork(f"{shared} is no address like 192.168.1.50") from None
+        raise NoSuchNetwork(f"{shared} is not an IPv4 address like 192.168.1.50") from None
     network = card.interface.network
     if address not in network or address in (network.network_address, network.broadcast_address):
         raise NoSuchNetwork(
-            f"{shared} is not in the network of this machine, which is {network}: phones would not"
-            " find it"
+            f"{shared} is outside this machine's network ({network}), so phones could not reach it"
         )
     if address == card.interface.ip:
-        raise NoSuchNetwork(f"{shared} is this machine's own: choose one that nobody has")
+        raise NoSuchNetwork(f"{shared} is this machine's own address: choose an unused address")
     return _TEMPLATE.format(
         address=address,
         card=card.name,

@@ -36,7 +36,7 @@ class Opening(msgspec.Struct, frozen=True):
         profile = {"display_name": self.email.partition("@")[0] or "Owner", "role": "merchant"}
         registered = api.request("POST", "/accounts", json=person | profile)
         if registered.status != 201 and registered.field("code") != "email_taken":
-            raise ValueError(f"no account was made: {registered.text}")
+            raise ValueError(f"could not create the account: {registered.text}")
         signed_in = api.request("POST", "/session", json=person)
         if signed_in.status != 201:
             raise ValueError(f"the owner cannot sign in: {signed_in.text}")
@@ -50,7 +50,7 @@ class Opening(msgspec.Struct, frozen=True):
             json={"name": self.bar, "currency": self.currency, "timezone": self.timezone},
         )
         if opened.status != 201:
-            raise ValueError(f"the bar was not opened: {opened.text}")
+            raise ValueError(f"could not create the bar: {opened.text}")
         return f"/bars/{opened.field('slug')}"
 
 

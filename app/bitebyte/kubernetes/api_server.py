@@ -63,8 +63,8 @@ class ApiServer:
         port = environ.get("KUBERNETES_SERVICE_PORT", "")
         if not host or not port.isascii() or not port.isdigit():
             raise NotInCluster(
-                "leader_endpointslice needs KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT,"
-                " which Kubernetes gives to every container: outside of it leave the option out"
+                "leader_endpointslice needs KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT, "
+                "which are set in every pod: omit the option outside Kubernetes"
             )
         if not (credentials_dir / "token").is_file():
             raise NotInCluster(
@@ -116,7 +116,7 @@ class ApiServer:
             async for part in answer.aiter_bytes():
                 content += part
                 if len(content) > ANSWER_BYTES_MAX:
-                    raise ApiServerError("the answer is no object of Kubernetes: it is too large")
+                    raise ApiServerError("the response is too large to be a Kubernetes object")
         finally:
             await answer.aclose()
         if answer.status_code >= 300:

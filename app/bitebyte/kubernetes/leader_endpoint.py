@@ -152,7 +152,9 @@ class LeaderEndpoint:
                 continue
             log.info("leader_endpoint.written", term=own.term, pod_ip=own.pod_ip)
             return self._look_interval_s
-        raise ApiServerError(f"somebody else wrote {COLLISIONS_MAX} times in between", 409)
+        raise ApiServerError(
+            f"the update conflicted with another writer {COLLISIONS_MAX} times", 409
+        )
 
     def _tell_superseded(self, stored_term: int, term: int) -> None:
         if self._is_superseded_told != term:
@@ -210,8 +212,8 @@ def _hint(error: Exception) -> str:
     if status in (401, 403):
         return "the pod's role must allow get and patch of this one EndpointSlice"
     if status == 404:
-        return "the operator makes the slice; orders are placed meanwhile as before"
-    return "orders are placed meanwhile as before"
+        return "the operator creates the slice; ordering is not affected"
+    return "ordering is not affected"
 
 
 @contextlib.asynccontextmanager

@@ -100,7 +100,9 @@ class BackupMaker:
             await self.make(request_key)  # what an earlier attempt has left is of no use
         found = await self._find(request_key)
         if found is None or not found.is_verified:
-            raise BackupNotFound(f"{self._plan.place} does not list the backup that it was given")
+            raise BackupNotFound(
+                f"{self._plan.place} does not list the backup that was just uploaded"
+            )
         return found
 
     async def make(self, request_key: str = "", *, written: BackupName | None = None) -> None:

@@ -34,7 +34,11 @@ async def wait_until_damaged_and_spared(node: Node, dsn: str) -> str:
     has lost rows gives nobody a copy of its state, and confirms nothing.
     """
     damage = await _find_damage(node, dsn)
-    log.critical("node.damaged", reason=damage, hint="it goes as soon as the bar can spare it")
+    log.critical(
+        "node.damaged",
+        reason=damage,
+        hint="it will be replaced as soon as the cluster has a quorum without it",
+    )
     node.keeper.is_damaged = True
     while True:
         await let_another_lead(node)

@@ -31,7 +31,7 @@ class Founding:
         """There will be no other member in this process."""
         self._node = None
         if self._answered is not None and not self._answered.done():
-            self._answered.set_exception(OutcomeUnknown("the node ended meanwhile"))
+            self._answered.set_exception(OutcomeUnknown("the node has stopped"))
         self._answered = None
 
     async def found(self, order: FoundingOrder) -> Node:

@@ -65,7 +65,7 @@ class CurrentApp:
             async with asyncio.timeout(MEMBER_PATIENCE_S):
                 await self._is_shown.wait()
         except TimeoutError:
-            text = "This node is starting: its database does not answer yet. Try again."
+            text = "This node is starting: its database is not ready yet. Try again."
             await send_problem(send, problem("node_starting", text, request_id=""))
             return
         assert self._app is not None, "it was shown"

@@ -260,7 +260,7 @@ async def _set_aside(dsn: str) -> None:
     aside = await Database.set_aside(dsn)
     log.warning(
         "node.database_set_aside",
-        reason="the cluster has removed this member, and an id never comes back",
+        reason="the cluster has removed this member, and ids are never reused",
         member_id=str(aside.member_id),
         schema=aside.schema,
         dropped=list(aside.dropped),
@@ -296,11 +296,11 @@ async def _own_identity(config: NodeConfig, database: Database) -> Identity:
     if not config.bootstrap:
         url = _admin_url(config)
         raise ForeignDatabase(
-            f"the database of {config.name} is empty, and an empty database never becomes a"
-            " member by itself: it could vote twice. Has it lost its disk, start it with --join"
-            f" beside its other options, and type `bitebyte member replace {config.name} {url}`."
-            f" Is it new, type `bitebyte member add {url}` instead. To create a new cluster, start"
-            " every member once with --bootstrap"
+            f"the database of {config.name} is empty, and cannot become a member automatically "
+            "because it could vote twice. If the node lost its disk, add --join to its options "
+            f"and run `bitebyte member replace {config.name} {url}`. If it is new, run `bitebyte "
+            f"member add {url}` instead. To create a new cluster, start every member once with "
+            "--bootstrap"
         )
     assert config.own is not None, "the configuration was checked"
     identity = Identity(config.cluster_id, config.own.id, config.name)

@@ -70,9 +70,9 @@ class Repair:
             return
         if not heard.majority.is_set():
             raise DamagedDatabase(
-                f"the database is damaged ({damage}). No majority goes on without this member, so"
-                " it may be the only copy and stays where it is:"
-                " see docs/operating/damaged-disks.md"
+                f"the database is damaged ({damage}). There is no quorum without this member, so "
+                "it may be the only copy and is left in place: see "
+                "docs/operating/damaged-disks.md"
             )
         if self._sidecar is not None:
             folder = self._sidecar.aside

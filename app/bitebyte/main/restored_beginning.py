@@ -35,7 +35,7 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
             )
         restored = await restore(store, name, until=moment, dsn=dsn, new=new)
     except (BackupError, OSError) as error:
-        raise RepositoryError(f"the bar cannot begin with its backup: {error}") from error
+        raise RepositoryError(f"cannot bootstrap the cluster from the backup: {error}") from error
     settled = await settle(dsn)
     log.info(
         "node.restored",

@@ -146,10 +146,11 @@ class MemberAdministration:
             return
         self._check_member(old_id)
         if old_id == new_id:
-            raise MembershipRefused("same_member", "a member cannot take its own place")
+            raise MembershipRefused("same_member", "a member cannot replace itself")
         if is_voter(conf_state, new_id):
             raise MembershipRefused(
-                "already_voter", f"member {new_id} votes already: remove member {old_id} instead"
+                "already_voter",
+                f"member {new_id} is already a voter: remove member {old_id} instead",
             )
         known = cluster.member(new_id)
         if new_id in ids_of(conf_state) and known is not None:
@@ -180,9 +181,9 @@ class MemberAdministration:
         if member.id in cluster.retired_ids:
             raise MembershipRefused(
                 "member_retired",
-                f"member {member.id} was removed, and an id never comes back: it could have voted"
-                " and forgotten it. Start the node with an empty database, so that it gets a new"
-                " id, and add that",
+                f"member {member.id} was removed, and ids are never reused because that could "
+                "allow a double vote. Start the node with an empty database to get a new id, "
+                "then add it",
             )
         if not 0 < len(member.name) <= NAME_LENGTH_MAX:
             raise MembershipRefused(
@@ -198,8 +199,8 @@ class MemberAdministration:
             if other.id in others and other.name == member.name:
                 raise MembershipRefused(
                     "name_taken",
-                    f"member {other.id} has the name {member.name}: give another, or put this"
-                    f" node in its place with `bitebyte member replace`",
+                    f"member {other.id} has the name {member.name}: choose another name, or use "
+                    "`bitebyte member replace`",
                 )
         if member.replaces_id != NONE_ID:
             self._check_member(member.replaces_id)
@@ -209,7 +210,9 @@ class MemberAdministration:
     ) -> None:
         voters = set(self._node.conf_state.voters) - {member_id}
         if not voters:
-            raise MembershipRefused("last_voter", "this is the only voter: nobody could go on")
+            raise MembershipRefused(
+                "last_voter", "this is the only voter, and a cluster needs at least one"
+            )
         # A node that has just started has not heard from everybody yet.
         patience_s = min(deadline_s, self._loop.time() + HEARD_PATIENCE_S)
         while not is_forced:
@@ -219,8 +222,9 @@ class MemberAdministration:
             if self._loop.time() >= patience_s:
                 raise MembershipRefused(
                     "quorum_at_risk",
-                    f"of the {len(voters)} voters that would remain only {healthy} can be reached:"
-                    " nothing could be confirmed any more. Bring one back first, or force it",
+                    f"of the {len(voters)} voters that would remain only {healthy} can be "
+                    "reached, so the cluster would lose quorum. Bring one back first, or force "
+                    "the change",
                 )
             await asyncio.sleep(CHANGE_AGAIN_S)
 

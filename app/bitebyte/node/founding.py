@@ -27,8 +27,8 @@ def is_founded(order: FoundingOrder, status: NodeStatus, conf_state: ConfState) 
     if named != (status.cluster_id, status.member_id):
         raise MembershipRefused(
             "wrong_member",
-            f"this is member {status.member_id} of cluster {status.cluster_id}, and the order is"
-            f" for member {order.member_id} of cluster {order.cluster_id}",
+            f"this is member {status.member_id} of cluster {status.cluster_id}, but the request "
+            f"is for member {order.member_id} of cluster {order.cluster_id}",
         )
     if status.is_removed:
         raise MembershipRefused("member_retired", f"member {status.member_id} was removed")
@@ -37,7 +37,7 @@ def is_founded(order: FoundingOrder, status: NodeStatus, conf_state: ConfState) 
     if conf_state != ConfState(voters=()) or status.last_index or status.term:
         raise MembershipRefused(
             "already_member",
-            f"member {status.member_id} belongs to a cluster with others already, or one of them"
-            " has spoken to it: a second cluster would have the same name and other orders",
+            f"member {status.member_id} already belongs to a cluster with other members, or was "
+            "contacted by one: bootstrapping would create a second cluster with the same id",
         )
     return False

@@ -80,7 +80,7 @@ class Leadership:
             if left_s <= 0:
                 self._transfers.at("unknown" if was_asked else "no_leader").inc()
                 if was_asked:
-                    raise OutcomeUnknown("leadership has not moved in time; it still may")
+                    raise OutcomeUnknown("the leadership transfer timed out; it may still complete")
                 raise NoLeader("no leader was found that could hand over in time")
             changed = self._changed
             if raw.leader_id != NONE_ID:

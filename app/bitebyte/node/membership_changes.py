@@ -41,7 +41,7 @@ class MembershipChanges:
     ) -> asyncio.Future[Proposed]:
         """Queues a change, with what it means for the roster. Raises Overloaded, NodeStopped."""
         if self._open.open_count >= CHANGES_OPEN_MAX:
-            raise Overloaded(f"{CHANGES_OPEN_MAX} changes of the members are waiting already")
+            raise Overloaded(f"{CHANGES_OPEN_MAX} membership changes are already pending")
         future = self._open.add(command, deadline_s=deadline_s)
         sequence = self._open.newest_sequence
         self._parts[sequence] = tuple(parts)
@@ -102,8 +102,8 @@ class MembershipChanges:
 
 def _waited(obstacle: Exception) -> str:
     return (
-        f"the leader could not take the change before the deadline: {obstacle}. Nothing was"
-        " changed: try again"
+        f"the leader could not accept the change before the deadline: {obstacle}. Nothing was "
+        "changed: try again"
     )
 
 

@@ -56,7 +56,7 @@ class PeerClocks:
             log.warning(
                 "node.clock_ahead",
                 ahead_s=(own_ms - theirs_ms) // 1000,
-                hint="it goes by the other members' clocks until its own is set right",
+                hint="using the other members' clocks until the local clock is corrected",
             )
         self._is_ahead = is_ahead
         return theirs_ms if is_ahead else own_ms

@@ -35,8 +35,10 @@ class Volume(msgspec.Struct, frozen=True):
 class NoRoom(enum.Enum):
     """Why a member takes no writes, in words for its clients."""
 
-    SITS_OUT = "the volume of this node is full; the others go on without it"
-    READ_ONLY = "volumes are full: the bar is read-only until most of its nodes have room again"
+    SITS_OUT = "the volume of this node is full; the other nodes continue without it"
+    READ_ONLY = (
+        "volumes are full: the cluster is read-only until a majority of nodes have free space"
+    )
 
 
 def judge_volume(size_bytes: int, free_bytes: int, before: Volume | None) -> Volume | None:

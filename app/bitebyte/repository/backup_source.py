@@ -41,7 +41,9 @@ class BackupSource:
             finally:
                 await connection.close()
         if identity is None:
-            raise RepositoryError("the database belongs to no member yet: there is nothing to copy")
+            raise RepositoryError(
+                "the database belongs to no member yet: there is nothing to back up"
+            )
         return identity
 
     async def open_snapshot(self) -> PostgresSnapshotReader:

@@ -426,8 +426,10 @@ async def _refuse_unsafe(connection: asyncpg.Connection) -> None:
     advice = {
         "fsync": "set fsync = on: without it a power cut loses confirmed orders",
         "full_page_writes": "set full_page_writes = on: without it a power cut can tear pages",
-        "data_checksums": "without them rotten pages go unnoticed: stop the server, run"
-        " `pg_checksums --enable --pgdata=ITS-DIRECTORY`, and start it again",
+        "data_checksums": (
+            "without checksums, corrupt pages go undetected: stop the server, run `pg_checksums "
+            "--enable --pgdata=ITS-DIRECTORY`, and start it again"
+        ),
     }
     for setting, text in advice.items():
         value = await connection.fetchval("SELECT current_setting($1)", setting)

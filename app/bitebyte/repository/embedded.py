@@ -329,9 +329,9 @@ def _major_version_of(pg_data: Path) -> str:
         ) from error
     if not found.isdecimal() or int(found) > int(MAJOR_VERSION):
         raise EmbeddedPostgresError(
-            f"{pg_data} was made by PostgreSQL {found}, this program brings {MAJOR_VERSION}:"
-            " use the program version that made it, or let the node join anew with an empty"
-            " data directory"
+            f"{pg_data} was made by PostgreSQL {found}, but this version bundles {MAJOR_VERSION}: "
+            "use the BiteByte version that created it, or rejoin the node with an empty data "
+            "directory"
         )
     return found
 
@@ -372,7 +372,7 @@ def _prepare_socket_dir(launch: Launch, data_dir: Path) -> Path:
             leftover.unlink()
     except OSError as error:
         raise EmbeddedPostgresError(
-            f"no place for the socket of PostgreSQL: {socket_dir}: {error.strerror}"
+            f"cannot create the PostgreSQL socket directory {socket_dir}: {error.strerror}"
         ) from error
     return socket_dir
 

@@ -68,8 +68,8 @@ def upgrade(launch: Launch, pg_data: Path, *, found: str, wanted: str, lock_fd: 
         shutil.rmtree(earlier)  # of the upgrade before this one
     if earlier.exists():
         raise EmbeddedPostgresError(
-            f"{pg_data} and {earlier} are both there, and neither is of PostgreSQL {wanted}: move"
-            " away the one that is not wanted"
+            f"{pg_data} and {earlier} both exist, and neither is from PostgreSQL {wanted}: move "
+            "away the one you do not need"
         )
     if making.exists():
         shutil.rmtree(making)
@@ -95,8 +95,8 @@ def upgrade(launch: Launch, pg_data: Path, *, found: str, wanted: str, lock_fd: 
     if process.wait() != 0:
         shutil.rmtree(making, ignore_errors=True)
         raise EmbeddedPostgresError(
-            f"{pg_data} could not be brought from PostgreSQL {found} to {wanted}, and is as it was:"
-            f" {log_path} says why. The program version that made it can go on"
+            f"{pg_data} could not be upgraded from PostgreSQL {found} to {wanted} and is "
+            f"unchanged: see {log_path}. The BiteByte version that created it can still use it"
         )
     move_durably(pg_data, earlier)
     move_durably(making / "to", pg_data)
@@ -117,9 +117,9 @@ def _find_programs(pg_data: Path, found: str, wanted: str) -> Path:
     else:
         command = f"ln -s /usr/lib/postgresql/{found} {place}"
     raise EmbeddedPostgresError(
-        f"{pg_data} was made by PostgreSQL {found}, this program brings {wanted}. The next start"
-        f" upgrades it, if it finds the programs of {found}. This puts them where it looks:"
-        f" {command}"
+        f"{pg_data} was made by PostgreSQL {found}, but this version bundles {wanted}. The next "
+        f"start upgrades it if the PostgreSQL {found} binaries are available. Install them with: "
+        f"{command}"
     )
 
 
@@ -132,8 +132,8 @@ def _require_room(pg_data: Path, found: str, wanted: str) -> None:
     missing = used + ROOM_TO_WORK_BYTES - shutil.disk_usage(pg_data).free
     if missing > 0:
         raise EmbeddedPostgresError(
-            f"{pg_data} is of PostgreSQL {found}. To bring it to {wanted} takes a copy, for which"
-            f" {missing // 2**20 + 1} MiB are missing on its disk: make room, and start again"
+            f"{pg_data} is from PostgreSQL {found}. Upgrading to {wanted} makes a copy, which "
+            f"needs {missing // 2**20 + 1} MiB more disk space: free some space and start again"
         )
 
 

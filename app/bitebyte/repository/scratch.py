@@ -27,7 +27,7 @@ async def scratch_database(server_dsn: str) -> AsyncGenerator[str]:
         connection = await connect_view(server_dsn, "bitebyte scratch")
         try:
             if not await connection.fetchval("SELECT pg_try_advisory_lock($1)", _LOCK):
-                raise RepositoryError("a backup is being tried out on this server already")
+                raise RepositoryError("a backup is already being verified on this server")
             if not await connection.fetchval(
                 "SELECT rolcreatedb OR rolsuper FROM pg_roles WHERE rolname = current_user"
             ):

@@ -82,9 +82,9 @@ class SiteTls:
             context.load_cert_chain(self.certificate_file, self.key_file, password="")
         except (OSError, ssl.SSLError) as error:
             raise TlsConfigError(
-                f"the site's certificate {self.certificate_file} cannot be used with the key"
-                f" {self.key_file}: {error}. Both are PEM and belong together, and the key has no"
-                " passphrase"
+                f"the site's certificate {self.certificate_file} cannot be used with the key "
+                f"{self.key_file}: {error}. They must be a matching PEM pair, and the key must "
+                "have no passphrase"
             ) from error
         return context
 

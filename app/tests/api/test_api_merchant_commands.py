@@ -120,7 +120,7 @@ async def test_every_command_of_the_page_works_as_it_stands(new_terminal: Termin
     assert "Signed in as" in shown[0]
     assert shown[1].count("+ Cellar Daiquiri (Sours)") == 2
     assert shown[2].count("Gin: 3.4 l (-6600 ml)") == 2
-    assert "1 counted at Night Owl; the books were off for 1." in shown[2]
+    assert "1 counted at Night Owl; 1 with a variance." in shown[2]
     assert not (new_terminal.folder / SESSION).exists()
 
 
@@ -145,7 +145,7 @@ async def test_the_sign_in_is_kept_for_its_owner_only_and_ends_with_the_session(
     await new_terminal.run(of_message(told, "chmod 600"))
     await new_terminal.run("cp .config/bitebyte/session.json copy && bitebyte bar sign-out")
     over = await new_terminal.run("bitebyte bar export --session copy", status=1)
-    assert "your sign-in is over" in over
+    assert "your session has ended" in over
     await new_terminal.run(of_message(over, "bitebyte bar sign-in"))
     nobody = await new_terminal.run("bitebyte bar sign-in", status=2, BITEBYTE_PASSWORD="")
     assert "set BITEBYTE_PASSWORD" in nobody
@@ -173,7 +173,7 @@ async def test_an_export_is_the_apis_byte_for_byte_and_imports_without_a_change(
         answer = await merchant.send("GET", f"/bars/{bar.slug}/menu-export?format={format}")
         assert (terminal.folder / name).read_bytes() == answer.content
         shown = await terminal.run(f"bitebyte bar import {name}")
-        assert "0 new, 0 changed, 2 unchanged; 0 not in the file stay" in shown
+        assert "0 new, 0 changed, 2 unchanged; 0 not in the file (kept)" in shown
 
 
 async def test_an_import_shows_bad_rows_and_changes_and_is_all_or_nothing(
@@ -187,7 +187,7 @@ async def test_an_import_shows_bad_rows_and_changes_and_is_all_or_nothing(
     terminal.write("menu.csv", MENU.format(price="9.00", amount="to taste"))
     shown = await terminal.run("bitebyte bar import menu.csv", status=1)
     assert "! row 3, amount: " in shown
-    assert "menu.csv has a bad row; the menu is as it was" in shown
+    assert "menu.csv has a bad row; the menu was not changed" in shown
     terminal.write("menu.csv", MENU.format(price="9.00", amount="25"))
     assert "dry run" in await terminal.run("bitebyte bar import menu.csv --dry-run")
     assert await prices() == before
@@ -221,7 +221,7 @@ async def test_a_stocktake_counts_what_has_an_amount_all_or_nothing(
     assert "nothing was counted" in await terminal.run("bitebyte bar stocktake sheet.csv", status=1)
     terminal.write("sheet.csv", sheet.replace(",,", ",2.5,") + "Unicorn milk,,1,l\n")
     shown = await terminal.run("bitebyte bar stocktake sheet.csv", status=1)
-    assert "! row 3: 'Unicorn milk' is nothing that this bar counts" in shown
+    assert "! row 3: 'Unicorn milk' is not an ingredient that this bar counts" in shown
     assert await on_hand() == 10_000_000
     terminal.write("sheet.csv", "ingredient;amount\ngin;2,5\n")
     assert "Gin: 2.5 bottle (-8250 ml)" in await terminal.run("bitebyte bar stocktake sheet.csv")
@@ -229,7 +229,7 @@ async def test_a_stocktake_counts_what_has_an_amount_all_or_nothing(
     held = await order(merchant, bar.slug, bar.martini, 20)
     terminal.write("sheet.csv", "ingredient,amount\nGin,1\n")
     shown = await terminal.run("bitebyte bar stocktake sheet.csv", status=1)
-    assert f"Orders at stake: #{held['number']}. The books are as they were." in shown
+    assert f"Affected orders: #{held['number']}. Stock was not changed." in shown
     stocktakes = await merchant.get(f"/bars/{bar.slug}/stocktakes")
     assert all(stocktake["finished_at"] for stocktake in stocktakes["items"])
 

@@ -240,7 +240,7 @@ async def test_one_backup_under_the_name_of_another_is_no_backup(
     """Whoever can write there, but does not know the password, can only move things."""
     _rename_backup(store, evening.backup)
     name = await choose_backup(store, None, Until())
-    with pytest.raises(BackupDamaged, match="that of another backup"):
+    with pytest.raises(BackupDamaged, match="belongs to another backup"):
         await restore(store, name, until=Until(), dsn=postgres_dsn, new=NEW)
 
 
@@ -263,7 +263,7 @@ async def test_an_account_that_may_not_create_databases_is_told_so(
 async def test_a_moment_that_nobody_kept_is_named_with_what_there_is(
     store: BackupStore, evening: Evening, postgres_dsn: str
 ) -> None:
-    with pytest.raises(BackupNotFound, match=f"as old as that. The oldest is {evening.backup.id}"):
+    with pytest.raises(BackupNotFound, match=f"backup that old. The oldest is {evening.backup.id}"):
         await choose_backup(store, None, Until(time_ms=1))
     beyond = Until(index=evening.log_index + 1)
     with pytest.raises(BackupNotFound, match=f"up to entry {evening.log_index}, not"):
@@ -292,7 +292,7 @@ async def test_without_the_password_nothing_is_read(evening: Evening) -> None:
 
 async def test_a_place_without_backups_is_never_begun_by_reading(tmp_path: Path) -> None:
     """It may be the folder of a disk that is not connected."""
-    with pytest.raises(BackupNotFound, match="Is the disk connected"):
+    with pytest.raises(BackupNotFound, match="that the disk is connected"):
         await BackupStore.open(str(tmp_path), PASSWORD)
     with pytest.raises(BackupNotFound, match="there is no folder"):
         await BackupStore.open(str(tmp_path / "disk"), PASSWORD)

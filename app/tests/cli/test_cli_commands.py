@@ -98,7 +98,7 @@ def test_status_says_how_to_name_a_node_where_no_demo_runs(
     monkeypatch.setattr("bitebyte.cli.status.URLS_DEFAULT", (closed_url,))
     result = RUNNER.invoke(app, ["status"], env={"BITEBYTE_HTTP_LISTEN": None})
     assert result.exit_code == 1
-    assert "say with --url or BITEBYTE_URL where yours is" in result.stderr
+    assert "set --url or BITEBYTE_URL to your node's address" in result.stderr
 
 
 def test_status_names_what_it_cannot_reach_and_still_answers(closed_url: str) -> None:
@@ -154,7 +154,7 @@ def test_a_cluster_does_not_begin_at_the_address_of_a_web_page() -> None:
     with serve("<html>", content_type="text/html") as url:
         result = RUNNER.invoke(app, ["member", "bootstrap", url])
     assert result.exit_code == 1
-    assert f"not_a_node: {url} is no admin address of BiteByte" in result.stderr
+    assert f"not_a_node: {url} is not a BiteByte admin address" in result.stderr
 
 
 @pytest.mark.parametrize(
@@ -172,7 +172,7 @@ def test_the_demo_refuses_port_ranges_that_overlap(tmp_path: Path) -> None:
         ["demo", "--data", str(tmp_path), "--http-port", "9000", "--peer-port", "9002"],
     )
     assert result.exit_code == 2
-    assert "must lie at least 3 apart" in result.stderr
+    assert "must be at least 3 apart" in result.stderr
 
 
 def test_the_demo_says_which_port_is_taken_and_starts_nothing(tmp_path: Path) -> None:
@@ -196,4 +196,4 @@ def test_the_demo_refuses_a_cluster_whose_database_vanished(tmp_path: Path) -> N
     write_cluster(tmp_path, read_or_draw_cluster(tmp_path).with_bootstrapped("node-3"))
     result = RUNNER.invoke(app, ["demo", "--data", str(tmp_path)])
     assert result.exit_code == 1
-    assert "the database of node-3. What is left may lack confirmed orders" in result.stderr
+    assert "the database of node-3. The remaining data may lack confirmed orders" in result.stderr

@@ -62,8 +62,8 @@ def test_a_node_that_is_killed_is_started_again_and_the_demo_says_so(tmp_path: P
         await stage.until(lambda: stage.log.count("up") == 2, running)
         assert stage.keeper.pid not in (None, first_pid)
         assert stage.said == [
-            "node-1 was ended by signal 9; it will be started again in 0 s.",
-            f"node-1 was started again, pid {stage.keeper.pid}.",
+            "node-1 was killed by signal 9; restarting in 0 s.",
+            f"node-1 was restarted, pid {stage.keeper.pid}.",
         ]
         stage.stopping.set()
         await asyncio.wait_for(running, DEADLINE_S)

@@ -81,9 +81,9 @@ def test_the_welcome_says_how_to_get_the_site_when_it_is_not_built() -> None:
 
 
 def test_an_ending_is_told_in_words() -> None:
-    assert ending(-9) == "was ended by signal 9"
-    assert ending(2) == "refused its configuration"
-    assert ending(17) == "ended with exit code 17"
+    assert ending(-9) == "was killed by signal 9"
+    assert ending(2) == "has an invalid configuration"
+    assert ending(17) == "exited with code 17"
 
 
 def lines(*texts: str) -> list[StatusLine]:

@@ -66,7 +66,7 @@ def test_another_machine_tells_its_time() -> None:
         assert neighbours.ask_own(url, "7") == other.report
         assert neighbours.ask_own(url, "8") is None, "it is another bar's"
     with serve({"hello": "world"}) as url:
-        assert neighbours.ask_other(url).error == "no BiteByte answers there"
+        assert neighbours.ask_other(url).error == "not a BiteByte node"
 
 
 def doctor(*arguments: str, exit_code: int) -> list[dict[str, str]]:
@@ -90,7 +90,7 @@ def test_a_bar_whose_database_is_gone_is_a_problem(tmp_path: Path) -> None:
     identity = {"format": "bitebyte-home", "format_version": 1, "cluster_id": 5, "member_id": 6}
     (tmp_path / "identity.json").write_text(json.dumps(identity | {"has_served": True}))
     [finding] = doctor("--data", str(tmp_path), exit_code=1)
-    assert "the database of this bar is gone" in finding["text"]
+    assert "this bar's database is missing" in finding["text"]
 
 
 def test_every_wrong_option_of_a_node_is_a_problem() -> None:

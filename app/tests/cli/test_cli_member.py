@@ -46,7 +46,7 @@ async def test_list_asked_at_a_follower_says_who_knows_more(cluster: AdminCluste
     follower = next(name for name in cluster.members if name != leader)
     result = await cluster.run("member", "list", asks=[follower], columns=80)
     text = " ".join(result.stdout.split())
-    assert f"Told by {follower}. Only {leader}, which leads, knows what stands as ?" in text
+    assert f"Reported by {follower}. Only the leader, {leader}, knows the values marked ?" in text
     assert f"add the admin address of {leader} with --admin" in text
 
 
@@ -132,4 +132,4 @@ async def test_nobody_answering_is_a_refusal_and_not_an_unknown_outcome(
 async def test_options_that_do_not_fit_together_are_wrong_usage(cluster: AdminCluster) -> None:
     result = await cluster.run("member", "list", "--admin-ca", "ca.crt")
     assert result.exit_code == 2
-    assert "go together" in result.stderr
+    assert "must be set together" in result.stderr

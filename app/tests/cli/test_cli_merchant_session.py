@@ -13,7 +13,7 @@ from bitebyte.demo.public_api import PublicApi
 
 @pytest.mark.parametrize(
     ("decides", "exit_code", "words"),
-    [(False, 1, "503 no_leader"), (True, 3, "not known whether it was done")],
+    [(False, 1, "503 no_leader"), (True, 3, "outcome unknown")],
 )
 def test_a_call_that_decides_ends_as_not_known(
     decides: bool, exit_code: int, words: str, capsys: pytest.CaptureFixture[str]

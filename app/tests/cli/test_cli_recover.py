@@ -34,7 +34,7 @@ def test_without_a_confirmation_it_tells_and_changes_nothing(dsn_file: Path) -> 
     command = ["recover", "--database-dsn-file", str(dsn_file)]
     result = RUNNER.invoke(app, command)
     assert result.exit_code == 0, result.output
-    assert "Left out for ever: 8, 9" in result.stdout
+    assert "Permanently removed: 8, 9" in result.stdout
     assert "--confirm 7-1-1" in result.stdout
     assert RUNNER.invoke(app, command).stdout == result.stdout
 

@@ -35,7 +35,7 @@ def typed(command: str, exit_code: int = 0) -> str:
 
 
 def test_a_key_opens_before_it_seals_and_old_ones_stay(file: Path) -> None:
-    assert "add-key makes it" in typed(USE, 1)
+    assert "create it with add-key" in typed(USE, 1)
     said, steps = "", []
     for command in (ADD, USE, ADD, USE):
         said += typed(command)

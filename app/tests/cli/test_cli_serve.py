@@ -64,16 +64,16 @@ def test_a_node_that_runs_for_another_folder_is_left_alone(
 ) -> None:
     typed = [*command, f"--data={tmp_path}"]
     told = CliRunner().invoke(app, typed)
-    assert (told.exit_code, "no bar was ever started" in told.output) == (1, True)
+    assert (told.exit_code, "no bar found" in told.output) == (1, True)
     running = Running(admin_url=url, address="127.0.0.1", peer_port=1, site_url=url)
     write_running(tmp_path, running)
     write_identity(tmp_path, Identity(cluster_id=7, member_id=12, has_served=True))
     told = CliRunner().invoke(app, typed)
-    assert (told.exit_code, "does not run on this machine" in told.output) == (1, True)
+    assert (told.exit_code, "is not running on this machine" in told.output) == (1, True)
 
 
 def test_a_mistyped_code_changes_nothing(tmp_path: Path) -> None:
     mistyped = CODE.replace("A", "B", 1)
     told = CliRunner().invoke(app, ["join", mistyped, f"--data={tmp_path / 'new'}"])
-    assert (told.exit_code, "Compare it" in told.output) == (2, True)
+    assert (told.exit_code, "Check it against" in told.output) == (2, True)
     assert not (tmp_path / "new").exists()

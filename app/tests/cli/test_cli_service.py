@@ -67,7 +67,7 @@ def test_the_bar_opens_with_the_machine_until_it_is_told_not_to(systemd: Systemd
 def test_where_systemd_does_not_run_it_opens_the_bar_later(systemd: Systemd) -> None:
     systemd.runs.rmdir()
     told = systemd.type("install", f"--data={systemd.bar}")
-    assert (told.exit_code, "when the machine starts" in told.output) == (0, True)
+    assert (told.exit_code, "when the machine next boots" in told.output) == (0, True)
     assert systemd.asked == ["enable bitebyte.service"]
 
 
@@ -85,5 +85,5 @@ def test_whoever_may_not_is_told_what_to_type(
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     told = systemd.type("install", f"--data={systemd.bar}")
     assert told.exit_code == 1
-    assert "type: sudo /" in told.output
+    assert "Run: sudo /" in told.output
     assert "bitebyte service install" in told.output

@@ -29,7 +29,7 @@ async def test_verify_finds_equal_databases_equal(cluster: AdminCluster) -> None
     result = await cluster.run("verify", "--timeout", "30")
     assert result.exit_code == 0, result.output
     assert "equal: 3 members" in result.stdout
-    assert result.stdout.count("kinds of rows digested") == 3
+    assert result.stdout.count("row types checksummed") == 3
 
 
 async def test_verify_names_the_member_whose_rows_differ_and_their_kind(

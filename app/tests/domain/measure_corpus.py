@@ -396,18 +396,18 @@ REFUSED_OTHERWISE: dict[str, str] = {
     "no amount is given": """
     -; .; ...; ?; —
     """,
-    "no amount is said": """
+    "the amount is missing": """
     chilled; crushed; Chilled; ice cold; frozen; fresh; cold; hot; Jamaican
     """,
-    "how many is not said": """
+    "the number is missing": """
     cubes; slices; dashes; leaves; drops; oz; ml; cups; cup; Cubes; sprigs; wedges; teaspoon;
     liter
     """,
-    "of what is not said": """
+    "has no unit": """
     2 | Gin; 1 | Vodka; 3 | Orange juice; 1 | Sugar; 1/2 | Salt; 4 | Coke; 1 | Ice;
     2 | Lime juice; 1 | Grenadine
     """,
-    "is not a measure that is known": """
+    "is not a known measure": """
     1 glug; 2 furlongs; 1 bananas | Lime; 1 xyz; 2 splahs; 3 foobar; 1 kl;
     5 hogsheads;
     1e5 ml
@@ -427,7 +427,7 @@ REFUSED_OTHERWISE: dict[str, str] = {
     "it says both": """
     1 ml oz; 1 oz ml; 1 1/2 tsp cl; 10 g oz
     """,
-    "a length is no amount": """
+    "a length is not an amount": """
     1 inch | Ginger; 2 inch piece | Ginger; 1 2-inch piece | Ginger; 2" | Ginger; 5 cm; 1 3" piece
     """,
     "stands apart": """

@@ -62,7 +62,7 @@ REFUSED = {
     "`十五六` is not part of an amount": "十五六滴",
     "more than one number": "2片 1/2",
     "it says both": "1 毫升 盎司",
-    "of what is not said": "2 | 金酒; 2 | Ron; 2 | Rhum",
+    "has no unit": "2 | 金酒; 2 | Ron; 2 | Rhum",
     "how much juice one gives is not known": "zumo de 1 limón | Zumo de limón",
 }
 

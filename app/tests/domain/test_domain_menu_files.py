@@ -137,8 +137,8 @@ def test_missing_unknown_and_repeated_columns_are_named() -> None:
         (HEADER.encode() + b"A," + b"x" * 200_000 + b",,1,,,,\n", "not readable"),
         (b"x" * (MENU_FILE_BYTES_MAX + 1), "larger than 2 MiB"),
         (HEADER.encode() + b"A,B,,1,Gin,1,ml,\n" + b",,,,Gin,1,ml,\n" * 5_000, "more than 5000"),
-        (b"\x89PNG\r\n\x1a\n", "names the columns"),
-        (b"{}", "names the columns"),
+        (b"\x89PNG\r\n\x1a\n", "no header row"),
+        (b"{}", "no header row"),
     ],
 )
 def test_what_is_no_menu_is_refused(data: bytes, message: str) -> None:

@@ -89,7 +89,7 @@ def test_columns_stand_in_any_order_and_unknown_ones_are_named() -> None:
     turned = "\n".join(",".join([*reversed(row), "checked"]) for row in rows)
     parsed = accepted(turned.replace("section,checked", "section,Remarks"))
     assert [product.name for product in parsed.products] == ["Daiquiri", "1862"]
-    assert parsed.notes == ("not read, as nothing is known of such columns: “Remarks”",)
+    assert parsed.notes == ("unknown columns were ignored: “Remarks”",)
 
 
 def test_a_column_says_its_unit_or_currency_once() -> None:
@@ -168,7 +168,7 @@ def test_one_damaged_letter_does_not_turn_a_file_into_another_code_page() -> Non
     data = MENU.encode().replace("ñ".encode(), b"\xf1")
     (fault,) = read(data).errors
     assert fault.row == 4
-    assert "not in this line" in fault.message
+    assert "this line is not" in fault.message
 
 
 def test_every_code_page_that_may_be_stated_is_known_to_python() -> None:
@@ -204,7 +204,7 @@ def test_a_date_that_a_workbook_made_is_no_name_no_price_and_no_amount() -> None
         row[column] = date
         faults = read(workbook(head, row, dates=((1, column),))).errors
         assert [fault.column for fault in faults] == [name]
-        assert "spreadsheet made" in faults[0].message
+        assert "date by the spreadsheet" in faults[0].message
 
 
 def test_thousands_of_a_table_with_decimal_commas_are_no_decimals() -> None:
@@ -242,7 +242,7 @@ def test_a_row_that_adds_up_the_others_is_no_drink() -> None:
     for total in ("Total,,,21.50,,,\n", ",Summe:,,21.50,,,\n"):
         parsed = accepted(MENU + total)
         assert parsed.products == WANTED
-        assert parsed.notes == ("row 5 is a total, and no drink",)
+        assert parsed.notes == ("row 5 is a total, not a drink",)
 
 
 @pytest.mark.parametrize("text", ["莫吉托 crème de pêche", "Crème de pêche"])

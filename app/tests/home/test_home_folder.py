@@ -29,7 +29,7 @@ def test_an_empty_folder_becomes_somebody_and_stays_that(tmp_path: Path) -> None
 
 
 def test_one_program_at_a_time(tmp_path: Path) -> None:
-    with hold(tmp_path), pytest.raises(FolderError, match="is running on"), hold(tmp_path):
+    with hold(tmp_path), pytest.raises(FolderError, match="is already running on"), hold(tmp_path):
         pass
     with hold(tmp_path):
         pass
@@ -40,7 +40,7 @@ def test_a_bar_that_has_served_never_begins_anew_without_its_database(tmp_path: 
     assert read_or_draw_identity(tmp_path) == identity, "nothing was confirmed yet"
     served = msgspec.structs.replace(identity, has_served=True)
     write_identity(tmp_path, served)
-    with pytest.raises(FolderError, match="the database of this bar is gone"):
+    with pytest.raises(FolderError, match="this bar's database is missing"):
         read_or_draw_identity(tmp_path)
     (database_dir(tmp_path) / "postgres").mkdir(parents=True)
     assert read_or_draw_identity(tmp_path) == served
@@ -83,7 +83,7 @@ def test_a_folder_of_the_first_version_is_read(tmp_path: Path) -> None:
 
 def test_a_machine_that_has_a_bar_joins_no_other_unasked(tmp_path: Path) -> None:
     write_identity(tmp_path, Identity(cluster_id=1, member_id=2, has_served=True))
-    with pytest.raises(FolderError, match="has a bar already"):
+    with pytest.raises(FolderError, match="already has a bar"):
         check_room(tmp_path)
 
 

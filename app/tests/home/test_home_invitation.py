@@ -59,7 +59,7 @@ def test_whoever_has_the_code_comes_in_once(
     with accepting(invitation.code, ask) as (bar, welcome):
         assert welcome == WELCOME
         with (
-            pytest.raises(InvitationError, match="nobody is invited"),
+            pytest.raises(InvitationError, match="no open invitation"),
             accepting(invitation.code, ask),
         ):
             pass
@@ -75,7 +75,7 @@ def test_wrong_secrets_are_refused_until_nobody_is_let_in(
     wrong = msgspec.structs.replace(invitation.code, secret=b"none")
     for _ in range(TRIES_MAX):
         with (
-            pytest.raises(InvitationError, match="not the one that is shown"),
+            pytest.raises(InvitationError, match="does not match the current"),
             accepting(wrong, ask),
         ):
             pass
@@ -88,9 +88,9 @@ def test_a_secret_is_told_to_nobody_but_who_shows_the_certificate(
 ) -> None:
     hosting = aside(host, invitation, 1.0)
     other = msgspec.structs.replace(invitation.code, fingerprint=b"01234567")
-    with pytest.raises(InvitationError, match="an old one"), accepting(other, pytest.fail):
+    with pytest.raises(InvitationError, match="out of date"), accepting(other, pytest.fail):
         pass
-    with pytest.raises(InvitationError, match="nobody came in time"):
+    with pytest.raises(InvitationError, match="the invitation expired"):
         hosting.result()
 
 

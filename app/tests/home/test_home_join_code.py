@@ -35,7 +35,7 @@ def test_every_wrong_character_is_found() -> None:
     shown = str(EXAMPLE).replace("-", "")
     for at, right in enumerate(shown):
         for wrong in set(LETTERS) - {right}:
-            with pytest.raises(BadCode, match="is wrong"):
+            with pytest.raises(BadCode, match="mistyped"):
                 parse_code(shown[:at] + wrong + shown[at + 1 :])
 
 
@@ -44,7 +44,7 @@ def test_neighbours_that_changed_places_are_found() -> None:
     for at in range(len(shown) - 1):
         swapped = shown[:at] + shown[at + 1] + shown[at] + shown[at + 2 :]
         if swapped != shown:
-            with pytest.raises(BadCode, match="changed places"):
+            with pytest.raises(BadCode, match="swapped"):
                 parse_code(swapped)
 
 
@@ -53,8 +53,8 @@ def test_neighbours_that_changed_places_are_found() -> None:
     [
         ("", "has 0"),
         (str(EXAMPLE)[:-1], "has 31"),
-        ("é" * 32, "no code has"),
-        ("!" * 32, "no code has"),
+        ("é" * 32, "invalid character"),
+        ("!" * 32, "invalid character"),
     ],
 )
 def test_what_is_no_code_is_refused(typed: str, problem: str) -> None:

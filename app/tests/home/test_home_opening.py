@@ -87,10 +87,10 @@ def test_phones_are_told_the_best_address_and_a_code_for_it() -> None:
 @pytest.mark.parametrize(
     ("machines", "promise"),
     [
-        (1, "on its disk alone"),
+        (1, "not replicated"),
         (2, "the bar needs both"),
         (3, "Three machines: any one may fail."),
-        (4, "Four machines: any one may fail. No more than with one machine less."),
+        (4, "Four machines: any one may fail. One machine fewer would tolerate as many failures."),
         (5, "Five machines: any two may fail."),
         (11, "11 machines: any five may fail."),
     ],

@@ -47,9 +47,9 @@ def test_keepalived_is_told_this_machine_s_card() -> None:
 @pytest.mark.parametrize(
     ("address", "problem"),
     [
-        ("bar.example", "is no address"),
-        ("192.168.2.50", "not in the network of this machine, which is 192.168.1.0/24"),
-        ("192.168.1.255", "not in the network"),
+        ("bar.example", "is not an IPv4 address"),
+        ("192.168.2.50", "outside this machine's network .192.168.1.0/24"),
+        ("192.168.1.255", "outside this machine's network"),
         ("192.168.1.5", "is this machine's own"),
     ],
 )

@@ -253,7 +253,7 @@ async def test_a_slice_that_is_not_there_yet_is_waited_for(server: SliceServer) 
             await until(lambda: lines)
             server.stored = made
             await until(lambda: server.addresses == ["10.0.0.1"])
-    assert "the operator makes the slice" in lines[0]["hint"]
+    assert "the operator creates the slice" in lines[0]["hint"]
 
 
 async def test_the_token_is_read_anew_for_every_call(server: SliceServer) -> None:
@@ -291,7 +291,10 @@ async def test_another_ca_is_not_believed(server: SliceServer, tmp_path: Path) -
     ("environ", "text"),
     [
         ({}, "KUBERNETES_SERVICE_HOST"),
-        ({"KUBERNETES_SERVICE_HOST": "10.0.0.1", "KUBERNETES_SERVICE_PORT": "x"}, "outside of it"),
+        (
+            {"KUBERNETES_SERVICE_HOST": "10.0.0.1", "KUBERNETES_SERVICE_PORT": "x"},
+            "outside Kubernetes",
+        ),
         ({"KUBERNETES_SERVICE_HOST": "10.0.0.1", "KUBERNETES_SERVICE_PORT": "443"}, "token"),
     ],
 )

@@ -66,7 +66,7 @@ async def test_the_only_member_serves_while_it_can_and_its_data_never_moves(
     options = joining(tmp_path, "node-1", "", database_dsn_file=None, data_dir=pg_data.parent)
 
     async def is_refused(said: str) -> None:
-        with pytest.raises(DamagedDatabase, match=f"{said}.*stays where it is"):
+        with pytest.raises(DamagedDatabase, match=f"{said}.*is left in place"):
             await NodeProcess(load_node_config(**options), asyncio.Event()).run()
         assert not list(pg_data.parent.glob("*damaged*"))
 

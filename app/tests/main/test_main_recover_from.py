@@ -63,7 +63,7 @@ async def test_the_survivor_goes_on_alone_once_and_the_others_wait_with_their_da
         ({"recover_from": "12"}, "is not CLUSTERID:MEMBERID"),
         ({"recover_from": f"1:{2**63}"}, "is not CLUSTERID:MEMBERID"),
         ({"recover_from": f"{CLUSTER_ID}:1"}, "cluster_id has to be a new one"),
-        ({"recover_from": "1:2", "join": False}, "recover_from goes with join"),
+        ({"recover_from": "1:2", "join": False}, "recover_from requires join"),
     ],
 )
 def test_an_order_that_cannot_be_meant_is_refused(

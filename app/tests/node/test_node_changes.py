@@ -32,7 +32,7 @@ def test_a_member_without_its_disk_is_refused_and_never_votes_under_its_id(
         wiped, other = cluster.numbers_of_followers()
         await cluster.stop(wiped)
         shutil.rmtree(cluster.folder / f"node-{wiped}")
-        with pytest.raises(ForeignDatabase, match="never becomes a member by itself"):
+        with pytest.raises(ForeignDatabase, match="cannot become a member automatically"):
             await cluster.start(wiped)
         forgetful = await cluster.start(wiped, bootstrap=True)
         await until(lambda: forgetful.status().has_lost_log, "the loss to be noticed")

@@ -161,7 +161,7 @@ def test_a_removed_member_never_comes_back_and_disturbs_nobody(tmp_path: Path) -
         leader = cluster.leader
         await leader.members.remove(gone, timeout_s=TIMEOUT_S)
         await leader.members.remove(gone, timeout_s=TIMEOUT_S)
-        with pytest.raises(MembershipRefused, match="never comes back"):
+        with pytest.raises(MembershipRefused, match="never reused"):
             await leader.members.add_learner(
                 gone, "again", cluster.address(gone), timeout_s=TIMEOUT_S
             )

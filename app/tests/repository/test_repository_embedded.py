@@ -218,7 +218,8 @@ async def test_a_later_major_version_is_refused(empty_dir: Path) -> None:
     (empty_dir / "postgres" / "PG_VERSION").write_text("19\n")
 
     with pytest.raises(
-        EmbeddedPostgresError, match="made by PostgreSQL 19, this program brings 18: use the prog"
+        EmbeddedPostgresError,
+        match="made by PostgreSQL 19, but this version bundles 18: use the BiteByte",
     ):
         await EmbeddedPostgres.start(empty_dir)
 
@@ -238,7 +239,7 @@ async def test_an_earlier_major_version_is_refused_with_what_lets_the_next_start
     programs.mkdir(parents=True)
     for name in ("postgres", "pg_ctl"):
         (programs / name).symlink_to("/bin/false")
-    with pytest.raises(EmbeddedPostgresError, match=r"could not be brought .* is as it was"):
+    with pytest.raises(EmbeddedPostgresError, match=r"could not be upgraded .* is unchanged"):
         await EmbeddedPostgres.start(empty_dir)
     assert [path.name for path in (empty_dir / "postgres").iterdir()] == ["PG_VERSION"]
 
@@ -262,7 +263,7 @@ async def test_an_upgrade_without_room_says_how_much_is_missing(
     monkeypatch.setattr(postgres_upgrade, "ROOM_TO_WORK_BYTES", 2**60)
     (data_dir / "postgresql-18").symlink_to(find_launch(data_dir).bin_dir.parent)
 
-    with pytest.raises(EmbeddedPostgresError, match=r"\d{12} MiB are missing on its disk"):
+    with pytest.raises(EmbeddedPostgresError, match=r"\d{12} MiB more disk space"):
         await EmbeddedPostgres.start(data_dir)
 
 

@@ -57,7 +57,9 @@ async def test_a_schema_newer_than_the_program_is_refused(postgres_dsn: str) -> 
     connection = await connect(postgres_dsn)
     await migrate(connection, [FIRST, SECOND])
 
-    with pytest.raises(SchemaTooNew, match=r"version 2, this program knows 1: .* join anew with"):
+    with pytest.raises(
+        SchemaTooNew, match=r"version 2, this program knows 1: .* rejoin the member with"
+    ):
         await migrate(connection, [FIRST])
     await connection.close()
 

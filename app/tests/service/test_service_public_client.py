@@ -75,7 +75,7 @@ async def test_a_name_that_also_leads_into_the_own_network_is_not_called(
     ("error", "outcome", "words"),
     [
         (socket.EAI_NONAME, "forbidden_address", "does not exist"),
-        (socket.EAI_AGAIN, "unreachable", "nobody resolves"),
+        (socket.EAI_AGAIN, "unreachable", "cannot be resolved"),
     ],
     ids=["no such name", "no DNS server answers"],
 )

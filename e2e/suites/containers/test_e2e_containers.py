@@ -68,7 +68,7 @@ def test_a_bar_opens_and_comes_back_from_its_backup(tmp_path: Path, backups: Pat
             machine.type(up)
             wait_open(url)
             said = machine.type(of_page(PAGE, "docker compose exec node bitebyte backup create"))
-            assert "restored once, and right" in said
+            assert "verified by a test restore" in said
             machine.type(delete)
 
             machine.type(f"{ask_password} <<< '{BACKUPS_PASSWORD}'")

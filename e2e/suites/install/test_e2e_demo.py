@@ -92,7 +92,7 @@ def kill_node_and_see_it_heal(running: DemoProcess) -> None:
         lambda: running.node_pids("node-2")[1:], what="its new process is shown", timeout_s=10
     )
     assert first not in pids
-    assert "node-2 was ended by signal 9" in running.output
+    assert "node-2 was killed by signal 9" in running.output
 
 
 def see_it_monitored(running: DemoProcess) -> None:

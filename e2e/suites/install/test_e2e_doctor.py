@@ -36,7 +36,7 @@ def test_a_node_that_runs_is_well_until_another_one_is_gone(cluster: Cluster) ->
     assert worries(examine(cluster, "node-1", "--url", other)) == ""
     cluster.kill("node-2")
     peer_port = cluster.nodes["node-2"].spec.peer_port
-    assert f"nobody answers at 127.0.0.1:{peer_port}" in worries(examine(cluster, "node-1"))
+    assert f"unreachable at 127.0.0.1:{peer_port}" in worries(examine(cluster, "node-1"))
     cluster.start("node-2")
 
 

@@ -140,7 +140,9 @@ def lose_and_replace(
         what="the others miss it",
         timeout_s=30,
     )
-    assert "too few of them run" in counter.type("bitebyte machine remove kitchen", exit_code=1)
+    assert "too few of the remaining" in counter.type(
+        "bitebyte machine remove kitchen", exit_code=1
+    )
     open_at.pop("attic")
     cellar = home.machine("cellar")
     invite(counter, cellar, "Three machines: any one may fail", "bitebyte invite --replace attic")
@@ -190,7 +192,7 @@ def test_a_removed_machine_says_how_it_comes_back(home: House) -> None:
     inviting = counter.start(of_message(told, "bitebyte invite"))
     line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
     kitchen.start(line).wait_said(OPEN)
-    assert "nobody is invited" in home.machine("attic").type(line, exit_code=1)
+    assert "no open invitation" in home.machine("attic").type(line, exit_code=1)
 
 
 def test_a_machine_that_nobody_has_let_in_says_so_and_can_try_again(home: House) -> None:
@@ -198,11 +200,11 @@ def test_a_machine_that_nobody_has_let_in_says_so_and_can_try_again(home: House)
     counter.start("bitebyte serve").wait_said(OPEN)
     inviting = counter.start("bitebyte invite")
     joining = kitchen.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
-    joining.wait_said("It makes its database")
+    joining.wait_said("Creating its database")
     joining.end(signal.SIGKILL)
     assert inviting.process.wait(30) == 1
     waiting = kitchen.start("bitebyte serve")
-    waiting.wait_said("nobody has let it in")
+    waiting.wait_said("has not finished joining")
     waiting.end()
     invite(counter, kitchen, "Two machines")
 
@@ -221,7 +223,7 @@ def test_the_last_machine_goes_on_alone_and_the_others_join_again(home: House) -
     warning = kitchen.type(of_message(told, "bitebyte machine alone"))
     confirming = re.search(r"\n  (bitebyte machine alone --confirm .*)", warning)
     assert confirming is not None, warning
-    assert "is the only machine" in kitchen.type(confirming[1])
+    assert "is now the bar's only machine" in kitchen.type(confirming[1])
     assert "already" in kitchen.type("bitebyte machine alone")
     kitchen.start("bitebyte serve").wait_said(OPEN)
     with Client(kitchen.url) as owner:
@@ -230,6 +232,6 @@ def test_the_last_machine_goes_on_alone_and_the_others_join_again(home: House) -
 
     inviting = kitchen.start("bitebyte invite")
     line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
-    assert "has a bar already" in counter.type(line, exit_code=1)
+    assert "already has a bar" in counter.type(line, exit_code=1)
     counter.start(f"{line} --put-aside").wait_said(OPEN)
     inviting.wait_said("Two machines")

@@ -65,7 +65,7 @@ def test_phones_keep_their_address_when_its_machine_is_cut_off(home: House) -> N
     for other in others:
         inviting = counter.start("bitebyte invite")
         other.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
-        inviting.wait_said("has everything")
+        inviting.wait_said("has caught up")
     for machine in machines:
         share(machine)
     wait_until(is_open, what="the bar has the address", timeout_s=TAKEN_OVER_S_MAX)

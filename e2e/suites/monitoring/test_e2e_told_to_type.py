@@ -125,7 +125,7 @@ def test_a_member_that_lost_its_disk_gets_its_place_back(cluster: Cluster) -> No
     cluster.wait_ready()
     page = RUNBOOKS / "MemberDown.md"
     again = reader.type(of_page(page, 'bitebyte member replace "$MEMBER" "$MEMBER_ADMIN"'))
-    assert "has that place already" in again
+    assert "is already the replacement" in again
     assert operators.voters(cluster) == set(cluster.nodes)
 
     assert node.stop() == 0

@@ -66,8 +66,8 @@ def lost(owner: Owner, seed: int, tmp_path_factory: pytest.TempPathFactory) -> L
 def test_ten_seconds_are_lost_at_most_and_what_is_there_is_right(
     owner: Owner, lost: LostBar
 ) -> None:
-    assert "restored once, and right" in owner.type("bitebyte backup list")
-    assert "every table is what it was" in owner.type("bitebyte backup verify")
+    assert "verified by a test restore" in owner.type("bitebyte backup list")
+    assert "every restored table matches" in owner.type("bitebyte backup verify")
     told = owner.type(RESTORE, "--json")
     with restored_member(owner.folder / "data" / "restored", told) as url:
         state = restored_state(url, lost.bar)

@@ -44,7 +44,9 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
     disk = tmp_path / "disk"
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
     create = of_page(PAGE, "bitebyte backup create --store /media/backups/bar")
-    assert "From now on" in _type(tmp_path, create.replace("/media/backups/bar", str(disk)))
+    assert "Backups are now automatic" in _type(
+        tmp_path, create.replace("/media/backups/bar", str(disk))
+    )
     with Client(bar.url) as guest:
         wait_until(lambda: any(disk.glob("*/log/*")), what="the bar to go on itself", timeout_s=60)
         stocked = open_bar(guest, slug="stocked")
@@ -66,7 +68,7 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
         again = guest.place_order(stocked.id, body, key="once")
         assert again.is_replay, "a phone that never got the answer asks again"
         assert again.body["id"] == placed.body["id"]
-    assert "restored once, and right" in _type(tmp_path, of_page(PAGE, "bitebyte backup list"))
+    assert "verified by a test restore" in _type(tmp_path, of_page(PAGE, "bitebyte backup list"))
 
 
 def _copied_index(disk: Path) -> int:

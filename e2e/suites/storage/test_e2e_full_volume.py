@@ -50,7 +50,7 @@ def one_then_all(cluster: Cluster, workload: Workload, _: random.Random) -> None
         assert leader.name != first.spec.name
         assert before["volume"]["is_full"]
         assert identity(first)["last_index"] == before["last_index"]
-        assert "the others go on" in refusal_at(first.spec.url)
+        assert "the other nodes continue" in refusal_at(first.spec.url)
         for path in ("/livez", f"/api/v1/bars/{bar.slug}/menu"):
             assert httpx.get(first.spec.url + path).status_code == 200
 

@@ -21,7 +21,7 @@ export type Options<TData extends TDataShape = TDataShape, ThrowOnError extends 
 /**
  * Register
  *
- * Makes an account; signing in is the next step. 409 `email_taken`.
+ * Creates an account without signing in. 409 `email_taken`.
  */
 export const registerAccount = <ThrowOnError extends boolean = false>(options: Options<RegisterAccountData, ThrowOnError>): RequestResult<RegisterAccountResponses, RegisterAccountErrors, ThrowOnError> => (options.client ?? client).post<RegisterAccountResponses, RegisterAccountErrors, ThrowOnError>({
     url: '/api/v1/accounts',
@@ -35,7 +35,7 @@ export const registerAccount = <ThrowOnError extends boolean = false>(options: O
 /**
  * Acknowledge an alert
  *
- * Somebody has seen it. Acknowledging twice changes nothing.
+ * Marks the alert as seen. Idempotent.
  */
 export const acknowledgeAlert = <ThrowOnError extends boolean = false>(options: Options<AcknowledgeAlertData, ThrowOnError>): RequestResult<AcknowledgeAlertResponses, AcknowledgeAlertErrors, ThrowOnError> => (options.client ?? client).post<AcknowledgeAlertResponses, AcknowledgeAlertErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -48,14 +48,14 @@ export const acknowledgeAlert = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * All bars
+ * List bars
  *
  * Public.
  */
 export const listBars = <ThrowOnError extends boolean = false>(options?: Options<ListBarsData, ThrowOnError>): RequestResult<ListBarsResponses, ListBarsErrors, ThrowOnError> => (options?.client ?? client).get<ListBarsResponses, ListBarsErrors, ThrowOnError>({ url: '/api/v1/bars', ...options });
 
 /**
- * Open a bar
+ * Create a bar
  *
  * For merchants. 409 `slug_taken`, 403 `merchant_required`.
  */
@@ -74,17 +74,17 @@ export const createBar = <ThrowOnError extends boolean = false>(options: Options
 });
 
 /**
- * One bar
+ * Get a bar
  *
  * Public.
  */
 export const getBar = <ThrowOnError extends boolean = false>(options: Options<GetBarData, ThrowOnError>): RequestResult<GetBarResponses, GetBarErrors, ThrowOnError> => (options.client ?? client).get<GetBarResponses, GetBarErrors, ThrowOnError>({ url: '/api/v1/bars/{bar}', ...options });
 
 /**
- * Change how the bar works
+ * Update bar settings
  *
- * The staff may pause and resume; all else is for owners: whether orders are accepted by
- * themselves, how long they wait otherwise, when the bar's days begin, and how it looks.
+ * Staff can pause and resume ordering. Only owners can change the rest: auto-accept, order
+ * expiry, the start of the business day and appearance.
  */
 export const updateBar = <ThrowOnError extends boolean = false>(options: Options<UpdateBarData, ThrowOnError>): RequestResult<UpdateBarResponses, UpdateBarErrors, ThrowOnError> => (options.client ?? client).patch<UpdateBarResponses, UpdateBarErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -101,9 +101,9 @@ export const updateBar = <ThrowOnError extends boolean = false>(options: Options
 });
 
 /**
- * Low-stock alerts
+ * List low-stock alerts
  *
- * At most one per ingredient is not resolved.
+ * Each ingredient has at most one unresolved alert.
  */
 export const listAlerts = <ThrowOnError extends boolean = false>(options: Options<ListAlertsData, ThrowOnError>): RequestResult<ListAlertsResponses, ListAlertsErrors, ThrowOnError> => (options.client ?? client).get<ListAlertsResponses, ListAlertsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -116,10 +116,10 @@ export const listAlerts = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Who changed what
+ * List audit log entries
  *
- * For owners. Orders and stock tell their own histories; of orders only those are here that the
- * staff rejected, cancelled or gave up.
+ * Owners only. Orders and stock have their own histories; orders appear here only when staff
+ * reject, cancel or abandon them.
  */
 export const listAuditEvents = <ThrowOnError extends boolean = false>(options: Options<ListAuditEventsData, ThrowOnError>): RequestResult<ListAuditEventsResponses, ListAuditEventsErrors, ThrowOnError> => (options.client ?? client).get<ListAuditEventsResponses, ListAuditEventsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -132,9 +132,9 @@ export const listAuditEvents = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Who pays the members' prices
+ * List club members
  *
- * For owners.
+ * Owners only.
  */
 export const listClubMembers = <ThrowOnError extends boolean = false>(options: Options<ListClubMembersData, ThrowOnError>): RequestResult<ListClubMembersResponses, ListClubMembersErrors, ThrowOnError> => (options.client ?? client).get<ListClubMembersResponses, ListClubMembersErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -147,9 +147,9 @@ export const listClubMembers = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Give somebody the members' prices
+ * Add a club member
  *
- * By owners; twice is once. 409 `club_limit_reached`.
+ * Owners only. Grants member prices. Idempotent. 409 `club_limit_reached`.
  */
 export const addClubMember = <ThrowOnError extends boolean = false>(options: Options<AddClubMemberData, ThrowOnError>): RequestResult<AddClubMemberResponses, AddClubMemberErrors, ThrowOnError> => (options.client ?? client).post<AddClubMemberResponses, AddClubMemberErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -166,9 +166,9 @@ export const addClubMember = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * End a membership
+ * Remove a club member
  *
- * By owners; twice is once.
+ * Owners only. Idempotent.
  */
 export const removeClubMember = <ThrowOnError extends boolean = false>(options: Options<RemoveClubMemberData, ThrowOnError>): RequestResult<RemoveClubMemberResponses, RemoveClubMemberErrors, ThrowOnError> => (options.client ?? client).delete<RemoveClubMemberResponses, RemoveClubMemberErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -181,12 +181,12 @@ export const removeClubMember = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * What happens at a bar
+ * Stream a bar's events
  *
- * All events for those who work there: `order.*`, `stock.*`, `menu.*`, `tab.changed`,
- * `till.changed`, `receipt.issued`, `notification.created`. Guests get `menu.published`,
- * `tab_settings.changed` and, at most once a second each and
- * without content, `menu.availability_changed` and `pickup.changed`.
+ * Staff receive all events: `order.*`, `stock.*`, `menu.*`, `tab.changed`, `till.changed`,
+ * `receipt.issued`, `notification.created`. Guests receive `menu.published` and
+ * `tab_settings.changed`, plus `menu.availability_changed` and `pickup.changed` without a payload,
+ * each at most once per second.
  */
 export const streamBarEvents = <ThrowOnError extends boolean = false>(options: Options<StreamBarEventsData, ThrowOnError, StreamBarEventsResponse>): Promise<ServerSentEventsResult<StreamBarEventsResponses>> => (options.client ?? client).sse.get<StreamBarEventsResponses, StreamBarEventsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -199,9 +199,9 @@ export const streamBarEvents = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Limit what guests may order
+ * Set guest order limits
  *
- * For owners. Holds for those who have no account.
+ * Owners only. Applies to guests without an account.
  */
 export const limitGuests = <ThrowOnError extends boolean = false>(options: Options<LimitGuestsData, ThrowOnError>): RequestResult<LimitGuestsResponses, LimitGuestsErrors, ThrowOnError> => (options.client ?? client).put<LimitGuestsResponses, LimitGuestsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -218,9 +218,9 @@ export const limitGuests = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * Guests at the tables
+ * List table guests
  *
- * For the staff.
+ * Staff only.
  */
 export const listGuests = <ThrowOnError extends boolean = false>(options: Options<ListGuestsData, ThrowOnError>): RequestResult<ListGuestsResponses, ListGuestsErrors, ThrowOnError> => (options.client ?? client).get<ListGuestsResponses, ListGuestsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -233,9 +233,9 @@ export const listGuests = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Ingredients and stock
+ * List ingredients
  *
- * What the bar has, by name.
+ * The bar's ingredients with stock levels, sorted by name.
  */
 export const listIngredients = <ThrowOnError extends boolean = false>(options: Options<ListIngredientsData, ThrowOnError>): RequestResult<ListIngredientsResponses, ListIngredientsErrors, ThrowOnError> => (options.client ?? client).get<ListIngredientsResponses, ListIngredientsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -250,8 +250,8 @@ export const listIngredients = <ThrowOnError extends boolean = false>(options: O
 /**
  * Add an ingredient
  *
- * 409 `name_taken`; names are compared without case. 409 `barcode_taken` says by which
- * ingredient.
+ * 409 `name_taken` (names are case-insensitive). 409 `barcode_taken` names the ingredient that
+ * has the barcode.
  */
 export const createIngredient = <ThrowOnError extends boolean = false>(options: Options<CreateIngredientData, ThrowOnError>): RequestResult<CreateIngredientResponses, CreateIngredientErrors, ThrowOnError> => (options.client ?? client).post<CreateIngredientResponses, CreateIngredientErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -268,9 +268,9 @@ export const createIngredient = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * Open invitations
+ * List pending invitations
  *
- * For owners. Without their codes.
+ * Owners only. Codes are not included.
  */
 export const listInvitations = <ThrowOnError extends boolean = false>(options: Options<ListInvitationsData, ThrowOnError>): RequestResult<ListInvitationsResponses, ListInvitationsErrors, ThrowOnError> => (options.client ?? client).get<ListInvitationsResponses, ListInvitationsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -283,9 +283,9 @@ export const listInvitations = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Invite somebody to the staff
+ * Invite a staff member
  *
- * For owners. Pass the code on: it lets one person in, within a week.
+ * Owners only. The code is valid for one person and expires after a week.
  */
 export const inviteStaff = <ThrowOnError extends boolean = false>(options: Options<InviteStaffData, ThrowOnError>): RequestResult<InviteStaffResponses, InviteStaffErrors, ThrowOnError> => (options.client ?? client).post<InviteStaffResponses, InviteStaffErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -302,9 +302,9 @@ export const inviteStaff = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * Withdraw an invitation
+ * Revoke an invitation
  *
- * For owners. One that was used or has expired is withdrawn already.
+ * Owners only. Has no effect on a used or expired invitation.
  */
 export const withdrawInvitation = <ThrowOnError extends boolean = false>(options: Options<WithdrawInvitationData, ThrowOnError>): RequestResult<WithdrawInvitationResponses, WithdrawInvitationErrors, ThrowOnError> => (options.client ?? client).delete<WithdrawInvitationResponses, WithdrawInvitationErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -317,16 +317,16 @@ export const withdrawInvitation = <ThrowOnError extends boolean = false>(options
 });
 
 /**
- * The menu
+ * Get the menu
  *
- * Public. Search goes over names, descriptions and ingredients.
+ * Public. Search covers names, descriptions and ingredients.
  */
 export const getMenu = <ThrowOnError extends boolean = false>(options: Options<GetMenuData, ThrowOnError>): RequestResult<GetMenuResponses, GetMenuErrors, ThrowOnError> => (options.client ?? client).get<GetMenuResponses, GetMenuErrors, ThrowOnError>({ url: '/api/v1/bars/{bar}/menu', ...options });
 
 /**
- * The menu as a file
+ * Export the menu
  *
- * Re-imports to the same menu.
+ * Importing the file reproduces the menu.
  */
 export const exportMenu = <ThrowOnError extends boolean = false>(options: Options<ExportMenuData, ThrowOnError>): RequestResult<ExportMenuResponses, ExportMenuErrors, ThrowOnError> => (options.client ?? client).get<ExportMenuResponses, ExportMenuErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -341,9 +341,10 @@ export const exportMenu = <ThrowOnError extends boolean = false>(options: Option
 /**
  * Upload a menu
  *
- * A preview: how every recipe line was read or why it was refused, and what would change.
+ * Returns a preview: how each recipe line was parsed or why it was rejected, and what would
+ * change.
  *
- * Lists every bad row (the first 5,000). A file that is no menu at all is 422.
+ * Lists up to 5,000 invalid rows. 422 if the file is not a menu.
  */
 export const uploadMenu = <ThrowOnError extends boolean = false>(options: Options<UploadMenuData, ThrowOnError>): RequestResult<UploadMenuResponses, UploadMenuErrors, ThrowOnError> => (options.client ?? client).post<UploadMenuResponses, UploadMenuErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -360,9 +361,9 @@ export const uploadMenu = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * An uploaded menu
+ * Get a menu import
  *
- * What the file holds, and whether it was committed.
+ * The import's contents and whether it was committed.
  */
 export const getMenuImport = <ThrowOnError extends boolean = false>(options: Options<GetMenuImportData, ThrowOnError>): RequestResult<GetMenuImportResponses, GetMenuImportErrors, ThrowOnError> => (options.client ?? client).get<GetMenuImportResponses, GetMenuImportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -375,9 +376,9 @@ export const getMenuImport = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * Make it the menu
+ * Commit a menu import
  *
- * All or nothing. 409 `import_has_errors`. Committing twice is one commit.
+ * Atomic and idempotent. 409 `import_has_errors`.
  */
 export const commitMenuImport = <ThrowOnError extends boolean = false>(options: Options<CommitMenuImportData, ThrowOnError>): RequestResult<CommitMenuImportResponses, CommitMenuImportErrors, ThrowOnError> => (options.client ?? client).post<CommitMenuImportResponses, CommitMenuImportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -390,9 +391,9 @@ export const commitMenuImport = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * Order sections and products
+ * Reorder sections and products
  *
- * Whole sections, or single products, within theirs or into another.
+ * Moves whole sections, or products within or between sections.
  */
 export const arrangeMenu = <ThrowOnError extends boolean = false>(options: Options<ArrangeMenuData, ThrowOnError>): RequestResult<ArrangeMenuResponses, ArrangeMenuErrors, ThrowOnError> => (options.client ?? client).put<ArrangeMenuResponses, ArrangeMenuErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -411,14 +412,14 @@ export const arrangeMenu = <ThrowOnError extends boolean = false>(options: Optio
 /**
  * Search the menu
  *
- * The same answer on every node that has the same menu.
+ * Nodes with the same menu return the same results.
  */
 export const searchMenu = <ThrowOnError extends boolean = false>(options: Options<SearchMenuData, ThrowOnError>): RequestResult<SearchMenuResponses, SearchMenuErrors, ThrowOnError> => (options.client ?? client).get<SearchMenuResponses, SearchMenuErrors, ThrowOnError>({ url: '/api/v1/bars/{bar}/menu/search', ...options });
 
 /**
- * My tabs at a bar
+ * List your tabs at a bar
  *
- * All that anything which the caller ordered is or was on.
+ * Tabs that hold, or once held, anything that the caller ordered.
  */
 export const listMyTabs = <ThrowOnError extends boolean = false>(options: Options<ListMyTabsData, ThrowOnError>): RequestResult<ListMyTabsResponses, ListMyTabsErrors, ThrowOnError> => (options.client ?? client).get<ListMyTabsResponses, ListMyTabsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -431,9 +432,9 @@ export const listMyTabs = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * The queue
+ * List a bar's orders
  *
- * For those who work at the bar.
+ * Staff only.
  */
 export const listBarOrders = <ThrowOnError extends boolean = false>(options: Options<ListBarOrdersData, ThrowOnError>): RequestResult<ListBarOrdersResponses, ListBarOrdersErrors, ThrowOnError> => (options.client ?? client).get<ListBarOrdersResponses, ListBarOrdersErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -448,10 +449,9 @@ export const listBarOrders = <ThrowOnError extends boolean = false>(options: Opt
 /**
  * Place an order
  *
- * Reserves all that it needs or nothing. 409 `insufficient_stock` names each short
- * ingredient in `shortages`; 409 `product_not_available`, `choice_not_available`, `bar_paused`,
- * `open_orders_limit_reached` where the bar limits them, `guest_limit_reached`; 422
- * `idempotency_key_reused`.
+ * Reserves all required stock atomically. 409 `insufficient_stock` lists the ingredients in
+ * `shortages`. Other errors: 409 `product_not_available`, `choice_not_available`, `bar_paused`,
+ * `open_orders_limit_reached`, `guest_limit_reached`; 422 `idempotency_key_reused`.
  */
 export const placeOrder = <ThrowOnError extends boolean = false>(options: Options<PlaceOrderData, ThrowOnError>): RequestResult<PlaceOrderResponses, PlaceOrderErrors, ThrowOnError> => (options.client ?? client).post<PlaceOrderResponses, PlaceOrderErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -468,9 +468,9 @@ export const placeOrder = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Is it paid?
+ * Check a payment link's status
  *
- * Asks the provider now. However often, it is booked once.
+ * Queries the provider immediately. The payment is never recorded twice.
  */
 export const checkPaymentLink = <ThrowOnError extends boolean = false>(options: Options<CheckPaymentLinkData, ThrowOnError>): RequestResult<CheckPaymentLinkResponses, CheckPaymentLinkErrors, ThrowOnError> => (options.client ?? client).post<CheckPaymentLinkResponses, CheckPaymentLinkErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -483,9 +483,9 @@ export const checkPaymentLink = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * A link to scan
+ * Get a payment link's QR code
  *
- * Of the provider's page.
+ * Links to the provider's checkout page.
  */
 export const getPaymentLinkQr = <ThrowOnError extends boolean = false>(options: Options<GetPaymentLinkQrData, ThrowOnError>): RequestResult<GetPaymentLinkQrResponses, GetPaymentLinkQrErrors, ThrowOnError> => (options.client ?? client).get<GetPaymentLinkQrResponses, GetPaymentLinkQrErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -498,9 +498,9 @@ export const getPaymentLinkQr = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * Take no payment links
+ * Remove the payment provider
  *
- * Forgets the secret. Links that are still out are booked only if it is set again.
+ * Deletes the secret. Payments on outstanding links are recorded only if it is set again.
  */
 export const removePaymentProvider = <ThrowOnError extends boolean = false>(options: Options<RemovePaymentProviderData, ThrowOnError>): RequestResult<RemovePaymentProviderResponses, RemovePaymentProviderErrors, ThrowOnError> => (options.client ?? client).delete<RemovePaymentProviderResponses, RemovePaymentProviderErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -513,9 +513,9 @@ export const removePaymentProvider = <ThrowOnError extends boolean = false>(opti
 });
 
 /**
- * Take payment links
+ * Set the payment provider
  *
- * By an owner. The provider is not asked before the first link.
+ * Owners only. Credentials are not checked until the first payment link is created.
  */
 export const setPaymentProvider = <ThrowOnError extends boolean = false>(options: Options<SetPaymentProviderData, ThrowOnError>): RequestResult<SetPaymentProviderResponses, SetPaymentProviderErrors, ThrowOnError> => (options.client ?? client).put<SetPaymentProviderResponses, SetPaymentProviderErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -532,18 +532,17 @@ export const setPaymentProvider = <ThrowOnError extends boolean = false>(options
 });
 
 /**
- * The screen for guests
+ * Get the pickup screen
  *
- * For everybody. At most 50 of each, the newest orders; what has been ready for an hour is not
- * shown any more. `pickup.changed` in `/bars/{bar}/events` says when to look again; whoever works
- * at the bar gets `order.*` there instead.
+ * Public. Lists the newest 50 orders of each kind, omitting those that have been ready for an
+ * hour. Refetch on `pickup.changed` (guests) or `order.*` (staff) from `/bars/{bar}/events`.
  */
 export const getPickup = <ThrowOnError extends boolean = false>(options: Options<GetPickupData, ThrowOnError>): RequestResult<GetPickupResponses, GetPickupErrors, ThrowOnError> => (options.client ?? client).get<GetPickupResponses, GetPickupErrors, ThrowOnError>({ url: '/api/v1/bars/{bar}/pickup', ...options });
 
 /**
- * Take the bar's logo or photograph away
+ * Delete the bar's logo or photo
  *
- * By owners. Taking it away twice is taking it away once.
+ * Owners only. Idempotent.
  */
 export const removeBarPicture = <ThrowOnError extends boolean = false>(options: Options<RemoveBarPictureData, ThrowOnError>): RequestResult<RemoveBarPictureResponses, RemoveBarPictureErrors, ThrowOnError> => (options.client ?? client).delete<RemoveBarPictureResponses, RemoveBarPictureErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -556,10 +555,10 @@ export const removeBarPicture = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * Give the bar a logo or a photograph
+ * Upload the bar's logo or photo
  *
- * By owners; it replaces the one before. What is transparent stays so. 409
- * `image_limit_reached` when the bar's pictures take too much, those of its menu among them.
+ * Owners only. Replaces any existing image and preserves transparency. 409
+ * `image_limit_reached` if the bar's image quota, which includes product images, is full.
  */
 export const putBarPicture = <ThrowOnError extends boolean = false>(options: Options<PutBarPictureData, ThrowOnError>): RequestResult<PutBarPictureResponses, PutBarPictureErrors, ThrowOnError> => (options.client ?? client).put<PutBarPictureResponses, PutBarPictureErrors, ThrowOnError>({
     bodySerializer: null,
@@ -577,16 +576,16 @@ export const putBarPicture = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * A picture of the bar
+ * Get the bar's logo or photo
  *
- * As large as those of products.
+ * Available in the same sizes as product images.
  */
 export const getBarPicture = <ThrowOnError extends boolean = false>(options: Options<GetBarPictureData, ThrowOnError>): RequestResult<GetBarPictureResponses, GetBarPictureErrors, ThrowOnError> => (options.client ?? client).get<GetBarPictureResponses, GetBarPictureErrors, ThrowOnError>({ url: '/api/v1/bars/{bar}/pictures/{role}/{content_hash}/{size}', ...options });
 
 /**
- * Happy hours and other prices
+ * List price rules
  *
- * For the staff. Guests see in the menu what counts for them.
+ * Staff only. Covers happy hours and other discounts. Guests see their prices in the menu.
  */
 export const getPriceRules = <ThrowOnError extends boolean = false>(options: Options<GetPriceRulesData, ThrowOnError>): RequestResult<GetPriceRulesResponses, GetPriceRulesErrors, ThrowOnError> => (options.client ?? client).get<GetPriceRulesResponses, GetPriceRulesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -599,9 +598,9 @@ export const getPriceRules = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * Say when prices are lower
+ * Set price rules
  *
- * By owners. 422 `invalid_price_rules`. Orders keep the prices that they were placed at.
+ * Owners only. Existing orders keep their prices. 422 `invalid_price_rules`.
  */
 export const setPriceRules = <ThrowOnError extends boolean = false>(options: Options<SetPriceRulesData, ThrowOnError>): RequestResult<SetPriceRulesResponses, SetPriceRulesErrors, ThrowOnError> => (options.client ?? client).put<SetPriceRulesResponses, SetPriceRulesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -618,9 +617,9 @@ export const setPriceRules = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * All products
+ * List products
  *
- * With recipes, hidden and archived ones included. A menu is bounded, so it is one page.
+ * Includes recipes, and hidden and archived products. Not paginated.
  */
 export const listProducts = <ThrowOnError extends boolean = false>(options: Options<ListProductsData, ThrowOnError>): RequestResult<ListProductsResponses, ListProductsErrors, ThrowOnError> => (options.client ?? client).get<ListProductsResponses, ListProductsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -635,8 +634,8 @@ export const listProducts = <ThrowOnError extends boolean = false>(options: Opti
 /**
  * Add a product
  *
- * 409 `name_taken`; 422 `unit_mismatch` if an ingredient is not measured that way. New
- * ingredients are made with the product, or nothing is.
+ * Creates the product and any new ingredients atomically. 409 `name_taken`; 422 `unit_mismatch`
+ * if a unit does not convert to the ingredient's.
  */
 export const createProduct = <ThrowOnError extends boolean = false>(options: Options<CreateProductData, ThrowOnError>): RequestResult<CreateProductResponses, CreateProductErrors, ThrowOnError> => (options.client ?? client).post<CreateProductResponses, CreateProductErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -653,10 +652,10 @@ export const createProduct = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * What to make next
+ * Get the preparation queue
  *
- * For those who work at the bar. What is being made comes first; then everybody's first order
- * before anybody's second, the oldest first.
+ * Staff only. Orders in preparation come first, then each customer's first order before
+ * anyone's second, oldest first.
  */
 export const getQueue = <ThrowOnError extends boolean = false>(options: Options<GetQueueData, ThrowOnError>): RequestResult<GetQueueResponses, GetQueueErrors, ThrowOnError> => (options.client ?? client).get<GetQueueResponses, GetQueueErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -671,8 +670,8 @@ export const getQueue = <ThrowOnError extends boolean = false>(options: Options<
 /**
  * Price a cart
  *
- * Public. Takes what placing the order takes, and writes nothing. 409
- * `product_not_available`, `choice_not_available`. Prices are those of whoever asks.
+ * Public. Takes the same body as placing an order and returns the caller's prices, without
+ * writing anything. 409 `product_not_available`, `choice_not_available`.
  */
 export const quoteOrder = <ThrowOnError extends boolean = false>(options: Options<QuoteOrderData, ThrowOnError>): RequestResult<QuoteOrderResponses, QuoteOrderErrors, ThrowOnError> => (options.client ?? client).post<QuoteOrderResponses, QuoteOrderErrors, ThrowOnError>({
     url: '/api/v1/bars/{bar}/quotes',
@@ -684,9 +683,9 @@ export const quoteOrder = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Payments and refunds
+ * List receipts
  *
- * For the staff. The event `receipt.issued` tells of each new one.
+ * Staff only. Covers payments and refunds. Each new receipt emits `receipt.issued`.
  */
 export const listReceipts = <ThrowOnError extends boolean = false>(options: Options<ListReceiptsData, ThrowOnError>): RequestResult<ListReceiptsResponses, ListReceiptsErrors, ThrowOnError> => (options.client ?? client).get<ListReceiptsResponses, ListReceiptsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -699,9 +698,9 @@ export const listReceipts = <ThrowOnError extends boolean = false>(options: Opti
 });
 
 /**
- * One receipt
+ * Get a receipt
  *
- * For whoever may see its tab.
+ * Available to anyone who can view the tab.
  */
 export const getReceipt = <ThrowOnError extends boolean = false>(options: Options<GetReceiptData, ThrowOnError>): RequestResult<GetReceiptResponses, GetReceiptErrors, ThrowOnError> => (options.client ?? client).get<GetReceiptResponses, GetReceiptErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -714,9 +713,9 @@ export const getReceipt = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Add a device's signature
+ * Add a fiscal signature to a receipt
  *
- * The port for certified devices; once for each receipt. BiteByte itself is not certified.
+ * For certified fiscal devices, once per receipt. BiteByte itself is not certified.
  */
 export const certifyReceipt = <ThrowOnError extends boolean = false>(options: Options<CertifyReceiptData, ThrowOnError>): RequestResult<CertifyReceiptResponses, CertifyReceiptErrors, ThrowOnError> => (options.client ?? client).put<CertifyReceiptResponses, CertifyReceiptErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -733,9 +732,9 @@ export const certifyReceipt = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * A receipt to print or mail
+ * Get a receipt to print or e-mail
  *
- * `text` has 42 columns, for a roll of paper; `mail` is a draft for a mail program.
+ * `text` is 42 columns wide, for receipt printers. `mail` is an e-mail draft.
  */
 export const getReceiptFile = <ThrowOnError extends boolean = false>(options: Options<GetReceiptFileData, ThrowOnError>): RequestResult<GetReceiptFileResponses, GetReceiptFileErrors, ThrowOnError> => (options.client ?? client).get<GetReceiptFileResponses, GetReceiptFileErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -750,8 +749,8 @@ export const getReceiptFile = <ThrowOnError extends boolean = false>(options: Op
 /**
  * Refund a payment
  *
- * By an owner, who hands the money back as it came: from the drawer, at the terminal, the bank
- * or the provider. This books it.
+ * Owners only. Records the refund but moves no money: return it by the original payment method
+ * (cash, terminal, bank or provider).
  */
 export const refundPayment = <ThrowOnError extends boolean = false>(options: Options<RefundPaymentData, ThrowOnError>): RequestResult<RefundPaymentResponses, RefundPaymentErrors, ThrowOnError> => (options.client ?? client).post<RefundPaymentResponses, RefundPaymentErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -768,9 +767,9 @@ export const refundPayment = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * How a recipe is understood
+ * Validate a recipe
  *
- * Price and recipe as typed, read as a save would read them. Changes nothing.
+ * Parses a price and recipe without saving them.
  */
 export const readRecipe = <ThrowOnError extends boolean = false>(options: Options<ReadRecipeData, ThrowOnError>): RequestResult<ReadRecipeResponses, ReadRecipeErrors, ThrowOnError> => (options.client ?? client).post<ReadRecipeResponses, ReadRecipeErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -787,9 +786,9 @@ export const readRecipe = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * What was chosen
+ * Get sales by option and price rule
  *
- * For owners. 422 `report_too_large` if it takes too long.
+ * Owners only. 422 `report_too_large` if it takes too long.
  */
 export const getChoicesReport = <ThrowOnError extends boolean = false>(options: Options<GetChoicesReportData, ThrowOnError>): RequestResult<GetChoicesReportResponses, GetChoicesReportErrors, ThrowOnError> => (options.client ?? client).get<GetChoicesReportResponses, GetChoicesReportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -802,9 +801,10 @@ export const getChoicesReport = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * What can be made, and what it earns
+ * Get menu availability and margins
  *
- * What can be made now; what is missing for the rest, and which one bottle helps most.
+ * Shows which drinks can be made, what the rest are missing, and which purchase unlocks the
+ * most.
  */
 export const getMenuReport = <ThrowOnError extends boolean = false>(options: Options<GetMenuReportData, ThrowOnError>): RequestResult<GetMenuReportResponses, GetMenuReportErrors, ThrowOnError> => (options.client ?? client).get<GetMenuReportResponses, GetMenuReportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -817,9 +817,9 @@ export const getMenuReport = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * What was sold
+ * Get the sales report
  *
- * For owners. 422 `report_too_large` if it takes too long.
+ * Owners only. 422 `report_too_large` if it takes too long.
  */
 export const getSalesReport = <ThrowOnError extends boolean = false>(options: Options<GetSalesReportData, ThrowOnError>): RequestResult<GetSalesReportResponses, GetSalesReportErrors, ThrowOnError> => (options.client ?? client).get<GetSalesReportResponses, GetSalesReportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -832,9 +832,9 @@ export const getSalesReport = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * When it was sold
+ * Get sales by hour
  *
- * For owners. 422 `report_too_large` if it takes too long.
+ * Owners only. 422 `report_too_large` if it takes too long.
  */
 export const getSalesByHour = <ThrowOnError extends boolean = false>(options: Options<GetSalesByHourData, ThrowOnError>): RequestResult<GetSalesByHourResponses, GetSalesByHourErrors, ThrowOnError> => (options.client ?? client).get<GetSalesByHourResponses, GetSalesByHourErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -847,9 +847,9 @@ export const getSalesByHour = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * What was on hand
+ * Get an ingredient's stock history
  *
- * For owners. 404 `ingredient_not_found`; 422 `report_too_large` if it takes too long.
+ * Owners only. 404 `ingredient_not_found`; 422 `report_too_large` if it takes too long.
  */
 export const getStockLevels = <ThrowOnError extends boolean = false>(options: Options<GetStockLevelsData, ThrowOnError>): RequestResult<GetStockLevelsResponses, GetStockLevelsErrors, ThrowOnError> => (options.client ?? client).get<GetStockLevelsResponses, GetStockLevelsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -862,9 +862,9 @@ export const getStockLevels = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * What was used, and what is missing
+ * Get stock usage and variance
  *
- * For owners. 422 `report_too_large` if it takes too long.
+ * Owners only. 422 `report_too_large` if it takes too long.
  */
 export const getStockUseReport = <ThrowOnError extends boolean = false>(options: Options<GetStockUseReportData, ThrowOnError>): RequestResult<GetStockUseReportResponses, GetStockUseReportErrors, ThrowOnError> => (options.client ?? client).get<GetStockUseReportResponses, GetStockUseReportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -877,9 +877,9 @@ export const getStockUseReport = <ThrowOnError extends boolean = false>(options:
 });
 
 /**
- * What was wasted, and why
+ * Get the waste report
  *
- * For owners. 422 `report_too_large` if it takes too long.
+ * Owners only. 422 `report_too_large` if it takes too long.
  */
 export const getWasteReport = <ThrowOnError extends boolean = false>(options: Options<GetWasteReportData, ThrowOnError>): RequestResult<GetWasteReportResponses, GetWasteReportErrors, ThrowOnError> => (options.client ?? client).get<GetWasteReportResponses, GetWasteReportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -892,9 +892,9 @@ export const getWasteReport = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * What to buy
+ * Get the shopping list
  *
- * Enough to be below no threshold after so many days, in whole packs.
+ * Whole packs needed to keep stock from falling below its thresholds over the given days.
  */
 export const getShoppingList = <ThrowOnError extends boolean = false>(options: Options<GetShoppingListData, ThrowOnError>): RequestResult<GetShoppingListResponses, GetShoppingListErrors, ThrowOnError> => (options.client ?? client).get<GetShoppingListResponses, GetShoppingListErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -907,9 +907,9 @@ export const getShoppingList = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Who works here
+ * List staff
  *
- * For all of the staff; owners see e-mail addresses, too.
+ * Staff only. Owners also see e-mail addresses.
  */
 export const listStaff = <ThrowOnError extends boolean = false>(options: Options<ListStaffData, ThrowOnError>): RequestResult<ListStaffResponses, ListStaffErrors, ThrowOnError> => (options.client ?? client).get<ListStaffResponses, ListStaffErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -924,8 +924,8 @@ export const listStaff = <ThrowOnError extends boolean = false>(options: Options
 /**
  * Accept an invitation
  *
- * With the code of an invitation, which works once. A customer's account becomes a merchant's
- * by it. 404 `invitation_not_found`.
+ * Redeems a single-use invitation code. A customer account becomes a merchant account. 404
+ * `invitation_not_found`.
  */
 export const joinStaff = <ThrowOnError extends boolean = false>(options: Options<JoinStaffData, ThrowOnError>): RequestResult<JoinStaffResponses, JoinStaffErrors, ThrowOnError> => (options.client ?? client).post<JoinStaffResponses, JoinStaffErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -942,9 +942,10 @@ export const joinStaff = <ThrowOnError extends boolean = false>(options: Options
 });
 
 /**
- * Take somebody off the staff
+ * Remove a staff member
  *
- * For owners, and for whoever leaves. 409 `last_owner`: a bar needs one.
+ * Owners can remove anyone; staff can remove themselves. 409 `last_owner`: a bar needs an
+ * owner.
  */
 export const removeStaff = <ThrowOnError extends boolean = false>(options: Options<RemoveStaffData, ThrowOnError>): RequestResult<RemoveStaffResponses, RemoveStaffErrors, ThrowOnError> => (options.client ?? client).delete<RemoveStaffResponses, RemoveStaffErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -957,9 +958,9 @@ export const removeStaff = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * Change somebody's role
+ * Change a staff member's role
  *
- * For owners. Takes effect on every node at once. 409 `last_owner`: a bar needs one.
+ * Owners only. Takes effect on every node at once. 409 `last_owner`: a bar needs an owner.
  */
 export const changeStaffRole = <ThrowOnError extends boolean = false>(options: Options<ChangeStaffRoleData, ThrowOnError>): RequestResult<ChangeStaffRoleResponses, ChangeStaffRoleErrors, ThrowOnError> => (options.client ?? client).patch<ChangeStaffRoleResponses, ChangeStaffRoleErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -976,9 +977,9 @@ export const changeStaffRole = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Stock at any moment
+ * Get stock at a point in time
  *
- * From the ledger: what did the shelf look like at 22:14, and who changed it?
+ * Reconstructs past stock levels from the ledger.
  */
 export const getStockAt = <ThrowOnError extends boolean = false>(options: Options<GetStockAtData, ThrowOnError>): RequestResult<GetStockAtResponses, GetStockAtErrors, ThrowOnError> => (options.client ?? client).get<GetStockAtResponses, GetStockAtErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -991,9 +992,9 @@ export const getStockAt = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * How long stock lasts
+ * Get the stock forecast
  *
- * If the next weeks are like the last ones, weekday by weekday.
+ * Projects recent usage forward by day of the week.
  */
 export const getStockForecast = <ThrowOnError extends boolean = false>(options: Options<GetStockForecastData, ThrowOnError>): RequestResult<GetStockForecastResponses, GetStockForecastErrors, ThrowOnError> => (options.client ?? client).get<GetStockForecastResponses, GetStockForecastErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1006,9 +1007,9 @@ export const getStockForecast = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * The ledger
+ * List stock movements
  *
- * All that ever changed what is on hand.
+ * The full history of changes to stock on hand.
  */
 export const listStockMovements = <ThrowOnError extends boolean = false>(options: Options<ListStockMovementsData, ThrowOnError>): RequestResult<ListStockMovementsResponses, ListStockMovementsErrors, ThrowOnError> => (options.client ?? client).get<ListStockMovementsResponses, ListStockMovementsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1021,7 +1022,7 @@ export const listStockMovements = <ThrowOnError extends boolean = false>(options
 });
 
 /**
- * Receive, waste, adjust or count
+ * Record a stock movement
  *
  * 409 `insufficient_stock`, `stock_below_reserved` or `not_tracked`.
  */
@@ -1040,9 +1041,9 @@ export const recordStockMovement = <ThrowOnError extends boolean = false>(option
 });
 
 /**
- * Stocktakes
+ * List stocktakes
  *
- * What was counted, when, and how far the books were off.
+ * Past and current stocktakes, with their variances.
  */
 export const listStocktakes = <ThrowOnError extends boolean = false>(options: Options<ListStocktakesData, ThrowOnError>): RequestResult<ListStocktakesResponses, ListStocktakesErrors, ThrowOnError> => (options.client ?? client).get<ListStocktakesResponses, ListStocktakesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1057,7 +1058,7 @@ export const listStocktakes = <ThrowOnError extends boolean = false>(options: Op
 /**
  * Start a stocktake
  *
- * The bar may go on serving meanwhile.
+ * The bar can keep serving during a stocktake.
  */
 export const startStocktake = <ThrowOnError extends boolean = false>(options: Options<StartStocktakeData, ThrowOnError>): RequestResult<StartStocktakeResponses, StartStocktakeErrors, ThrowOnError> => (options.client ?? client).post<StartStocktakeResponses, StartStocktakeErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1070,9 +1071,9 @@ export const startStocktake = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * Settings of tabs
+ * Get tab settings
  *
- * For the staff.
+ * Staff only.
  */
 export const getTabSettings = <ThrowOnError extends boolean = false>(options: Options<GetTabSettingsData, ThrowOnError>): RequestResult<GetTabSettingsResponses, GetTabSettingsErrors, ThrowOnError> => (options.client ?? client).get<GetTabSettingsResponses, GetTabSettingsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1085,9 +1086,9 @@ export const getTabSettings = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * Set tabs up
+ * Update tab settings
  *
- * By an owner. What is on tabs already keeps its price and its tax.
+ * Owners only. Existing charges keep their price and tax.
  */
 export const setTabSettings = <ThrowOnError extends boolean = false>(options: Options<SetTabSettingsData, ThrowOnError>): RequestResult<SetTabSettingsResponses, SetTabSettingsErrors, ThrowOnError> => (options.client ?? client).put<SetTabSettingsResponses, SetTabSettingsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1104,16 +1105,16 @@ export const setTabSettings = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * How a bar charges
+ * Get a bar's billing terms
  *
- * For anybody. The event `tab_settings.changed` says when to ask again.
+ * Public. Refetch on `tab_settings.changed`.
  */
 export const getTabTerms = <ThrowOnError extends boolean = false>(options: Options<GetTabTermsData, ThrowOnError>): RequestResult<GetTabTermsResponses, GetTabTermsErrors, ThrowOnError> => (options.client ?? client).get<GetTabTermsResponses, GetTabTermsErrors, ThrowOnError>({ url: '/api/v1/bars/{bar}/tab-terms', ...options });
 
 /**
- * Tables and their codes
+ * List tables and their codes
  *
- * For the staff.
+ * Staff only.
  */
 export const listTables = <ThrowOnError extends boolean = false>(options: Options<ListTablesData, ThrowOnError>): RequestResult<ListTablesResponses, ListTablesErrors, ThrowOnError> => (options.client ?? client).get<ListTablesResponses, ListTablesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1126,9 +1127,9 @@ export const listTables = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Set up a table
+ * Add a table
  *
- * For owners. Guests sit down with its code, which changes every twelve hours.
+ * Owners only. Guests join with the table's code, which rotates every 12 hours.
  */
 export const createTable = <ThrowOnError extends boolean = false>(options: Options<CreateTableData, ThrowOnError>): RequestResult<CreateTableResponses, CreateTableErrors, ThrowOnError> => (options.client ?? client).post<CreateTableResponses, CreateTableErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1145,9 +1146,9 @@ export const createTable = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * Take a table away
+ * Remove a table
  *
- * For owners. Guests who sit there stay.
+ * Owners only. Seated guests stay signed in.
  */
 export const removeTable = <ThrowOnError extends boolean = false>(options: Options<RemoveTableData, ThrowOnError>): RequestResult<RemoveTableResponses, RemoveTableErrors, ThrowOnError> => (options.client ?? client).delete<RemoveTableResponses, RemoveTableErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1160,9 +1161,9 @@ export const removeTable = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * Change a table's code
+ * Rotate a table's code
  *
- * For the staff. The codes so far open nothing more; guests who sit there stay.
+ * Staff only. Invalidates earlier codes. Seated guests stay signed in.
  */
 export const changeTableCode = <ThrowOnError extends boolean = false>(options: Options<ChangeTableCodeData, ThrowOnError>): RequestResult<ChangeTableCodeResponses, ChangeTableCodeErrors, ThrowOnError> => (options.client ?? client).post<ChangeTableCodeResponses, ChangeTableCodeErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1175,10 +1176,10 @@ export const changeTableCode = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Sit down at a table
+ * Join a table as a guest
  *
- * For everybody who has the table's code: a session for one evening, without an account.
- * 403 `table_code_invalid`, 409 `table_full`.
+ * Exchanges a table code for a one-evening session, without an account. 403
+ * `table_code_invalid`, 409 `table_full`.
  */
 export const sitDown = <ThrowOnError extends boolean = false>(options: Options<SitDownData, ThrowOnError>): RequestResult<SitDownResponses, SitDownErrors, ThrowOnError> => (options.client ?? client).post<SitDownResponses, SitDownErrors, ThrowOnError>({
     url: '/api/v1/bars/{bar}/tables/{table_id}/guests',
@@ -1190,10 +1191,10 @@ export const sitDown = <ThrowOnError extends boolean = false>(options: Options<S
 });
 
 /**
- * A table's code to scan
+ * Get a table's QR code
  *
- * For the staff. Leads to this site's page of the table, with the code behind the `#`, where
- * no server sees it.
+ * Staff only. Links to the table's page, with the code in the URL fragment so that it stays out
+ * of server logs.
  */
 export const getTableQr = <ThrowOnError extends boolean = false>(options: Options<GetTableQrData, ThrowOnError>): RequestResult<GetTableQrResponses, GetTableQrErrors, ThrowOnError> => (options.client ?? client).get<GetTableQrResponses, GetTableQrErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1206,9 +1207,9 @@ export const getTableQr = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * The bar's tabs
+ * List a bar's tabs
  *
- * For the staff. The event `tab.changed` says when to ask again.
+ * Staff only. The event `tab.changed` signals a change.
  */
 export const listTabs = <ThrowOnError extends boolean = false>(options: Options<ListTabsData, ThrowOnError>): RequestResult<ListTabsResponses, ListTabsErrors, ThrowOnError> => (options.client ?? client).get<ListTabsResponses, ListTabsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1223,7 +1224,8 @@ export const listTabs = <ThrowOnError extends boolean = false>(options: Options<
 /**
  * Open a tab
  *
- * By the staff, for a name or a table. A guest's own is opened by their first order.
+ * Staff only. Opens a tab for a name or table. A guest's own tab opens with their first
+ * order.
  */
 export const openTab = <ThrowOnError extends boolean = false>(options: Options<OpenTabData, ThrowOnError>): RequestResult<OpenTabResponses, OpenTabErrors, ThrowOnError> => (options.client ?? client).post<OpenTabResponses, OpenTabErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1240,9 +1242,9 @@ export const openTab = <ThrowOnError extends boolean = false>(options: Options<O
 });
 
 /**
- * One tab
+ * Get a tab
  *
- * For the staff, and for whoever ordered something on it.
+ * Available to staff and to anyone who ordered on the tab.
  */
 export const getTab = <ThrowOnError extends boolean = false>(options: Options<GetTabData, ThrowOnError>): RequestResult<GetTabResponses, GetTabErrors, ThrowOnError> => (options.client ?? client).get<GetTabResponses, GetTabErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1255,9 +1257,9 @@ export const getTab = <ThrowOnError extends boolean = false>(options: Options<Ge
 });
 
 /**
- * Name a tab, or seat it
+ * Rename a tab or change its table
  *
- * At another table it still gets the orders of its guests.
+ * A tab that moves to another table keeps receiving its guests' orders.
  */
 export const changeTab = <ThrowOnError extends boolean = false>(options: Options<ChangeTabData, ThrowOnError>): RequestResult<ChangeTabResponses, ChangeTabErrors, ThrowOnError> => (options.client ?? client).patch<ChangeTabResponses, ChangeTabErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1274,9 +1276,9 @@ export const changeTab = <ThrowOnError extends boolean = false>(options: Options
 });
 
 /**
- * Add to a tab
+ * Add a charge to a tab
  *
- * What is no order, and moves no stock. A tab that was settled opens again.
+ * Adds a charge without an order or stock movement. Reopens a settled tab.
  */
 export const chargeTab = <ThrowOnError extends boolean = false>(options: Options<ChargeTabData, ThrowOnError>): RequestResult<ChargeTabResponses, ChargeTabErrors, ThrowOnError> => (options.client ?? client).post<ChargeTabResponses, ChargeTabErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1293,9 +1295,10 @@ export const chargeTab = <ThrowOnError extends boolean = false>(options: Options
 });
 
 /**
- * Take off a tab
+ * Comp, void, discount or write off charges
  *
- * Adds lines that say who and why, and erases none. What is paid, only an owner takes off.
+ * Adds correction lines with the author and reason; nothing is deleted. Only owners can correct
+ * paid charges.
  */
 export const correctTab = <ThrowOnError extends boolean = false>(options: Options<CorrectTabData, ThrowOnError>): RequestResult<CorrectTabResponses, CorrectTabErrors, ThrowOnError> => (options.client ?? client).post<CorrectTabResponses, CorrectTabErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1312,9 +1315,9 @@ export const correctTab = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Move drinks, or merge
+ * Transfer items or merge tabs
  *
- * What is due of them goes; what was paid stays with its receipt.
+ * Transfers the unpaid part. Paid amounts stay with their receipt.
  */
 export const moveTabLines = <ThrowOnError extends boolean = false>(options: Options<MoveTabLinesData, ThrowOnError>): RequestResult<MoveTabLinesResponses, MoveTabLinesErrors, ThrowOnError> => (options.client ?? client).post<MoveTabLinesResponses, MoveTabLinesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1331,9 +1334,10 @@ export const moveTabLines = <ThrowOnError extends boolean = false>(options: Opti
 });
 
 /**
- * Make a payment link
+ * Create a payment link
  *
- * For whoever may see the tab. Once it is paid it is booked by itself, within seconds.
+ * Available to anyone who can view the tab. The payment is recorded automatically within
+ * seconds.
  */
 export const createPaymentLink = <ThrowOnError extends boolean = false>(options: Options<CreatePaymentLinkData, ThrowOnError>): RequestResult<CreatePaymentLinkResponses, CreatePaymentLinkErrors, ThrowOnError> => (options.client ?? client).post<CreatePaymentLinkResponses, CreatePaymentLinkErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1352,7 +1356,7 @@ export const createPaymentLink = <ThrowOnError extends boolean = false>(options:
 /**
  * Take a payment
  *
- * By the staff. Of two who take money for one tab at once, one gets `tab_paid_meanwhile`.
+ * Staff only. If two payments for a tab are concurrent, one gets `tab_paid_meanwhile`.
  */
 export const payTab = <ThrowOnError extends boolean = false>(options: Options<PayTabData, ThrowOnError>): RequestResult<PayTabResponses, PayTabErrors, ThrowOnError> => (options.client ?? client).post<PayTabResponses, PayTabErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1371,7 +1375,8 @@ export const payTab = <ThrowOnError extends boolean = false>(options: Options<Pa
 /**
  * Split a tab
  *
- * The other parts are new tabs, which its `moved` lines name. They add up to the cent.
+ * The other parts become new tabs, referenced by `moved` lines. The parts sum exactly to the
+ * original.
  */
 export const splitTab = <ThrowOnError extends boolean = false>(options: Options<SplitTabData, ThrowOnError>): RequestResult<SplitTabResponses, SplitTabErrors, ThrowOnError> => (options.client ?? client).post<SplitTabResponses, SplitTabErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1388,9 +1393,9 @@ export const splitTab = <ThrowOnError extends boolean = false>(options: Options<
 });
 
 /**
- * How to pay by bank
+ * Get bank transfer details
  *
- * Books nothing: the staff take the payment when they see that the money has come.
+ * Does not record a payment. Staff do that once the money arrives.
  */
 export const getTabTransfer = <ThrowOnError extends boolean = false>(options: Options<GetTabTransferData, ThrowOnError>): RequestResult<GetTabTransferResponses, GetTabTransferErrors, ThrowOnError> => (options.client ?? client).get<GetTabTransferResponses, GetTabTransferErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1403,7 +1408,7 @@ export const getTabTransfer = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * A transfer to scan
+ * Get a bank transfer QR code
  *
  * For banking apps.
  */
@@ -1418,9 +1423,9 @@ export const getTabTransferQr = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * The till
+ * Get the till
  *
- * For the staff. The events `till.changed` and `tab.changed` say when to ask again.
+ * Staff only. Refetch on `till.changed` and `tab.changed`.
  */
 export const getTill = <ThrowOnError extends boolean = false>(options: Options<GetTillData, ThrowOnError>): RequestResult<GetTillResponses, GetTillErrors, ThrowOnError> => (options.client ?? client).get<GetTillResponses, GetTillErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1433,10 +1438,10 @@ export const getTill = <ThrowOnError extends boolean = false>(options: Options<G
 });
 
 /**
- * A file for the accountant
+ * Export accounting data
  *
- * For owners. `journal`: closed reports in double entry. `datev`: the same as a Buchungsstapel.
- * `receipts`: every item of every receipt.
+ * Owners only. `journal`: closed reports as double-entry postings. `datev`: the same as a DATEV
+ * Buchungsstapel. `receipts`: every item of every receipt.
  */
 export const exportTill = <ThrowOnError extends boolean = false>(options: Options<ExportTillData, ThrowOnError>): RequestResult<ExportTillResponses, ExportTillErrors, ThrowOnError> => (options.client ?? client).get<ExportTillResponses, ExportTillErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1451,7 +1456,7 @@ export const exportTill = <ThrowOnError extends boolean = false>(options: Option
 /**
  * Pay cash in or out
  *
- * What is of no tab: change from the bank, ice from next door, tips for the staff.
+ * For cash unrelated to a tab, such as change from the bank, petty cash or tip payouts.
  */
 export const moveCash = <ThrowOnError extends boolean = false>(options: Options<MoveCashData, ThrowOnError>): RequestResult<MoveCashResponses, MoveCashErrors, ThrowOnError> => (options.client ?? client).post<MoveCashResponses, MoveCashErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1470,7 +1475,7 @@ export const moveCash = <ThrowOnError extends boolean = false>(options: Options<
 /**
  * Open the till
  *
- * Once between two closings; also after the first payments.
+ * Records the opening float, once per shift. Allowed even after the first payments.
  */
 export const openTill = <ThrowOnError extends boolean = false>(options: Options<OpenTillData, ThrowOnError>): RequestResult<OpenTillResponses, OpenTillErrors, ThrowOnError> => (options.client ?? client).post<OpenTillResponses, OpenTillErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1487,9 +1492,9 @@ export const openTill = <ThrowOnError extends boolean = false>(options: Options<
 });
 
 /**
- * Daily reports
+ * List daily reports
  *
- * For owners. Their numbers have no gaps.
+ * Owners only. Reports are numbered without gaps.
  */
 export const listTillReports = <ThrowOnError extends boolean = false>(options: Options<ListTillReportsData, ThrowOnError>): RequestResult<ListTillReportsResponses, ListTillReportsErrors, ThrowOnError> => (options.client ?? client).get<ListTillReportsResponses, ListTillReportsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1504,7 +1509,7 @@ export const listTillReports = <ThrowOnError extends boolean = false>(options: O
 /**
  * Close the till
  *
- * By an owner. Open tabs stay open, and are sales of the report in which they are paid.
+ * Owners only. Open tabs stay open, and count as sales in the report in which they are paid.
  */
 export const closeTill = <ThrowOnError extends boolean = false>(options: Options<CloseTillData, ThrowOnError>): RequestResult<CloseTillResponses, CloseTillErrors, ThrowOnError> => (options.client ?? client).post<CloseTillResponses, CloseTillErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1521,9 +1526,9 @@ export const closeTill = <ThrowOnError extends boolean = false>(options: Options
 });
 
 /**
- * One daily report
+ * Get a daily report
  *
- * For owners. Its figures never change.
+ * Owners only. Its figures never change.
  */
 export const getTillReport = <ThrowOnError extends boolean = false>(options: Options<GetTillReportData, ThrowOnError>): RequestResult<GetTillReportResponses, GetTillReportErrors, ThrowOnError> => (options.client ?? client).get<GetTillReportResponses, GetTillReportErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1536,9 +1541,9 @@ export const getTillReport = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * Sections and ingredients in other languages
+ * Get section and ingredient translations
  *
- * For the staff; guests get them with the menu. Products have translations of their own.
+ * Staff only; guests get translations with the menu. Products have their own translations.
  */
 export const listTranslations = <ThrowOnError extends boolean = false>(options: Options<ListTranslationsData, ThrowOnError>): RequestResult<ListTranslationsResponses, ListTranslationsErrors, ThrowOnError> => (options.client ?? client).get<ListTranslationsResponses, ListTranslationsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1551,10 +1556,10 @@ export const listTranslations = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * Translate sections and ingredients
+ * Set section and ingredient translations
  *
- * By owners. These take the place of all that there were. Texts that are not on the menu are
- * kept for when they are.
+ * Owners only. Replaces all translations. Those for names not on the menu are kept for
+ * later.
  */
 export const translateMenu = <ThrowOnError extends boolean = false>(options: Options<TranslateMenuData, ThrowOnError>): RequestResult<TranslateMenuResponses, TranslateMenuErrors, ThrowOnError> => (options.client ?? client).put<TranslateMenuResponses, TranslateMenuErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1571,9 +1576,9 @@ export const translateMenu = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * Try choices on a drink
+ * Preview a drink with choices
  *
- * Public. Groups may still lack their options. 409 `choice_not_available`.
+ * Public. The selection may be incomplete. 409 `choice_not_available`.
  */
 export const tryVariant = <ThrowOnError extends boolean = false>(options: Options<TryVariantData, ThrowOnError>): RequestResult<TryVariantResponses, TryVariantErrors, ThrowOnError> => (options.client ?? client).post<TryVariantResponses, TryVariantErrors, ThrowOnError>({
     url: '/api/v1/bars/{bar}/variants',
@@ -1585,9 +1590,9 @@ export const tryVariant = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Where events are sent to
+ * List webhooks
  *
- * With the newest deliveries of each; they are some seconds behind.
+ * Includes each webhook's recent deliveries, which lag by a few seconds.
  */
 export const listWebhooks = <ThrowOnError extends boolean = false>(options: Options<ListWebhooksData, ThrowOnError>): RequestResult<ListWebhooksResponses, ListWebhooksErrors, ThrowOnError> => (options.client ?? client).get<ListWebhooksResponses, ListWebhooksErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1600,12 +1605,12 @@ export const listWebhooks = <ThrowOnError extends boolean = false>(options: Opti
 });
 
 /**
- * Have events sent somewhere
+ * Create a webhook
  *
- * Every event is POSTed as `{id, type, bar_id, index, data}`, signed as Standard Webhooks says:
- * `webhook-signature` is over `webhook-id`, `webhook-timestamp` and the body. It is accepted by
- * any 2xx within ten seconds, and tried again otherwise; the same event may come twice, under the
- * same id. 410 ends it.
+ * Each event is POSTed as `{id, type, bar_id, index, data}` and signed per Standard Webhooks:
+ * `webhook-signature` covers `webhook-id`, `webhook-timestamp` and the body. Delivery is retried
+ * unless a 2xx arrives within ten seconds, so an event may arrive twice with the same id. A 410
+ * response disables the webhook.
  */
 export const addWebhook = <ThrowOnError extends boolean = false>(options: Options<AddWebhookData, ThrowOnError>): RequestResult<AddWebhookResponses, AddWebhookErrors, ThrowOnError> => (options.client ?? client).post<AddWebhookResponses, AddWebhookErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1622,9 +1627,9 @@ export const addWebhook = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Send nothing there any more
+ * Delete a webhook
  *
- * What is on its way may still arrive.
+ * Deliveries in flight may still arrive.
  */
 export const removeWebhook = <ThrowOnError extends boolean = false>(options: Options<RemoveWebhookData, ThrowOnError>): RequestResult<RemoveWebhookResponses, RemoveWebhookErrors, ThrowOnError> => (options.client ?? client).delete<RemoveWebhookResponses, RemoveWebhookErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1637,9 +1642,9 @@ export const removeWebhook = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * Change a webhook
+ * Update a webhook
  *
- * One that is switched on again gets what it missed, as far as it is kept.
+ * A re-enabled webhook receives the missed events that are still retained.
  */
 export const changeWebhook = <ThrowOnError extends boolean = false>(options: Options<ChangeWebhookData, ThrowOnError>): RequestResult<ChangeWebhookResponses, ChangeWebhookErrors, ThrowOnError> => (options.client ?? client).patch<ChangeWebhookResponses, ChangeWebhookErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1656,9 +1661,9 @@ export const changeWebhook = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * Send a test
+ * Send a test event
  *
- * An event of type `test`, sent once, at once, whether the webhook is on or off.
+ * Sends one `test` event immediately, without retries, even if the webhook is disabled.
  */
 export const deliverTestEvent = <ThrowOnError extends boolean = false>(options: Options<DeliverTestEventData, ThrowOnError>): RequestResult<DeliverTestEventResponses, DeliverTestEventErrors, ThrowOnError> => (options.client ?? client).post<DeliverTestEventResponses, DeliverTestEventErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1671,17 +1676,18 @@ export const deliverTestEvent = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * The cluster
+ * Get cluster status
  *
  * `state` is this node's own. 404 `index_not_kept` outside the last 10,000 indexes.
  */
 export const getCluster = <ThrowOnError extends boolean = false>(options?: Options<GetClusterData, ThrowOnError>): RequestResult<GetClusterResponses, GetClusterErrors, ThrowOnError> => (options?.client ?? client).get<GetClusterResponses, GetClusterErrors, ThrowOnError>({ url: '/api/v1/cluster', ...options });
 
 /**
- * An address for a bar
+ * Suggest a slug
  *
- * What a bar of that name is called in addresses, in letters that any keyboard has:
- * `a-ming-de-jiu-ba` for 阿明的酒吧. Where that is taken, a number follows.
+ * Derives an ASCII slug from a name.
+ *
+ * For example, 阿明的酒吧 becomes `a-ming-de-jiu-ba`. A number is appended if it is taken.
  */
 export const proposeSlug = <ThrowOnError extends boolean = false>(options: Options<ProposeSlugData, ThrowOnError>): RequestResult<ProposeSlugResponses, ProposeSlugErrors, ThrowOnError> => (options.client ?? client).get<ProposeSlugResponses, ProposeSlugErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1694,9 +1700,9 @@ export const proposeSlug = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * Send a guest away
+ * Remove a guest
  *
- * For the staff. Signs the guest out on every node and changes the table's code.
+ * Staff only. Signs the guest out on every node and changes the table's code.
  */
 export const blockGuest = <ThrowOnError extends boolean = false>(options: Options<BlockGuestData, ThrowOnError>): RequestResult<BlockGuestResponses, BlockGuestErrors, ThrowOnError> => (options.client ?? client).post<BlockGuestResponses, BlockGuestErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1709,7 +1715,7 @@ export const blockGuest = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * One ingredient
+ * Get an ingredient
  *
  * The ingredient and its stock.
  */
@@ -1724,9 +1730,9 @@ export const getIngredient = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * Change an ingredient
+ * Update an ingredient
  *
- * Stock itself changes by movements only. 412 `stale_version` if `If-Match` is given.
+ * To change stock levels, record a movement. 412 `stale_version` if `If-Match` is outdated.
  */
 export const updateIngredient = <ThrowOnError extends boolean = false>(options: Options<UpdateIngredientData, ThrowOnError>): RequestResult<UpdateIngredientResponses, UpdateIngredientErrors, ThrowOnError> => (options.client ?? client).patch<UpdateIngredientResponses, UpdateIngredientErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1743,7 +1749,7 @@ export const updateIngredient = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * Your profile
+ * Get your profile
  *
  * Your account and the bars that you work at.
  */
@@ -1758,9 +1764,9 @@ export const getProfile = <ThrowOnError extends boolean = false>(options?: Optio
 });
 
 /**
- * Change your profile
+ * Update your profile
  *
- * Changes what the body names.
+ * Updates only the fields in the body.
  */
 export const updateProfile = <ThrowOnError extends boolean = false>(options: Options<UpdateProfileData, ThrowOnError>): RequestResult<UpdateProfileResponses, UpdateProfileErrors, ThrowOnError> => (options.client ?? client).patch<UpdateProfileResponses, UpdateProfileErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1779,9 +1785,9 @@ export const updateProfile = <ThrowOnError extends boolean = false>(options: Opt
 /**
  * Delete your account
  *
- * Cannot be undone. Name, address and all that protects the account are gone on every node;
- * your orders stay with the bar, without a name. 409 `last_owner`: a bar has no other owner;
- * `too_many_bars`: leave some first.
+ * Cannot be undone. Erases your name, e-mail address and credentials on every node; bars keep
+ * your orders without your name. 409 `last_owner` if you are a bar's only owner; `too_many_bars`
+ * if you must leave some bars first.
  */
 export const deleteAccount = <ThrowOnError extends boolean = false>(options: Options<DeleteAccountData, ThrowOnError>): RequestResult<DeleteAccountResponses, DeleteAccountErrors, ThrowOnError> => (options.client ?? client).post<DeleteAccountResponses, DeleteAccountErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1798,9 +1804,9 @@ export const deleteAccount = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * What happens to you
+ * Stream your events
  *
- * Your own orders as they move, and the notifications of the bars where you work.
+ * Updates to your orders, and notifications from the bars where you work.
  */
 export const streamMyEvents = <ThrowOnError extends boolean = false>(options?: Options<StreamMyEventsData, ThrowOnError, StreamMyEventsResponse>): Promise<ServerSentEventsResult<StreamMyEventsResponses>> => (options?.client ?? client).sse.get<StreamMyEventsResponses, StreamMyEventsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1813,9 +1819,9 @@ export const streamMyEvents = <ThrowOnError extends boolean = false>(options?: O
 });
 
 /**
- * Your favourite drinks
+ * List your favourites
  *
- * At most 200, in one answer. Guests at a table have their own, too. 404 for a `bar` that does
+ * Returns up to 200 favourites, unpaginated. Also available to table guests. 404 if `bar` does
  * not exist.
  */
 export const listFavourites = <ThrowOnError extends boolean = false>(options?: Options<ListFavouritesData, ThrowOnError>): RequestResult<ListFavouritesResponses, ListFavouritesErrors, ThrowOnError> => (options?.client ?? client).get<ListFavouritesResponses, ListFavouritesErrors, ThrowOnError>({
@@ -1831,7 +1837,7 @@ export const listFavourites = <ThrowOnError extends boolean = false>(options?: O
 /**
  * Remove a favourite
  *
- * Also of what never was one, or does not exist.
+ * Succeeds even if the drink is not a favourite or does not exist.
  */
 export const removeFavourite = <ThrowOnError extends boolean = false>(options: Options<RemoveFavouriteData, ThrowOnError>): RequestResult<RemoveFavouriteResponses, RemoveFavouriteErrors, ThrowOnError> => (options.client ?? client).delete<RemoveFavouriteResponses, RemoveFavouriteErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1846,8 +1852,7 @@ export const removeFavourite = <ThrowOnError extends boolean = false>(options: O
 /**
  * Add a favourite
  *
- * Adding twice changes nothing. 404 for what is on no menu; 409 `favourite_limit_reached`
- * when there are 200.
+ * Idempotent. 404 if the drink is not on a menu; 409 `favourite_limit_reached` at 200.
  */
 export const addFavourite = <ThrowOnError extends boolean = false>(options: Options<AddFavouriteData, ThrowOnError>): RequestResult<AddFavouriteResponses, AddFavouriteErrors, ThrowOnError> => (options.client ?? client).put<AddFavouriteResponses, AddFavouriteErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1860,9 +1865,9 @@ export const addFavourite = <ThrowOnError extends boolean = false>(options: Opti
 });
 
 /**
- * Your orders
+ * List your orders
  *
- * At all bars.
+ * Includes orders at all bars.
  */
 export const listMyOrders = <ThrowOnError extends boolean = false>(options?: Options<ListMyOrdersData, ThrowOnError>): RequestResult<ListMyOrdersResponses, ListMyOrdersErrors, ThrowOnError> => (options?.client ?? client).get<ListMyOrdersResponses, ListMyOrdersErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1877,7 +1882,7 @@ export const listMyOrders = <ThrowOnError extends boolean = false>(options?: Opt
 /**
  * Change your password
  *
- * 403 `password_wrong` if the current one is not right.
+ * 403 `password_wrong` if the current password is incorrect.
  */
 export const changePassword = <ThrowOnError extends boolean = false>(options: Options<ChangePasswordData, ThrowOnError>): RequestResult<ChangePasswordResponses, ChangePasswordErrors, ThrowOnError> => (options.client ?? client).put<ChangePasswordResponses, ChangePasswordErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1894,14 +1899,15 @@ export const changePassword = <ThrowOnError extends boolean = false>(options: Op
 });
 
 /**
- * Have this browser told of your orders
+ * Subscribe to push notifications
  *
- * For guests at a table, too. Ends with your session, so send it again after each sign-in; also
- * when another account had it. Of more than five browsers the oldest goes.
+ * Also available to table guests. The subscription ends with your session, so send it after
+ * each sign-in, even if another account used it before. Beyond five browsers, the oldest is
+ * removed.
  *
- * What arrives is JSON: `{type, order_id, number, status, bar_name, bar_slug}` with the type
- * `order`, for each status that `x-order-states` says is told to whoever ordered. A newer state
- * takes the place of one that has not arrived, and after ten minutes it is not sent any more.
+ * The payload is JSON: `{type, order_id, number, status, bar_name, bar_slug}` with type `order`,
+ * sent for each status that notifies the customer in `x-order-states`. A newer status replaces an
+ * undelivered one, and notifications expire after ten minutes.
  */
 export const addPushSubscription = <ThrowOnError extends boolean = false>(options: Options<AddPushSubscriptionData, ThrowOnError>): RequestResult<AddPushSubscriptionResponses, AddPushSubscriptionErrors, ThrowOnError> => (options.client ?? client).post<AddPushSubscriptionResponses, AddPushSubscriptionErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1918,9 +1924,9 @@ export const addPushSubscription = <ThrowOnError extends boolean = false>(option
 });
 
 /**
- * Have a browser told no more
+ * Unsubscribe from push notifications
  *
- * Removing twice changes nothing.
+ * Idempotent.
  */
 export const removePushSubscription = <ThrowOnError extends boolean = false>(options: Options<RemovePushSubscriptionData, ThrowOnError>): RequestResult<RemovePushSubscriptionResponses, RemovePushSubscriptionErrors, ThrowOnError> => (options.client ?? client).delete<RemovePushSubscriptionResponses, RemovePushSubscriptionErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1933,9 +1939,9 @@ export const removePushSubscription = <ThrowOnError extends boolean = false>(opt
 });
 
 /**
- * Prepare one-time codes
+ * Set up two-factor authentication
  *
- * Nothing changes until a code of the authenticator has been seen.
+ * Nothing changes until you confirm with an authenticator code.
  */
 export const offerSecondFactor = <ThrowOnError extends boolean = false>(options: Options<OfferSecondFactorData, ThrowOnError>): RequestResult<OfferSecondFactorResponses, OfferSecondFactorErrors, ThrowOnError> => (options.client ?? client).post<OfferSecondFactorResponses, OfferSecondFactorErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1952,9 +1958,9 @@ export const offerSecondFactor = <ThrowOnError extends boolean = false>(options:
 });
 
 /**
- * Switch one-time codes on
+ * Enable two-factor authentication
  *
- * With a code of the authenticator. From now on signing in takes one.
+ * Requires an authenticator code, as does every sign-in afterwards.
  */
 export const activateSecondFactor = <ThrowOnError extends boolean = false>(options: Options<ActivateSecondFactorData, ThrowOnError>): RequestResult<ActivateSecondFactorResponses, ActivateSecondFactorErrors, ThrowOnError> => (options.client ?? client).post<ActivateSecondFactorResponses, ActivateSecondFactorErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1971,9 +1977,9 @@ export const activateSecondFactor = <ThrowOnError extends boolean = false>(optio
 });
 
 /**
- * Switch one-time codes off
+ * Disable two-factor authentication
  *
- * Recovery codes are void, too.
+ * Also invalidates your recovery codes.
  */
 export const endSecondFactor = <ThrowOnError extends boolean = false>(options: Options<EndSecondFactorData, ThrowOnError>): RequestResult<EndSecondFactorResponses, EndSecondFactorErrors, ThrowOnError> => (options.client ?? client).post<EndSecondFactorResponses, EndSecondFactorErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -1992,7 +1998,7 @@ export const endSecondFactor = <ThrowOnError extends boolean = false>(options: O
 /**
  * Sign out everywhere
  *
- * The session that asks ends as well.
+ * Includes the current session.
  */
 export const endAllSessions = <ThrowOnError extends boolean = false>(options?: Options<EndAllSessionsData, ThrowOnError>): RequestResult<EndAllSessionsResponses, EndAllSessionsErrors, ThrowOnError> => (options?.client ?? client).delete<EndAllSessionsResponses, EndAllSessionsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2005,9 +2011,9 @@ export const endAllSessions = <ThrowOnError extends boolean = false>(options?: O
 });
 
 /**
- * Where you are signed in
+ * List your sessions
  *
- * All that are not over.
+ * Returns all active sessions.
  */
 export const listSessions = <ThrowOnError extends boolean = false>(options?: Options<ListSessionsData, ThrowOnError>): RequestResult<ListSessionsResponses, ListSessionsErrors, ThrowOnError> => (options?.client ?? client).get<ListSessionsResponses, ListSessionsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2020,7 +2026,7 @@ export const listSessions = <ThrowOnError extends boolean = false>(options?: Opt
 });
 
 /**
- * Sign out elsewhere
+ * Revoke a session
  *
  * Ends one of your sessions.
  */
@@ -2035,12 +2041,11 @@ export const endSession = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Your inbox
+ * List your notifications
  *
- * What others did with your orders, and at the bars where you work: low stock, orders that
- * guests cancelled or that expired, new staff. The newest 100; the oldest go. Orders to make are
- * on the board, not here. In `/me/events`, `order.*`, `notification.created` and
- * `notification.read` say when to look again.
+ * Changes that others made to your orders and, for staff, low stock, cancelled or expired
+ * orders and new staff. The newest 100 are kept. New orders appear on the board instead. Refetch
+ * on `order.*`, `notification.created` and `notification.read` from `/me/events`.
  */
 export const listNotifications = <ThrowOnError extends boolean = false>(options?: Options<ListNotificationsData, ThrowOnError>): RequestResult<ListNotificationsResponses, ListNotificationsErrors, ThrowOnError> => (options?.client ?? client).get<ListNotificationsResponses, ListNotificationsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2055,7 +2060,7 @@ export const listNotifications = <ThrowOnError extends boolean = false>(options?
 /**
  * Mark all as read
  *
- * What arrives meanwhile stays unread.
+ * Notifications that arrive during the request stay unread.
  */
 export const readAllNotifications = <ThrowOnError extends boolean = false>(options?: Options<ReadAllNotificationsData, ThrowOnError>): RequestResult<ReadAllNotificationsResponses, ReadAllNotificationsErrors, ThrowOnError> => (options?.client ?? client).post<ReadAllNotificationsResponses, ReadAllNotificationsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2068,9 +2073,9 @@ export const readAllNotifications = <ThrowOnError extends boolean = false>(optio
 });
 
 /**
- * Mark one as read
+ * Mark a notification as read
  *
- * Reading twice changes nothing.
+ * Idempotent.
  */
 export const readNotification = <ThrowOnError extends boolean = false>(options: Options<ReadNotificationData, ThrowOnError>): RequestResult<ReadNotificationResponses, ReadNotificationErrors, ThrowOnError> => (options.client ?? client).post<ReadNotificationResponses, ReadNotificationErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2083,9 +2088,9 @@ export const readNotification = <ThrowOnError extends boolean = false>(options: 
 });
 
 /**
- * One order
+ * Get an order
  *
- * For whoever placed it and for those who work at its bar.
+ * Available to the customer who placed the order and to staff.
  */
 export const getOrder = <ThrowOnError extends boolean = false>(options: Options<GetOrderData, ThrowOnError>): RequestResult<GetOrderResponses, GetOrderErrors, ThrowOnError> => (options.client ?? client).get<GetOrderResponses, GetOrderErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2098,9 +2103,9 @@ export const getOrder = <ThrowOnError extends boolean = false>(options: Options<
 });
 
 /**
- * Place in the queue
+ * Get an order's queue position
  *
- * For whoever placed the order and for those who work at its bar.
+ * Available to the customer who placed the order and to staff.
  */
 export const getPlaceInQueue = <ThrowOnError extends boolean = false>(options: Options<GetPlaceInQueueData, ThrowOnError>): RequestResult<GetPlaceInQueueResponses, GetPlaceInQueueErrors, ThrowOnError> => (options.client ?? client).get<GetPlaceInQueueResponses, GetPlaceInQueueErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2113,12 +2118,12 @@ export const getPlaceInQueue = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * Take the last step back
+ * Undo an order's last status change
  *
- * For those who work at the bar, within ten minutes after the step: accepted → placed,
- * preparing → accepted, ready → preparing, completed → ready; `recall` in `x-order-states`. What a
- * ready order had used up is reserved for it again. 409 `invalid_transition`; 409
- * `stock_corrected` if any of that was counted since.
+ * Staff only, within ten minutes of the change: accepted → placed, preparing → accepted, ready
+ * → preparing, completed → ready (see `recall` in `x-order-states`). Recalling a ready order turns
+ * its consumed stock back into a reservation. 409 `invalid_transition`; 409 `stock_corrected` if
+ * that stock has since been counted.
  */
 export const recallOrder = <ThrowOnError extends boolean = false>(options: Options<RecallOrderData, ThrowOnError>): RequestResult<RecallOrderResponses, RecallOrderErrors, ThrowOnError> => (options.client ?? client).post<RecallOrderResponses, RecallOrderErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2135,11 +2140,11 @@ export const recallOrder = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * Move an order on
+ * Change an order's status
  *
- * placed → accepted → preparing → ready → completed; rejected, cancelled, abandoned.
- * Customers may cancel until it is being prepared. 409 `invalid_transition`. An order that the bar
- * does not accept in time becomes `expired` by itself.
+ * placed → accepted → preparing → ready → completed; or rejected, cancelled, abandoned.
+ * Customers can cancel until preparation starts. An order that is not accepted in time becomes
+ * `expired` automatically. 409 `invalid_transition`.
  */
 export const moveOrder = <ThrowOnError extends boolean = false>(options: Options<MoveOrderData, ThrowOnError>): RequestResult<MoveOrderResponses, MoveOrderErrors, ThrowOnError> => (options.client ?? client).post<MoveOrderResponses, MoveOrderErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2156,9 +2161,9 @@ export const moveOrder = <ThrowOnError extends boolean = false>(options: Options
 });
 
 /**
- * One product
+ * Get a product
  *
- * With its recipe. Guests see products in the menu.
+ * Includes the recipe. Guests get products from the menu instead.
  */
 export const getProduct = <ThrowOnError extends boolean = false>(options: Options<GetProductData, ThrowOnError>): RequestResult<GetProductResponses, GetProductErrors, ThrowOnError> => (options.client ?? client).get<GetProductResponses, GetProductErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2171,9 +2176,9 @@ export const getProduct = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Change a product
+ * Update a product
  *
- * Orders that were placed before keep what they were placed with.
+ * Existing orders are not affected.
  */
 export const updateProduct = <ThrowOnError extends boolean = false>(options: Options<UpdateProductData, ThrowOnError>): RequestResult<UpdateProductResponses, UpdateProductErrors, ThrowOnError> => (options.client ?? client).patch<UpdateProductResponses, UpdateProductErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2190,9 +2195,9 @@ export const updateProduct = <ThrowOnError extends boolean = false>(options: Opt
 });
 
 /**
- * The choices on a drink
+ * Get a drink's choices (modifiers)
  *
- * For the staff, with what they do to the recipe. Guests get them with the menu.
+ * Staff only. Includes each option's recipe changes. Guests get choices with the menu.
  */
 export const getChoices = <ThrowOnError extends boolean = false>(options: Options<GetChoicesData, ThrowOnError>): RequestResult<GetChoicesResponses, GetChoicesErrors, ThrowOnError> => (options.client ?? client).get<GetChoicesResponses, GetChoicesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2205,9 +2210,9 @@ export const getChoices = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Say what can be chosen
+ * Set a drink's choices (modifiers)
  *
- * By owners. 422 `invalid_choices`. Orders keep what they were placed with.
+ * Owners only. Existing orders are not affected. 422 `invalid_choices`.
  */
 export const setChoices = <ThrowOnError extends boolean = false>(options: Options<SetChoicesData, ThrowOnError>): RequestResult<SetChoicesResponses, SetChoicesErrors, ThrowOnError> => (options.client ?? client).put<SetChoicesResponses, SetChoicesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2224,9 +2229,9 @@ export const setChoices = <ThrowOnError extends boolean = false>(options: Option
 });
 
 /**
- * Take a product's picture away
+ * Delete a product image
  *
- * Taking it away twice is taking it away once.
+ * Idempotent.
  */
 export const removeProductImage = <ThrowOnError extends boolean = false>(options: Options<RemoveProductImageData, ThrowOnError>): RequestResult<RemoveProductImageResponses, RemoveProductImageErrors, ThrowOnError> => (options.client ?? client).delete<RemoveProductImageResponses, RemoveProductImageErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2239,9 +2244,9 @@ export const removeProductImage = <ThrowOnError extends boolean = false>(options
 });
 
 /**
- * Give a product a picture
+ * Upload a product image
  *
- * Replaces the one before. 409 `image_limit_reached` when the bar's pictures take too much.
+ * Replaces any existing image. 409 `image_limit_reached` if the bar's image quota is full.
  */
 export const putProductImage = <ThrowOnError extends boolean = false>(options: Options<PutProductImageData, ThrowOnError>): RequestResult<PutProductImageResponses, PutProductImageErrors, ThrowOnError> => (options.client ?? client).put<PutProductImageResponses, PutProductImageErrors, ThrowOnError>({
     bodySerializer: null,
@@ -2259,16 +2264,16 @@ export const putProductImage = <ThrowOnError extends boolean = false>(options: O
 });
 
 /**
- * A picture
+ * Get a product image
  *
  * At most 160, 480 or 1,024 pixels wide and high.
  */
 export const getProductImage = <ThrowOnError extends boolean = false>(options: Options<GetProductImageData, ThrowOnError>): RequestResult<GetProductImageResponses, GetProductImageErrors, ThrowOnError> => (options.client ?? client).get<GetProductImageResponses, GetProductImageErrors, ThrowOnError>({ url: '/api/v1/products/{product_id}/image/{content_hash}/{size}', ...options });
 
 /**
- * Earlier recipes
+ * List recipe versions
  *
- * Orders name the version of the recipe that they were made by.
+ * Each order records the recipe version that it used.
  */
 export const listRecipes = <ThrowOnError extends boolean = false>(options: Options<ListRecipesData, ThrowOnError>): RequestResult<ListRecipesResponses, ListRecipesErrors, ThrowOnError> => (options.client ?? client).get<ListRecipesResponses, ListRecipesErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2281,7 +2286,7 @@ export const listRecipes = <ThrowOnError extends boolean = false>(options: Optio
 });
 
 /**
- * The key to subscribe for
+ * Get the Web Push public key
  *
  * For `PushManager.subscribe()`.
  */
@@ -2298,7 +2303,7 @@ export const getPushKey = <ThrowOnError extends boolean = false>(options?: Optio
 /**
  * Sign out
  *
- * Ends the session that this request carries.
+ * Revokes the current session.
  */
 export const signOut = <ThrowOnError extends boolean = false>(options?: Options<SignOutData, ThrowOnError>): RequestResult<SignOutResponses, SignOutErrors, ThrowOnError> => (options?.client ?? client).delete<SignOutResponses, SignOutErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2313,10 +2318,10 @@ export const signOut = <ThrowOnError extends boolean = false>(options?: Options<
 /**
  * Sign in
  *
- * A session of 12 hours, or until nobody uses it for four, as a token for programs and a cookie
- * for browsers. 401 `second_factor_required` asks for the same again with a `code`. 429
- * `too_many_attempts`: others have guessed from your address; a browser that has signed in to this
- * account before is not held up by them.
+ * Creates a session, returned as a bearer token and a cookie. It expires after 12 hours, or 4
+ * hours of inactivity. 401 `second_factor_required`: retry with a `code`. 429 `too_many_attempts`:
+ * too many failures from your IP address; other clients' failures do not block a browser that has
+ * signed in to this account before.
  */
 export const signIn = <ThrowOnError extends boolean = false>(options: Options<SignInData, ThrowOnError>): RequestResult<SignInResponses, SignInErrors, ThrowOnError> => (options.client ?? client).post<SignInResponses, SignInErrors, ThrowOnError>({
     url: '/api/v1/session',
@@ -2328,9 +2333,9 @@ export const signIn = <ThrowOnError extends boolean = false>(options: Options<Si
 });
 
 /**
- * One stocktake
+ * Get a stocktake
  *
- * With all its lines.
+ * Includes all lines.
  */
 export const getStocktake = <ThrowOnError extends boolean = false>(options: Options<GetStocktakeData, ThrowOnError>): RequestResult<GetStocktakeResponses, GetStocktakeErrors, ThrowOnError> => (options.client ?? client).get<GetStocktakeResponses, GetStocktakeErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2343,10 +2348,10 @@ export const getStocktake = <ThrowOnError extends boolean = false>(options: Opti
 });
 
 /**
- * Say what is there
+ * Record stock counts
  *
- * On hand at once, all or nothing. 409 `stock_below_reserved` lists the `orders` that hold
- * more than was counted: name those to reject in `reject_order_ids`, or count again.
+ * Updates stock immediately and atomically. 409 `stock_below_reserved` lists the `orders` that
+ * reserve more than was counted: reject some with `reject_order_ids`, or recount.
  */
 export const countStock = <ThrowOnError extends boolean = false>(options: Options<CountStockData, ThrowOnError>): RequestResult<CountStockResponses, CountStockErrors, ThrowOnError> => (options.client ?? client).post<CountStockResponses, CountStockErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -2365,7 +2370,7 @@ export const countStock = <ThrowOnError extends boolean = false>(options: Option
 /**
  * Finish a stocktake
  *
- * Nothing more is counted in it. Finishing twice is finishing once.
+ * Closes the stocktake to further counts. Idempotent.
  */
 export const finishStocktake = <ThrowOnError extends boolean = false>(options: Options<FinishStocktakeData, ThrowOnError>): RequestResult<FinishStocktakeResponses, FinishStocktakeErrors, ThrowOnError> => (options.client ?? client).post<FinishStocktakeResponses, FinishStocktakeErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

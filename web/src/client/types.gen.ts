@@ -7,7 +7,7 @@ export type ClientOptions = {
 /**
  * AccountAnswer
  *
- * An account, as its owner sees it. That of a `guest` at a table has no e-mail address.
+ * Your own account. A `guest` at a table has no e-mail address.
  */
 export type AccountAnswer = {
     /**
@@ -47,7 +47,7 @@ export type AccountAnswer = {
 /**
  * AffectedOrderAnswer
  *
- * An order that holds what is missing.
+ * An order that has reserved the missing stock.
  */
 export type AffectedOrderAnswer = {
     /**
@@ -67,8 +67,8 @@ export type AffectedOrderAnswer = {
 /**
  * AlertAnswer
  *
- * `reason` is `threshold` (available fell to it) or `shortage` (an order was refused).
- * `available` is what there was when the alert last changed.
+ * `reason` is `threshold` (stock fell to the threshold) or `shortage` (an order was refused).
+ * `available` is the stock level when the alert last changed.
  */
 export type AlertAnswer = {
     /**
@@ -134,7 +134,7 @@ export type AlertPage = {
 /**
  * AuditChangeAnswer
  *
- * A field that was changed; both values are empty for what is too large to tell.
+ * A changed field. Both values are empty if they are too large to record.
  */
 export type AuditChangeAnswer = {
     /**
@@ -154,8 +154,8 @@ export type AuditChangeAnswer = {
 /**
  * AuditEventAnswer
  *
- * What somebody did. `action` is stable snake_case; names are those of people now, and of
- * things then.
+ * An audit log entry. `action` is a stable snake_case identifier. People have their current
+ * names; objects have the names they had at the time.
  */
 export type AuditEventAnswer = {
     /**
@@ -215,9 +215,9 @@ export type AuditPage = {
 /**
  * BackupsAnswer
  *
- * `last_at`: the newest that was restored on trial; null: none is known yet. `is_late`: a night
- * was missed. `log_behind_since`: orders after that are on these machines only; null: they are
- * copied within seconds.
+ * `last_at`: time of the newest verified backup, or null if none is known. `is_late`: a nightly
+ * backup was missed. `log_behind_since`: orders after this time are not archived yet; null if
+ * archiving is up to date.
  */
 export type BackupsAnswer = {
     /**
@@ -237,11 +237,11 @@ export type BackupsAnswer = {
 /**
  * BarAnswer
  *
- * A bar, as everybody may see it. While its `ordering_state` is `paused` it takes no orders.
+ * A bar's public details. It takes no orders while `ordering_state` is `paused`.
  *
- * Its business days begin at `day_begins_at`, HH:MM by its own clock: what is ordered before then
- * counts to the day before. It is so since the business day `day_begins_from`, which may be
- * tomorrow's; null: it never was otherwise.
+ * The business day starts at `day_begins_at` (HH:MM, bar time); earlier orders belong to the
+ * previous day. That time applies from the business day `day_begins_from`, which may be tomorrow,
+ * or null if it never changed.
  */
 export type BarAnswer = {
     /**
@@ -318,8 +318,8 @@ export type BarPage = {
 /**
  * BarRequest
  *
- * A new bar. `slug` is its name in addresses: 3 to 40 of a-z, 0-9 and single hyphens. Left out,
- * it is made of the name, whatever that is written in, and free.
+ * A new bar. `slug` is its name in URLs: 3 to 40 characters from a-z, 0-9 and single hyphens.
+ * If omitted, an unused slug is derived from the name, in any script.
  */
 export type BarRequest = {
     /**
@@ -329,7 +329,7 @@ export type BarRequest = {
     /**
      * Day Begins At
      *
-     * When the bar's business days begin; 05:00, if left out.
+     * Start time of the business day. Default: 05:00.
      */
     day_begins_at?: string | null;
     /**
@@ -349,7 +349,7 @@ export type BarRequest = {
 /**
  * CashMovementAnswer
  *
- * Negative: paid out.
+ * A cash movement, negative if paid out.
  */
 export type CashMovementAnswer = {
     /**
@@ -373,7 +373,7 @@ export type CashMovementAnswer = {
 /**
  * Certification
  *
- * What a certified device wants printed on the receipt.
+ * Data from a certified fiscal device, to print on the receipt.
  */
 export type Certification = {
     /**
@@ -385,7 +385,7 @@ export type Certification = {
 /**
  * ChangeAnswer
  *
- * As it is sent, with the amount as it was read.
+ * A recipe change, with its parsed amount.
  */
 export type ChangeAnswer = {
     /**
@@ -417,9 +417,9 @@ export type ChangeAnswer = {
 /**
  * ChangeRequest
  *
- * `add` an amount of an ingredient; `remove` it; `scale` it, or without one the whole recipe,
- * to `percent`; `replace` it by `replacement`, in the same amount unless one is said. Ingredients
- * are the bar's, by name.
+ * A recipe change: `add` an amount of an ingredient, `remove` it, `scale` it (or the whole
+ * recipe, if none is given) to `percent`, or `replace` it with `replacement`, by default in the
+ * same amount. Ingredients are referenced by name.
  */
 export type ChangeRequest = {
     /**
@@ -451,7 +451,7 @@ export type ChangeRequest = {
 /**
  * ChoiceRequest
  *
- * All that is wanted of one group, by the names on the menu; no options: none of them.
+ * The selected options of one group, by their menu names. An empty list selects none.
  */
 export type ChoiceRequest = {
     /**
@@ -467,7 +467,8 @@ export type ChoiceRequest = {
 /**
  * ChoicesAnswer
  *
- * `version` is the product's; `contents` are all that the bar has said.
+ * `version` is the product's version. `contents` covers every ingredient with recorded
+ * contents.
  */
 export type ChoicesAnswer = {
     /**
@@ -487,7 +488,7 @@ export type ChoicesAnswer = {
 /**
  * ChoicesReportAnswer
  *
- * Options and rules by the names that they had then. A drink counts for each of its options.
+ * Options and rules, named as at the time of sale. A drink is counted once per option.
  */
 export type ChoicesReportAnswer = {
     /**
@@ -515,8 +516,8 @@ export type ChoicesReportAnswer = {
 /**
  * ChoicesRequest
  *
- * `choices` take the place of all that the drink had. Of ingredients that are not in
- * `contents`, what was said stays.
+ * `choices` replaces all of the drink's choices. Ingredients omitted from `contents` are
+ * unchanged.
  */
 export type ChoicesRequest = {
     /**
@@ -532,7 +533,7 @@ export type ChoicesRequest = {
 /**
  * ChosenAnswer
  *
- * What a line has of one group, as it was called then. `without`: defaults taken out.
+ * A line's selections in one group, named as when ordered. `without` lists removed defaults.
  */
 export type ChosenAnswer = {
     /**
@@ -552,7 +553,7 @@ export type ChosenAnswer = {
 /**
  * ClubAnswer
  *
- * All who pay the members' prices, the newest first.
+ * Customers who get member prices, newest first.
  */
 export type ClubAnswer = {
     /**
@@ -564,7 +565,7 @@ export type ClubAnswer = {
 /**
  * ClubMemberAnswer
  *
- * `email` is empty once the account is deleted. An address tells nobody a name.
+ * A club member. `email` is empty if the account was deleted. Names are not disclosed.
  */
 export type ClubMemberAnswer = {
     /**
@@ -580,7 +581,7 @@ export type ClubMemberAnswer = {
 /**
  * ClubMemberRequest
  *
- * By the address of their account.
+ * Identifies the customer by their account's e-mail address.
  */
 export type ClubMemberRequest = {
     /**
@@ -592,8 +593,7 @@ export type ClubMemberRequest = {
 /**
  * ClusterAnswer
  *
- * Who leads, who follows, and how far each has come. `upkeep` is for merchants, null for
- * others.
+ * Roles and replication progress of all members. `upkeep` is null except for merchants.
  */
 export type ClusterAnswer = {
     /**
@@ -620,7 +620,7 @@ export type ClusterAnswer = {
 /**
  * CodeRequest
  *
- * What the authenticator shows.
+ * The code from your authenticator app.
  */
 export type CodeRequest = {
     /**
@@ -632,7 +632,7 @@ export type CodeRequest = {
 /**
  * ColleagueAnswer
  *
- * Somebody on the staff. `email` is for owners.
+ * A staff member. `email` is visible to owners only.
  */
 export type ColleagueAnswer = {
     /**
@@ -672,14 +672,14 @@ export type ColleaguePage = {
 /**
  * Consistency
  *
- * What a read promises.
+ * Consistency level of a read.
  */
 export type Consistency = 'linearizable' | 'session' | 'stale';
 
 /**
  * ContentsAnswer
  *
- * What an ingredient contains. Null is "not known".
+ * An ingredient's contents. Null means unknown.
  */
 export type ContentsAnswer = {
     /**
@@ -699,7 +699,7 @@ export type ContentsAnswer = {
 /**
  * ContentsRequest
  *
- * What an ingredient contains, for all drinks with choices. Null is "not known".
+ * An ingredient's contents, shared by all drinks with choices. Null means unknown.
  */
 export type ContentsRequest = {
     /**
@@ -719,7 +719,7 @@ export type ContentsRequest = {
 /**
  * ConversionAnswer
  *
- * As it was said.
+ * A unit conversion, as entered.
  */
 export type ConversionAnswer = {
     /**
@@ -736,8 +736,8 @@ export type ConversionAnswer = {
 /**
  * ConversionRequest
  *
- * So many of a unit are so much of the ingredient: 1 bottle is 700 ml, 8 wedges are 1 piece,
- * 30 ml of a lime are 1 piece.
+ * A unit conversion for the ingredient, such as 1 bottle = 700 ml, 8 wedges = 1 piece, or 30 ml
+ * of lime = 1 piece.
  */
 export type ConversionRequest = {
     /**
@@ -758,7 +758,7 @@ export type ConversionRequest = {
 /**
  * CountRequest
  *
- * What is there of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
+ * The count of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
  * `unit`.
  */
 export type CountRequest = {
@@ -787,8 +787,8 @@ export type CountRequest = {
 /**
  * CountsRequest
  *
- * Counts that take effect together. `reject_order_ids` are orders to reject first, so that
- * what they hold does not stand in the way.
+ * Counts to apply atomically. Orders in `reject_order_ids` are rejected first, releasing their
+ * reserved stock.
  */
 export type CountsRequest = {
     /**
@@ -804,7 +804,7 @@ export type CountsRequest = {
 /**
  * DaySalesAnswer
  *
- * A day with all orders that were placed on it.
+ * Totals for the orders placed on one day.
  */
 export type DaySalesAnswer = {
     /**
@@ -848,7 +848,7 @@ export type DaySalesAnswer = {
 /**
  * DepositAnswer
  *
- * As it was set.
+ * The configured values.
  */
 export type DepositAnswer = {
     /**
@@ -876,7 +876,8 @@ export type DepositAnswer = {
 /**
  * DepositRequest
  *
- * Charged with each serving of these, or by hand. Its price includes any tax.
+ * A deposit, charged per serving of the listed items or manually. The price includes any
+ * tax.
  */
 export type DepositRequest = {
     /**
@@ -904,7 +905,7 @@ export type DepositRequest = {
 /**
  * FacetValueAnswer
  *
- * How many of the products that were found have this value.
+ * Number of matching products with this value.
  */
 export type FacetValueAnswer = {
     /**
@@ -948,7 +949,7 @@ export type FaultAnswer = {
 /**
  * FavouriteAnswer
  *
- * A drink that you like. The bar may have taken it off its menu since.
+ * A favourite drink, which may no longer be on the menu.
  */
 export type FavouriteAnswer = {
     /**
@@ -964,7 +965,7 @@ export type FavouriteAnswer = {
 /**
  * FavouriteList
  *
- * All of them, the newest first.
+ * All favourites, newest first.
  */
 export type FavouriteList = {
     /**
@@ -976,7 +977,7 @@ export type FavouriteList = {
 /**
  * FieldChangeAnswer
  *
- * A field that the commit would change, as people read it.
+ * A field that the commit would change, formatted for display.
  */
 export type FieldChangeAnswer = {
     /**
@@ -996,8 +997,8 @@ export type FieldChangeAnswer = {
 /**
  * ForecastAnswer
  *
- * `hours_to_empty` is null if nothing was used, if it is not counted, or if less than a week is
- * known of it.
+ * `hours_to_empty` is null if the ingredient is unused, uncounted or has less than a week of
+ * history.
  */
 export type ForecastAnswer = {
     available: QuantityAnswer;
@@ -1019,8 +1020,8 @@ export type ForecastAnswer = {
 /**
  * ForecastList
  *
- * What runs out first comes first. It goes by `days_known` whole business days; before there
- * are `days_needed`, nobody can say how long anything lasts.
+ * Ingredients, soonest to run out first. Based on `days_known` full business days; a forecast
+ * requires `days_needed`.
  */
 export type ForecastList = {
     /**
@@ -1040,7 +1041,8 @@ export type ForecastList = {
 /**
  * GroupRequest
  *
- * Of these options a drink has `min` to `max`. With fewer defaults, guests have to choose.
+ * A group from which `min` to `max` options are selected. Guests must choose if it has fewer
+ * than `min` defaults.
  */
 export type GroupRequest = {
     /**
@@ -1064,7 +1066,7 @@ export type GroupRequest = {
 /**
  * GuestAnswer
  *
- * Somebody at a table.
+ * A guest at a table.
  */
 export type GuestAnswer = {
     /**
@@ -1100,7 +1102,7 @@ export type GuestAnswer = {
 /**
  * GuestLimitsRequest
  *
- * How much somebody without an account may order: of one drink at once, and in an evening.
+ * Order limits for guests without an account: per drink in one order, and per evening.
  */
 export type GuestLimitsRequest = {
     /**
@@ -1116,7 +1118,7 @@ export type GuestLimitsRequest = {
 /**
  * GuestPage
  *
- * Whoever came last first.
+ * Guests, most recent first.
  */
 export type GuestPage = {
     /**
@@ -1132,8 +1134,8 @@ export type GuestPage = {
 /**
  * HourSalesAnswer
  *
- * Orders that were placed in an hour of the bar's clock, 0 to 23, and sold: made, and not left
- * behind. An hour after midnight belongs to the business day before.
+ * Orders sold (made and not abandoned), by the hour they were placed: 0 to 23, bar time. Hours
+ * after midnight belong to the previous business day.
  */
 export type HourSalesAnswer = {
     /**
@@ -1161,7 +1163,7 @@ export type HourSalesAnswer = {
 /**
  * HourlyReportAnswer
  *
- * In the order of the clock; hours in which nothing was ordered that was sold are left out.
+ * Hours in chronological order. Hours without sales are omitted.
  */
 export type HourlyReportAnswer = {
     /**
@@ -1203,7 +1205,7 @@ export type HoursAnswer = {
 /**
  * HoursRequest
  *
- * A span by the bar's clock. An end that is not after the beginning is on the next day.
+ * A time range in the bar's time zone. An end at or before the start falls on the next day.
  */
 export type HoursRequest = {
     /**
@@ -1223,7 +1225,7 @@ export type HoursRequest = {
 /**
  * ImageAnswer
  *
- * Where the picture is in its three sizes; `width` and `height` are those of the largest.
+ * URLs of the image in three sizes. `width` and `height` refer to the largest.
  */
 export type ImageAnswer = {
     /**
@@ -1253,10 +1255,9 @@ export type ImageAnswer = {
  *
  * An uploaded menu.
  *
- * `errors` are all reasons for which a commit would be refused, so one without a row may be among
- * them. `left_out` and `products_left_out` are what `faulty=leave_out` left out; `unsized` the
- * measures whose size is missing; `notes` say how the file was read. These are in the answer to
- * the upload only.
+ * `errors` lists everything that blocks a commit, including errors without a row. Only the upload
+ * response has `left_out` and `products_left_out` (skipped by `faulty=leave_out`), `unsized`
+ * (measures that need a size) and `notes` (how the file was parsed).
  */
 export type ImportAnswer = {
     /**
@@ -1317,7 +1318,7 @@ export type ImportAnswer = {
 /**
  * ImportErrorAnswer
  *
- * What is wrong with one row. The header of a CSV is row 1.
+ * An error in one row. The header of a CSV is row 1.
  */
 export type ImportErrorAnswer = {
     /**
@@ -1337,10 +1338,10 @@ export type ImportErrorAnswer = {
 /**
  * ImportLineAnswer
  *
- * How a recipe line was read. `quantity` is null where it was refused, for `reason`.
+ * A parsed recipe line. If it was rejected, `quantity` is null and `reason` says why.
  *
- * `row` and `typed` (amount and unit as they stand in the file) are null, and `notes` empty,
- * except in the answer to the upload.
+ * `row`, `typed` (the amount and unit as written) and `notes` are populated only in the upload
+ * response.
  */
 export type ImportLineAnswer = {
     /**
@@ -1381,7 +1382,7 @@ export type ImportLineAnswer = {
 /**
  * ImportSummaryAnswer
  *
- * What the commit would do.
+ * A summary of the changes that the commit would make.
  */
 export type ImportSummaryAnswer = {
     /**
@@ -1496,8 +1497,8 @@ export type IngredientPage = {
 /**
  * IngredientPatch
  *
- * What is left out stays as it is. A threshold or pack of null removes it; conversions and
- * barcodes are replaced whole. `is_out` is for those that are not counted.
+ * Omitted fields are unchanged. Null removes the threshold or pack. Conversions and barcodes
+ * are replaced as a whole. `is_out` applies to uncounted ingredients.
  */
 export type IngredientPatch = {
     /**
@@ -1531,7 +1532,7 @@ export type IngredientPatch = {
 /**
  * IngredientRequest
  *
- * A new ingredient, with nothing on hand. `unit` is the one that people use for it.
+ * A new ingredient, with no stock. `unit` is its display unit.
  */
 export type IngredientRequest = {
     /**
@@ -1563,7 +1564,7 @@ export type IngredientRequest = {
 /**
  * InvitationAnswer
  *
- * An open invitation. `code` is shown this once, to be passed on.
+ * A pending invitation. `code` is returned only once.
  */
 export type InvitationAnswer = {
     /**
@@ -1607,7 +1608,7 @@ export type InvitationPage = {
 /**
  * InvitationRequest
  *
- * What whoever uses the invitation will be.
+ * The role that the invitation grants.
  */
 export type InvitationRequest = {
     /**
@@ -1631,7 +1632,7 @@ export type JoinRequest = {
 /**
  * KeptGroupAnswer
  *
- * Of these options a drink has `min` to `max`.
+ * A group from which `min` to `max` options are selected.
  */
 export type KeptGroupAnswer = {
     /**
@@ -1655,8 +1656,8 @@ export type KeptGroupAnswer = {
 /**
  * KeptOptionAnswer
  *
- * Servings, strength, allergens and `cost_minor` are those of the whole drink with this option
- * and otherwise its defaults; null where they are not known.
+ * Servings, strength, allergens and `cost_minor` describe the whole drink with this option and
+ * the other defaults. Null means unknown.
  */
 export type KeptOptionAnswer = {
     /**
@@ -1704,7 +1705,7 @@ export type KeptOptionAnswer = {
 /**
  * LastChangeAnswer
  *
- * The last movement before the moment. `actor_name` is who did it.
+ * The last movement before the requested time, made by `actor_name`.
  */
 export type LastChangeAnswer = {
     /**
@@ -1741,8 +1742,8 @@ export type LastChangeAnswer = {
 /**
  * LedgerLineAnswer
  *
- * The same for people: the change in the unit of the ingredient, who did it (empty for somebody
- * who deleted the account), and for which order of the day.
+ * A movement with display details: the change in the ingredient's unit, who made it (empty if
+ * the account was deleted), and the order number.
  */
 export type LedgerLineAnswer = {
     /**
@@ -1807,8 +1808,8 @@ export type LedgerLineAnswer = {
 /**
  * LookAnswer
  *
- * How the bar looks; null is what it has not chosen. `accent_color` is `#rrggbb` in lower case,
- * `language` the one of its menu (BCP 47). The logo may be transparent.
+ * The bar's appearance; unset fields are null. `accent_color` is lower-case `#rrggbb`, and
+ * `language` is the menu's language (BCP 47). The logo may be transparent.
  */
 export type LookAnswer = {
     /**
@@ -1826,8 +1827,8 @@ export type LookAnswer = {
 /**
  * MachineAnswer
  *
- * A machine, as seen from the one that answers. `silent_since` is when that last heard it; null
- * while it `answers`, and if it has been away for longer than the other has been on.
+ * A machine as seen by the responding node. `silent_since` is the time of last contact: null
+ * while it `answers`, or if there has been no contact since this node started.
  */
 export type MachineAnswer = {
     /**
@@ -1847,7 +1848,7 @@ export type MachineAnswer = {
 /**
  * MemberAnswer
  *
- * A member. Ids are text, because they have 63 bits. What this node does not know is null.
+ * A cluster member. Ids are strings because they have 63 bits. Unknown values are null.
  */
 export type MemberAnswer = {
     /**
@@ -1923,8 +1924,8 @@ export type MembershipAnswer = {
 /**
  * MenuAnswer
  *
- * What can be ordered. `ingredient_translations` has the names in `ingredients` that have any,
- * each said once, since most are in many drinks; also those of choices and what they add.
+ * The menu. `ingredient_translations` lists each translated name once, covering ingredients,
+ * choices and the ingredients that choices add.
  */
 export type MenuAnswer = {
     bar: BarAnswer;
@@ -1941,8 +1942,8 @@ export type MenuAnswer = {
 /**
  * MenuChoicesAnswer
  *
- * What can be chosen. `needs_choice`: the defaults are too few, or sold out. The regular price
- * is `base_price_minor` and that of every chosen option; the lowest by `reductions` counts.
+ * A drink's choices. `needs_choice`: the defaults are incomplete or sold out. The regular price
+ * is `base_price_minor` plus the selected options; the lowest price from `reductions` applies.
  */
 export type MenuChoicesAnswer = {
     /**
@@ -1966,7 +1967,7 @@ export type MenuChoicesAnswer = {
 /**
  * MenuOrderRequest
  *
- * Sections in the order in which guests read them. What is left out follows as it stood.
+ * Sections in display order. Omitted items follow in their existing order.
  */
 export type MenuOrderRequest = {
     /**
@@ -1978,13 +1979,13 @@ export type MenuOrderRequest = {
 /**
  * MenuProductAnswer
  *
- * A product on the menu. `available`: it can be ordered now. `servings_left` is null when
- * nothing that it needs is counted; `ingredients` are names only: what is in stock is not for
- * guests. `abv_permille` is tenths of a percent of alcohol.
+ * A product on the menu. `available`: it can be ordered now. `servings_left` is null if none of
+ * its ingredients is counted. `ingredients` has names only, without stock levels. `abv_permille`
+ * is alcohol by volume in tenths of a percent.
  *
- * `price_minor` is what whoever asks pays now; `price_rule` and `regular_price_minor` are there
- * when that is less than usual. A drink with `choices` is described with its defaults, and
- * available while it can be made in any way.
+ * `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
+ * if it is discounted. A drink with `choices` is described with its defaults, and is available if
+ * any combination can be made.
  */
 export type MenuProductAnswer = {
     /**
@@ -2086,9 +2087,9 @@ export type MenuReportAnswer = {
 /**
  * MenuSearchAnswer
  *
- * What fits, the best first. `facets` are over all of it, not over this page: `section`, `tag`,
- * `glass`, `ingredient`, `allergen`, each with its most frequent values. `ingredient_translations`
- * are those that this page needs, as in the menu.
+ * Search results, best match first. `facets` gives the most frequent `section`, `tag`, `glass`,
+ * `ingredient` and `allergen` values across all pages. `ingredient_translations` covers this
+ * page.
  */
 export type MenuSearchAnswer = {
     /**
@@ -2138,8 +2139,8 @@ export type MenuSectionAnswer = {
 /**
  * MovementAnswer
  *
- * A line of the ledger. `delta_base` is the change of what is on hand, in `base_unit`;
- * `amount` and `unit` are as typed.
+ * A stock ledger entry. `delta_base` is the change in stock on hand, in `base_unit`; `amount`
+ * and `unit` are as entered.
  */
 export type MovementAnswer = {
     /**
@@ -2211,7 +2212,8 @@ export type MovementPage = {
 /**
  * MovementRequest
  *
- * receive and waste take a positive amount, adjust a signed one, count what is there now.
+ * `receive` and `waste` take a positive amount, `adjust` a signed one, and `count` the amount
+ * on hand.
  */
 export type MovementRequest = {
     /**
@@ -2307,10 +2309,10 @@ export type NewCashMovement = {
 /**
  * NewPayment
  *
- * `amount_minor` goes off the tab: without tip, not rounded; negative pays out deposits.
- * With `lines` it is of those charges only. `payments_seen` is the length of the tab's `payments`
- * when the money was taken. `tendered_minor` is the cash that was handed over. `reference` is the
- * terminal's or the bank's, never the number of a card. `billed_to` is printed as the buyer.
+ * `amount_minor` is deducted from the tab, before tip and rounding; a negative amount pays out
+ * deposits. `lines` limits the payment to those charges. `payments_seen` is the length of the
+ * tab's `payments` when the money was taken. `tendered_minor` is the cash tendered. `reference` is
+ * the terminal or bank reference, never a card number. `billed_to` is printed as the buyer.
  */
 export type NewPayment = {
     /**
@@ -2347,7 +2349,7 @@ export type NewPayment = {
 /**
  * NewPaymentLink
  *
- * The guest pays both together.
+ * The guest pays the amount plus the tip.
  */
 export type NewPaymentLink = {
     /**
@@ -2363,8 +2365,9 @@ export type NewPaymentLink = {
 /**
  * NewRefund
  *
- * With a reason alone: all that is left of the payment and its tip. An amount is first of what
- * the bar owes anyway. `is_owed_again`: the payment was a slip, and the drinks are due again.
+ * With only a reason, refunds the remaining payment and tip. An amount goes first towards any
+ * credit on the tab. `is_owed_again`: the payment was a mistake, so the drinks become due
+ * again.
  */
 export type NewRefund = {
     /**
@@ -2392,7 +2395,7 @@ export type NewRefund = {
 /**
  * NewTab
  *
- * `takes_my_orders`: what the caller orders from now on goes on it.
+ * `takes_my_orders`: charge the caller's future orders to this tab.
  */
 export type NewTab = {
     /**
@@ -2412,13 +2415,13 @@ export type NewTab = {
 /**
  * NewWebhook
  *
- * An address of the public Internet that takes POST requests.
+ * A public URL that accepts POST requests.
  */
 export type NewWebhook = {
     /**
      * Events
      *
-     * What it wants, each once.
+     * Event types to deliver, without duplicates.
      */
     events: Array<WebhookEvent>;
     /**
@@ -2430,10 +2433,9 @@ export type NewWebhook = {
 /**
  * NotificationAnswer
  *
- * `kind` says what happened, and so what the subject is: the order of `order.*` with its number
- * as `subject_name`, the ingredient of `stock.low`, the person of `staff.joined`, or the host of
- * `webhook.off`. `reason` is what the bar wrote to the order, or `threshold` or `shortage` for
- * stock.
+ * `kind` determines the subject: an order for `order.*` (with its number as `subject_name`), an
+ * ingredient for `stock.low`, a person for `staff.joined`, or a host for `webhook.off`. `reason`
+ * is the bar's note on the order, or `threshold` or `shortage` for stock.
  */
 export type NotificationAnswer = {
     /**
@@ -2470,7 +2472,7 @@ export type NotificationAnswer = {
 /**
  * NotificationPage
  *
- * Newest first. `unread_count` is of the whole inbox.
+ * Notifications, newest first. `unread_count` covers the whole inbox.
  */
 export type NotificationPage = {
     /**
@@ -2490,7 +2492,7 @@ export type NotificationPage = {
 /**
  * NotifyingBarAnswer
  *
- * Where it happened.
+ * The bar that the notification is from.
  */
 export type NotifyingBarAnswer = {
     /**
@@ -2510,7 +2512,7 @@ export type NotifyingBarAnswer = {
 /**
  * OfferedGroupAnswer
  *
- * Of these options a drink has `min` to `max`.
+ * A group from which `min` to `max` options are selected.
  */
 export type OfferedGroupAnswer = {
     /**
@@ -2558,7 +2560,7 @@ export type OfferedOptionAnswer = {
 /**
  * OpenSessionAnswer
  *
- * One of your sessions. `user_agent` is what the browser or program called itself.
+ * One of your sessions. `user_agent` is as reported by the client.
  */
 export type OpenSessionAnswer = {
     /**
@@ -2602,7 +2604,7 @@ export type OpenSessionPage = {
 /**
  * OptionAnswer
  *
- * `price_minor` comes on top of the drink's regular price, and may be below 0.
+ * `price_minor` is added to the drink's regular price and may be negative.
  */
 export type OptionAnswer = {
     /**
@@ -2622,7 +2624,7 @@ export type OptionAnswer = {
 /**
  * OptionRequest
  *
- * Its price comes on top of the drink's, and may be below 0.
+ * An option. Its price is added to the drink's and may be negative.
  */
 export type OptionRequest = {
     /**
@@ -2682,8 +2684,8 @@ export type OptionSalesAnswer = {
 /**
  * OrderAnswer
  *
- * An order. `number` counts per bar and day. `customer_name` is for the bar's staff;
- * empty once that account is deleted. `table_name` is there for guests who sit at a table.
+ * An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
+ * and empty if the account was deleted. `table_name` is present for table guests.
  */
 export type OrderAnswer = {
     /**
@@ -2751,7 +2753,7 @@ export type OrderAnswer = {
 /**
  * OrderHistoryAnswer
  *
- * A step of the order. `actor_id` is for the bar's staff.
+ * A status change. `actor_id` is visible to staff only.
  */
 export type OrderHistoryAnswer = {
     /**
@@ -2779,9 +2781,9 @@ export type OrderHistoryAnswer = {
 /**
  * OrderLineAnswer
  *
- * A line as it was sold. `substitutions` is there if something was replaced, `choices` if
- * it has any, `price_rule` and `regular_price_minor` if a rule made its price lower. `recipe` is
- * for the staff: that of one serving, where the choices have changed it.
+ * An order line as sold. `substitutions` and `choices` are present if any apply; `price_rule`
+ * and `regular_price_minor` if it was discounted. `recipe` (staff only) describes one serving if
+ * choices changed it.
  */
 export type OrderLineAnswer = {
     /**
@@ -2833,19 +2835,19 @@ export type OrderLineAnswer = {
 /**
  * OrderLineRequest
  *
- * What to order. The price is the menu's.
+ * An order line. The price comes from the menu.
  */
 export type OrderLineRequest = {
     /**
      * Allow Substitutes
      *
-     * Whether an ingredient that has run out may be replaced by one that the recipe names as a substitute. If not, the order is refused. Left out, it may, unless your profile names allergens: of a substitute the bar has to be asked.
+     * Allow the recipe's substitutes for out-of-stock ingredients; otherwise such an order is refused. Defaults to true unless your profile lists allergens, because a substitute's allergens must be checked with the bar.
      */
     allow_substitutes?: boolean | null;
     /**
      * Choices
      *
-     * Groups that are left out get their defaults.
+     * Omitted groups use their defaults.
      */
     choices?: Array<ChoiceRequest>;
     /**
@@ -2865,7 +2867,7 @@ export type OrderLineRequest = {
 /**
  * OrderPage
  *
- * Orders, newest first unless asked otherwise.
+ * Orders, newest first by default.
  */
 export type OrderPage = {
     /**
@@ -2881,7 +2883,7 @@ export type OrderPage = {
 /**
  * OrderRequest
  *
- * One order: reserved whole, or not at all.
+ * An order. Stock is reserved for all of it or none of it.
  */
 export type OrderRequest = {
     /**
@@ -2893,19 +2895,19 @@ export type OrderRequest = {
 /**
  * OrderingRequest
  *
- * How the bar takes orders, and how it looks. What is left out stays as it is.
+ * Ordering and appearance settings. Omitted fields are unchanged.
  */
 export type OrderingRequest = {
     /**
      * Accent Color
      *
-     * Of the bar's pages; empty: none of its own.
+     * Accent colour of the bar's pages; empty for the default.
      */
     accent_color?: string | null;
     /**
      * Accept Within S
      *
-     * Seconds after which an order that nobody accepted expires.
+     * Seconds until an unaccepted order expires.
      */
     accept_within_s?: number | null;
     /**
@@ -2915,19 +2917,19 @@ export type OrderingRequest = {
     /**
      * Day Begins At
      *
-     * When the bar's business days begin. A day that has begun stays as it is.
+     * Start time of the business day. Does not affect the current day.
      */
     day_begins_at?: string | null;
     /**
      * Language
      *
-     * That the bar writes its menu in; empty: it does not say.
+     * Language of the menu; empty if unspecified.
      */
     language?: 'en' | 'zh-CN' | 'de' | 'es' | 'fr' | '' | null;
     /**
      * Open Orders Max
      *
-     * Orders that one customer may have open at a time; 0: no limit.
+     * Maximum open orders per customer; 0 for no limit.
      */
     open_orders_max?: number | null;
     /**
@@ -2939,7 +2941,7 @@ export type OrderingRequest = {
 /**
  * PackAnswer
  *
- * In what it is bought, what that holds and costs.
+ * The purchase pack, with its size and price.
  */
 export type PackAnswer = {
     holds: QuantityAnswer;
@@ -2956,8 +2958,8 @@ export type PackAnswer = {
 /**
  * PackRequest
  *
- * In what the ingredient is bought and counted, and what one costs. `unit` is one of its
- * conversions, or any that converts.
+ * The pack in which the ingredient is bought and counted, and its price. `unit` is one of the
+ * ingredient's conversions or any compatible unit.
  */
 export type PackRequest = {
     /**
@@ -2979,7 +2981,7 @@ export type PackRequest = {
 /**
  * PasswordChange
  *
- * The new password, and the one that is to go.
+ * The current and new passwords.
  */
 export type PasswordChange = {
     /**
@@ -2995,7 +2997,7 @@ export type PasswordChange = {
 /**
  * PasswordConfirmation
  *
- * Proof that it is you, and not somebody at your open screen.
+ * Your password, to confirm your identity.
  */
 export type PasswordConfirmation = {
     /**
@@ -3007,7 +3009,7 @@ export type PasswordConfirmation = {
 /**
  * PastStockAnswer
  *
- * What was on hand of one ingredient. `last_change` is null if it had never moved.
+ * An ingredient's stock on hand. `last_change` is null if it had no movements yet.
  */
 export type PastStockAnswer = {
     /**
@@ -3025,7 +3027,7 @@ export type PastStockAnswer = {
 /**
  * PaymentLinkAnswer
  *
- * `url` is the provider's page. `status`: `pending`, `paid` or `expired`.
+ * `url` is the provider's checkout page. `status` is `pending`, `paid` or `expired`.
  */
 export type PaymentLinkAnswer = {
     /**
@@ -3068,7 +3070,7 @@ export type PaymentMethod = 'cash' | 'card' | 'transfer' | 'link';
 /**
  * PaymentProviderRequest
  *
- * `api_url` is `https://api.stripe.com`. `secret` is never told again.
+ * `api_url` is `https://api.stripe.com`. `secret` is write-only.
  */
 export type PaymentProviderRequest = {
     /**
@@ -3088,7 +3090,7 @@ export type PaymentProviderRequest = {
 /**
  * PickupAnswer
  *
- * Numbers of orders: `making` in the order to make them, `ready` since when they are.
+ * Order numbers: `making` in preparation order, `ready` by the time they became ready.
  */
 export type PickupAnswer = {
     /**
@@ -3104,8 +3106,8 @@ export type PickupAnswer = {
 /**
  * PlaceAnswer
  *
- * Where an order stands. `position` 1 is the next; null: it does not wait, or too far back to
- * say. `wait` is null while the bar has made too few orders to tell, or has stalled.
+ * An order's place in the queue. `position` 1 is next; null if the order is not waiting or is
+ * too far back. `wait` is null if there is too little history or the queue has stalled.
  */
 export type PlaceAnswer = {
     /**
@@ -3118,7 +3120,7 @@ export type PlaceAnswer = {
 /**
  * PriceRuleAnswer
  *
- * As it is sent.
+ * A price rule.
  */
 export type PriceRuleAnswer = {
     /**
@@ -3158,8 +3160,9 @@ export type PriceRuleAnswer = {
 /**
  * PriceRuleRequest
  *
- * `percent_off` needs `percent`; `amount_off` and `fixed_price` need a price. Without `hours`
- * it holds always, without `sections` and `product_ids` for the whole menu.
+ * `percent_off` requires `percent`; `amount_off` and `fixed_price` require a price. Without
+ * `hours` the rule always applies; without `sections` and `product_ids` it covers the whole
+ * menu.
  */
 export type PriceRuleRequest = {
     /**
@@ -3203,7 +3206,7 @@ export type PriceRuleRequest = {
 /**
  * PriceRulesAnswer
  *
- * All of a bar. They never add up: the lowest price counts.
+ * All of a bar's price rules. They do not stack: the lowest price applies.
  */
 export type PriceRulesAnswer = {
     /**
@@ -3219,7 +3222,7 @@ export type PriceRulesAnswer = {
 /**
  * PriceRulesRequest
  *
- * These take the place of all that there were.
+ * Replaces all price rules.
  */
 export type PriceRulesRequest = {
     /**
@@ -3231,7 +3234,7 @@ export type PriceRulesRequest = {
 /**
  * ProblemAnswer
  *
- * RFC 9457. `code` is stable; `detail` is for people.
+ * Problem details (RFC 9457). `code` is stable; `detail` is human-readable and may change.
  */
 export type ProblemAnswer = {
     /**
@@ -3421,7 +3424,7 @@ export type ProductList = {
 /**
  * ProductPatch
  *
- * What is left out stays as it is. A recipe is replaced whole.
+ * Omitted fields are unchanged. A recipe is replaced as a whole.
  */
 export type ProductPatch = {
     /**
@@ -3489,8 +3492,8 @@ export type ProductPatch = {
 /**
  * ProductReportAnswer
  *
- * `servings_left` is null if nothing in it is counted. `cost_minor`, of the ingredients, and
- * `margin_minor`, price less cost, are null until all of them have a price.
+ * `servings_left` is null if no ingredient is counted. `cost_minor` (ingredient cost) and
+ * `margin_minor` (price minus cost) are null until every ingredient has a price.
  */
 export type ProductReportAnswer = {
     /**
@@ -3598,7 +3601,7 @@ export type ProductRequest = {
 /**
  * ProductSalesAnswer
  *
- * A product by its name and section of today, archived ones too.
+ * Sales for a product, under its current name and section. Includes archived products.
  */
 export type ProductSalesAnswer = {
     /**
@@ -3646,7 +3649,7 @@ export type ProductSalesAnswer = {
 /**
  * ProfileAnswer
  *
- * Your account and the bars that you work at. `has_second_factor`: signing in takes a code.
+ * Your account and the bars you work at. `has_second_factor`: sign-in requires a code.
  */
 export type ProfileAnswer = {
     /**
@@ -3694,13 +3697,13 @@ export type ProfileAnswer = {
 /**
  * ProfileUpdate
  *
- * What is left out stays as it is.
+ * Omitted fields are unchanged.
  */
 export type ProfileUpdate = {
     /**
      * Allergens
      *
-     * What you must not have: drinks with it are marked.
+     * Your allergies. Drinks that contain these allergens are flagged.
      */
     allergens?: Array<'celery' | 'crustaceans' | 'eggs' | 'fish' | 'gluten' | 'lupin' | 'milk' | 'molluscs' | 'mustard' | 'nuts' | 'peanuts' | 'sesame' | 'soybeans' | 'sulphites'> | null;
     /**
@@ -3720,9 +3723,9 @@ export type ProfileUpdate = {
 /**
  * PurchaseAnswer
  *
- * What to buy of one ingredient. `quantity` is rounded up to what people buy; it is null for
- * what is not counted, or if nothing says how much. `packs` and `pack_unit` are null until the
- * ingredient says in what it is bought.
+ * A shopping list item. `quantity` is rounded up to a purchasable amount; null if the
+ * ingredient is uncounted or there is no basis for an amount. `packs` and `pack_unit` are null
+ * unless the ingredient has a pack size.
  */
 export type PurchaseAnswer = {
     available: QuantityAnswer;
@@ -3756,7 +3759,7 @@ export type PurchaseAnswer = {
 /**
  * PushKeyAnswer
  *
- * `public_key` is what a browser takes as `applicationServerKey`. It never changes.
+ * Pass `public_key` to the browser as `applicationServerKey`. It never changes.
  */
 export type PushKeyAnswer = {
     /**
@@ -3796,7 +3799,7 @@ export type PushSubscriptionAnswer = {
 /**
  * PushSubscriptionRequest
  *
- * What `PushSubscription.toJSON()` says in the browser.
+ * The result of `PushSubscription.toJSON()` in the browser.
  */
 export type PushSubscriptionRequest = {
     /**
@@ -3806,7 +3809,7 @@ export type PushSubscriptionRequest = {
     /**
      * Expirationtime
      *
-     * Not needed: a push service says when a browser is gone.
+     * Ignored: the push service reports expired subscriptions.
      */
     expirationTime?: number | null;
     keys: PushKeysRequest;
@@ -3815,7 +3818,7 @@ export type PushSubscriptionRequest = {
 /**
  * QuantityAnswer
  *
- * `amount` of `unit` is for people; `base` of `base_unit` is exact: `ul`, `mg` or `mpc`
+ * `amount` and `unit` are for display. `base` is exact, in `base_unit`: `ul`, `mg` or `mpc`
  * (thousandths of a piece).
  */
 export type QuantityAnswer = {
@@ -3840,7 +3843,7 @@ export type QuantityAnswer = {
 /**
  * QuantityRequest
  *
- * An amount as people say it.
+ * An amount and its unit.
  */
 export type QuantityRequest = {
     /**
@@ -3860,7 +3863,7 @@ export type QuantityRequest = {
 /**
  * QueueAnswer
  *
- * Open orders in the order to make them. Not complete: there are more than 200, and these are
+ * Open orders in preparation order. With more than 200, the list is marked incomplete and holds
  * the oldest.
  */
 export type QueueAnswer = {
@@ -3905,11 +3908,10 @@ export type QuoteAnswer = {
 /**
  * QuoteLineAnswer
  *
- * A line at today's price. `servings_left`: how many there is enough for beside all other
- * lines; null where nothing in it is counted. `substitutions`: what would be made with something
- * else than the recipe has first, because that is short. `allergens` are those of the drink by its
- * recipe and choices; of a substitute the bar has to be asked, and where `allergens_incomplete` is
- * there. Choices and price rules are told as in an order.
+ * A line at the current price. `servings_left`: servings available after all other lines, or
+ * null if no ingredient is counted. `substitutions`: substitutes that would be used for short
+ * ingredients. `allergens` covers the recipe and choices; ask the bar about substitutes, or if
+ * `allergens_incomplete` is set. Choices and price rules appear as in an order.
  */
 export type QuoteLineAnswer = {
     /**
@@ -3965,8 +3967,8 @@ export type QuoteLineAnswer = {
 /**
  * ReadLineAnswer
  *
- * `quantity` is null for an amount that cannot be read, `cost_minor` for an ingredient without
- * a price. `is_new`: the bar does not keep the ingredient yet, and would from then on.
+ * `quantity` is null if the amount cannot be parsed, and `cost_minor` if the ingredient has no
+ * price. `is_new`: saving would create the ingredient.
  */
 export type ReadLineAnswer = {
     /**
@@ -3991,8 +3993,8 @@ export type ReadLineAnswer = {
 /**
  * ReadingAnswer
  *
- * `cost_minor`, of the ingredients, and `margin_minor`, price less cost, are null until all of
- * it is known.
+ * `cost_minor` (ingredient cost) and `margin_minor` (price minus cost) are null until all
+ * inputs are known.
  */
 export type ReadingAnswer = {
     /**
@@ -4024,8 +4026,8 @@ export type ReadingAnswer = {
 /**
  * ReadingErrorAnswer
  *
- * What a save would be refused for, by JSON pointer into the request. `message` is English;
- * `code`, one of `x-fault-codes`, and `values` say the same for other languages.
+ * A validation error, with a JSON pointer into the request. `message` is English; use `code`
+ * (from `x-fault-codes`) and `values` to translate it.
  */
 export type ReadingErrorAnswer = {
     /**
@@ -4051,7 +4053,7 @@ export type ReadingErrorAnswer = {
 /**
  * ReadingRequest
  *
- * What has been typed so far, as it would be saved.
+ * A draft price and recipe, in the same format as for saving.
  */
 export type ReadingRequest = {
     /**
@@ -4067,7 +4069,7 @@ export type ReadingRequest = {
 /**
  * RecallRequest
  *
- * `to`: only if the order goes back there, so that a repeat takes no second step back.
+ * `to` is the expected resulting status, which keeps a retry from undoing a second step.
  */
 export type RecallRequest = {
     /**
@@ -4083,8 +4085,8 @@ export type RecallRequest = {
 /**
  * ReceiptAnswer
  *
- * The prices of the items and `added_tax_minor` make `amount_minor`; with tip and rounding that
- * is `total_minor`, which changed hands. All are negative in a refund. `title` is English.
+ * `amount_minor` is the item prices plus `added_tax_minor`. `total_minor`, the amount paid,
+ * adds tip and rounding. All are negative in a refund. `title` is in English.
  */
 export type ReceiptAnswer = {
     /**
@@ -4190,7 +4192,7 @@ export type ReceiptAnswer = {
 /**
  * ReceiptItemAnswer
  *
- * Equal `lines` of the tab together. `price_minor` is their sum as the menu says prices.
+ * Identical tab `lines`, grouped. `price_minor` is their total at menu prices.
  */
 export type ReceiptItemAnswer = {
     /**
@@ -4243,7 +4245,7 @@ export type ReceiptPage = {
 /**
  * RecipeLineAnswer
  *
- * A line as typed, and exactly.
+ * A recipe line as entered, with its exact quantity.
  */
 export type RecipeLineAnswer = {
     /**
@@ -4283,15 +4285,15 @@ export type RecipeLineAnswer = {
 /**
  * RecipeLineRequest
  *
- * What one serving takes of one ingredient, which is said by its id or by its name. A name that
- * is new is an ingredient from then on, taken to be there until somebody counts it. Optional ones
- * are not reserved.
+ * The amount of one ingredient per serving, referenced by id or name. A new name creates an
+ * ingredient, which is assumed in stock until it is counted. Optional ingredients are not
+ * reserved.
  */
 export type RecipeLineRequest = {
     /**
      * Amount
      *
-     * A decimal number of `unit`; without a unit, as recipes say it.
+     * A decimal amount of `unit`, or a recipe measure if `unit` is omitted.
      */
     amount: string;
     /**
@@ -4313,13 +4315,13 @@ export type RecipeLineRequest = {
     /**
      * Substitute Names
      *
-     * More of them by name, behind the others.
+     * Further substitutes by name, tried after the others.
      */
     substitute_names?: Array<string>;
     /**
      * Substitutes
      *
-     * Ingredients that will do in the same amount, the best first.
+     * Substitute ingredients, used in the same amount, in order of preference.
      */
     substitutes?: Array<string>;
     /**
@@ -4331,7 +4333,7 @@ export type RecipeLineRequest = {
 /**
  * RecipeRevisionAnswer
  *
- * A recipe as it was from then on.
+ * A version of a recipe.
  */
 export type RecipeRevisionAnswer = {
     /**
@@ -4371,7 +4373,7 @@ export type RecipeRevisionList = {
 /**
  * RecoveryCodesAnswer
  *
- * Each signs you in once without the authenticator. They are shown this once.
+ * Single-use recovery codes for signing in without the authenticator. Returned only once.
  */
 export type RecoveryCodesAnswer = {
     /**
@@ -4383,8 +4385,8 @@ export type RecoveryCodesAnswer = {
 /**
  * ReductionAnswer
  *
- * `percent` off the drink with its options, rounded down; `price_minor` off it; or
- * `price_minor` for the drink, with its options on top. Never below 0.
+ * A discount: `percent` off the drink and its options (rounded down), `price_minor` off, or a
+ * fixed `price_minor` plus options. The price never falls below 0.
  */
 export type ReductionAnswer = {
     /**
@@ -4408,7 +4410,7 @@ export type ReductionAnswer = {
 /**
  * RegisterRequest
  *
- * A new account. Any password of 8 to 128 characters that is not among the first guessed.
+ * A new account. The password must have 8 to 128 characters and not be a common one.
  */
 export type RegisterRequest = {
     /**
@@ -4432,7 +4434,7 @@ export type RegisterRequest = {
 /**
  * RuleSalesAnswer
  *
- * Drinks sold by a price rule. `reduction_minor` is what they would have cost more.
+ * Drinks sold under a price rule. `reduction_minor` is the total discount.
  */
 export type RuleSalesAnswer = {
     /**
@@ -4456,8 +4458,7 @@ export type RuleSalesAnswer = {
 /**
  * SalesReportAnswer
  *
- * The same drinks three times: by day, by section and by product. Days without an order are
- * left out.
+ * Sales by day, by section and by product. Days without orders are omitted.
  */
 export type SalesReportAnswer = {
     /**
@@ -4490,7 +4491,7 @@ export type SalesReportAnswer = {
 /**
  * SeatRequest
  *
- * The code that the table shows, in any case, and the name that the bar will call.
+ * The table's code (case-insensitive) and the guest's name.
  */
 export type SeatRequest = {
     /**
@@ -4506,7 +4507,7 @@ export type SeatRequest = {
 /**
  * SecondFactorAnswer
  *
- * For an authenticator: `uri` as `qr`, a picture (a `data:` address), or `secret` by hand.
+ * Authenticator setup: scan `qr` (`uri` as a `data:` image), or enter `secret` manually.
  */
 export type SecondFactorAnswer = {
     /**
@@ -4526,8 +4527,8 @@ export type SecondFactorAnswer = {
 /**
  * SectionOrderRequest
  *
- * A section, and the products that come first in it, from whichever section they are in. A name
- * that is new is a new section; one that has lost all its products is gone.
+ * A section and the products to place first in it, moved from other sections if needed. A new
+ * name creates a section; empty sections are removed.
  */
 export type SectionOrderRequest = {
     /**
@@ -4543,7 +4544,7 @@ export type SectionOrderRequest = {
 /**
  * SectionSalesAnswer
  *
- * A section of today's menu.
+ * Sales for a section of the current menu.
  */
 export type SectionSalesAnswer = {
     /**
@@ -4583,7 +4584,7 @@ export type SectionSalesAnswer = {
 /**
  * SelfAnswer
  *
- * The node that answers.
+ * The responding node.
  */
 export type SelfAnswer = {
     /**
@@ -4619,7 +4620,7 @@ export type SelfAnswer = {
 /**
  * SellerAnswer
  *
- * What receipts say of the bar.
+ * Seller details printed on receipts.
  */
 export type SellerAnswer = {
     /**
@@ -4647,8 +4648,9 @@ export type SellerAnswer = {
 /**
  * SellerRequest
  *
- * Printed as typed, so `tax_id` with its label: `ABN 51 824 753 556`. `name` is the legal one,
- * and the payee of transfers; empty: the bar's. `country` is of ISO 3166-1.
+ * Seller details, printed as entered, so include the label in `tax_id`: `ABN 51 824 753 556`.
+ * `name` is the legal name and transfer payee; it defaults to the bar's name. `country` is an ISO
+ * 3166-1 code.
  */
 export type SellerRequest = {
     /**
@@ -4676,7 +4678,7 @@ export type SellerRequest = {
 /**
  * SessionAnswer
  *
- * A new session. `token` is shown this once.
+ * A new session. `token` is returned only once.
  */
 export type SessionAnswer = {
     account: AccountAnswer;
@@ -4693,8 +4695,8 @@ export type SessionAnswer = {
 /**
  * ShoppingList
  *
- * What to buy, by name. `cost_minor` sums up what has a price. Before `days_needed` whole
- * business days are known, only what is out or low is on the list.
+ * The shopping list, sorted by name. `cost_minor` totals the priced items. With fewer than
+ * `days_needed` full business days of history, it lists only low or out-of-stock items.
  */
 export type ShoppingList = {
     /**
@@ -4722,7 +4724,7 @@ export type ShoppingList = {
 /**
  * ShortageAnswer
  *
- * An ingredient that there is too little of.
+ * An ingredient with insufficient stock.
  */
 export type ShortageAnswer = {
     available: QuantityAnswer;
@@ -4740,13 +4742,13 @@ export type ShortageAnswer = {
 /**
  * SignInRequest
  *
- * Who signs in.
+ * Sign-in credentials.
  */
 export type SignInRequest = {
     /**
      * Code
      *
-     * Of the authenticator, or a recovery code: for accounts that ask for one.
+     * Authenticator or recovery code, for accounts with two-factor authentication.
      */
     code?: string;
     /**
@@ -4762,7 +4764,7 @@ export type SignInRequest = {
 /**
  * SlugAnswer
  *
- * A bar's name in addresses that was free a moment ago. Opening the bar takes it.
+ * An available slug. It is not reserved until the bar is created.
  */
 export type SlugAnswer = {
     /**
@@ -4774,7 +4776,7 @@ export type SlugAnswer = {
 /**
  * StaffRoleRequest
  *
- * The role from now on.
+ * The new role.
  */
 export type StaffRoleRequest = {
     /**
@@ -4786,7 +4788,7 @@ export type StaffRoleRequest = {
 /**
  * StandInAnswer
  *
- * What there is instead of what is missing, in the same amount.
+ * An available substitute for a missing ingredient, in the same amount.
  */
 export type StandInAnswer = {
     instead: NamedIngredientAnswer;
@@ -4812,7 +4814,7 @@ export type StateAnswer = {
 /**
  * StockAnswer
  *
- * What there is. available = on_hand - reserved.
+ * Stock levels: available = on_hand - reserved.
  */
 export type StockAnswer = {
     available: QuantityAnswer;
@@ -4823,7 +4825,7 @@ export type StockAnswer = {
 /**
  * StockAtAnswer
  *
- * Everything that the bar kept at that moment, by name.
+ * All ingredients at the requested time, sorted by name.
  */
 export type StockAtAnswer = {
     /**
@@ -4839,9 +4841,8 @@ export type StockAtAnswer = {
 /**
  * StockLevelsAnswer
  *
- * From the beginning of the period to its end, or to now. In between there is a point after
- * each movement, or at the end of each day on which there were any, if the period has fewer days
- * than movements: 368 at most.
+ * Up to 368 points, from the start of the period to its end or now. There is one per movement
+ * or, if there are more movements than days, one at the end of each day with movements.
  */
 export type StockLevelsAnswer = {
     /**
@@ -4865,7 +4866,7 @@ export type StockLevelsAnswer = {
 /**
  * StockPointAnswer
  *
- * So much was on hand from then on, until the next point.
+ * Stock on hand from this time until the next point.
  */
 export type StockPointAnswer = {
     /**
@@ -4880,9 +4881,9 @@ export type StockPointAnswer = {
  *
  * opening + received - expected_use - wasted + adjusted + variance = closing.
  *
- * `expected_use` is what the recipes of made drinks say. `variance` is what stocktakes found
- * beside that, below 0 for what was missing; null if nobody counted. `variance_cost_minor` is what
- * the missing cost by the price of a pack.
+ * `expected_use` is theoretical usage from the recipes of drinks made. `variance` is the
+ * difference found by stocktakes: negative for shrinkage, null without a count.
+ * `variance_cost_minor` values the shrinkage at the pack price.
  */
 export type StockUseAnswer = {
     adjusted: QuantityAnswer;
@@ -4913,7 +4914,7 @@ export type StockUseAnswer = {
 /**
  * StockUseReportAnswer
  *
- * Everything that is counted, by name. `variance_cost_minor` sums up what has a price.
+ * All counted ingredients, by name. `variance_cost_minor` totals those with a price.
  */
 export type StockUseReportAnswer = {
     /**
@@ -4941,7 +4942,7 @@ export type StockUseReportAnswer = {
 /**
  * StocktakeAnswer
  *
- * A stocktake. Its counts are on hand already.
+ * A stocktake. Its counts are already applied to stock.
  */
 export type StocktakeAnswer = {
     /**
@@ -4977,7 +4978,7 @@ export type StocktakeAnswer = {
 /**
  * StocktakeLineAnswer
  *
- * What was last counted of one ingredient, and by how much that corrected the books.
+ * An ingredient's latest count and its variance.
  */
 export type StocktakeLineAnswer = {
     /**
@@ -5031,7 +5032,7 @@ export type StocktakePage = {
 /**
  * SubstitutionAnswer
  *
- * So many servings of the line are made with `name` instead of what the recipe has first.
+ * Servings of the line that use the substitute `name` instead of the original ingredient.
  */
 export type SubstitutionAnswer = {
     /**
@@ -5055,7 +5056,7 @@ export type SubstitutionAnswer = {
 /**
  * SuggestedSizeAnswer
  *
- * What many bars take.
+ * A commonly used size.
  */
 export type SuggestedSizeAnswer = {
     /**
@@ -5071,8 +5072,8 @@ export type SuggestedSizeAnswer = {
 /**
  * TabAnswer
  *
- * `balance_minor` is total less paid; negative: the bar owes it. `guest_names` are of those who
- * ordered what is on it now. `takes_my_orders`: the caller's next order goes here.
+ * `balance_minor` is total minus paid, negative if the bar owes a refund. `guest_names` lists
+ * who ordered the current items. `takes_my_orders`: the caller's next order goes on this tab.
  */
 export type TabAnswer = {
     /**
@@ -5149,7 +5150,7 @@ export type TabAnswer = {
 /**
  * TabChange
  *
- * What is left out stays; null takes the name or the table away.
+ * Omitted fields are unchanged. Null clears the name or table.
  */
 export type TabChange = {
     /**
@@ -5169,7 +5170,8 @@ export type TabChange = {
 /**
  * TabCharge
  *
- * An `extra` has a price, and a tax class if not the first. A deposit is known by its name.
+ * An `extra` has a price and an optional tax class (default: the first). A deposit is
+ * referenced by name.
  */
 export type TabCharge = {
     /**
@@ -5197,8 +5199,8 @@ export type TabCharge = {
 /**
  * TabCorrection
  *
- * `void`: a mistake. `treat`: on the house. `write_off`: will not be paid. `discount`: less by
- * `amount_minor`, tax included. Without `lines`: of all that is due.
+ * `void`: a mistake. `treat`: a comp. `write_off`: will not be paid. `discount`: reduce by
+ * `amount_minor`, including tax. Without `lines`, applies to everything due.
  */
 export type TabCorrection = {
     /**
@@ -5222,11 +5224,11 @@ export type TabCorrection = {
 /**
  * TabLineAnswer
  *
- * One serving or other charge, or a correction of the charge that `corrects` names.
+ * A serving or other charge, or a correction to the charge referenced by `corrects`.
  *
- * `price_minor` is as on the menu, `total_minor` always with tax. Of a charge, `standing_minor` is
- * what its corrections leave, and `due_minor` that less `paid_minor`. `is_share`: a part of a
- * serving. `other_tab_id`: where it was moved to or from.
+ * `price_minor` is the menu price; `total_minor` always includes tax. For a charge,
+ * `standing_minor` is the amount after corrections, and `due_minor` is that minus `paid_minor`.
+ * `is_share`: part of a serving. `other_tab_id`: the tab it was moved to or from.
  */
 export type TabLineAnswer = {
     /**
@@ -5310,7 +5312,7 @@ export type TabLineKind = 'drink' | 'extra' | 'deposit' | 'deposit_return' | 'ov
 /**
  * TabLinesSumAnswer
  *
- * All lines of one kind that were written on tabs, with tax; corrections are negative.
+ * Total of one kind of tab line, including tax. Corrections are negative.
  */
 export type TabLinesSumAnswer = {
     kind: TabLineKind;
@@ -5323,7 +5325,8 @@ export type TabLinesSumAnswer = {
 /**
  * TabMove
  *
- * Without `lines` the two are merged; without `to_tab_id` the lines go on a new tab.
+ * Without `lines`, the two tabs are merged. Without `to_tab_id`, the lines move to a new
+ * tab.
  */
 export type TabMove = {
     /**
@@ -5339,7 +5342,7 @@ export type TabMove = {
 /**
  * TabPage
  *
- * Newest first. A page of very long tabs may have fewer than were asked for.
+ * Tabs, newest first. A page of very long tabs may be shorter than requested.
  */
 export type TabPage = {
     /**
@@ -5355,7 +5358,7 @@ export type TabPage = {
 /**
  * TabPaymentAnswer
  *
- * A payment; or, negative and with `refund_of`, a refund. `number` is its receipt's.
+ * A payment, or a refund (negative, with `refund_of`). `number` is the receipt number.
  */
 export type TabPaymentAnswer = {
     /**
@@ -5396,8 +5399,8 @@ export type TabPaymentAnswer = {
 /**
  * TabSettingsAnswer
  *
- * `needs_certified_device`: the seller's country is known to ask for one, and BiteByte is none.
- * False does not say that it asks for none.
+ * `needs_certified_device`: the seller's country is known to require a certified fiscal device,
+ * which BiteByte is not. False does not mean that none is required.
  */
 export type TabSettingsAnswer = {
     /**
@@ -5458,8 +5461,9 @@ export type TabSettingsAnswer = {
 /**
  * TabSettingsRequest
  *
- * All of them; what is left out is as at first. `shares_by_table`: guests at one table have one
- * tab. `cash_step_minor` is the smallest coin: 5 in Canada, Australia and Switzerland.
+ * Replaces all tab settings; omitted fields revert to their defaults. `shares_by_table`: guests
+ * at a table share one tab. `cash_step_minor` is the cash rounding increment: 5 in Canada,
+ * Australia and Switzerland.
  */
 export type TabSettingsRequest = {
     /**
@@ -5504,7 +5508,7 @@ export type TabSettingsRequest = {
 /**
  * TabSplit
  *
- * `version` is that of the tab which was looked at.
+ * `version` is the tab version that the split is based on.
  */
 export type TabSplit = {
     /**
@@ -5524,14 +5528,14 @@ export type TabSplit = {
 /**
  * TabStatus
  *
- * Open while anything is owed, either way; so one that was settled can open again.
+ * A tab is open while its balance is not zero, so a settled tab can reopen.
  */
 export type TabStatus = 'open' | 'settled' | 'merged';
 
 /**
  * TabTermsAnswer
  *
- * What guests may know before they order.
+ * Billing terms that guests can see before ordering.
  */
 export type TabTermsAnswer = {
     /**
@@ -5575,7 +5579,8 @@ export type TabTermsAnswer = {
 /**
  * TableAnswer
  *
- * A table with its code of now. `guest_count`: who sat down since the code was changed.
+ * A table with its current code. `guest_count`: guests who joined since the code last
+ * changed.
  */
 export type TableAnswer = {
     /**
@@ -5655,7 +5660,7 @@ export type TaxAnswer = {
 /**
  * TaxClassAnswer
  *
- * As it was set.
+ * The configured values.
  */
 export type TaxClassAnswer = {
     /**
@@ -5679,7 +5684,7 @@ export type TaxClassAnswer = {
 /**
  * TaxClassRequest
  *
- * The taxes of these products, else of these sections; the first class is that of all else.
+ * A tax class, matched by product first and then by section. The first class is the default.
  */
 export type TaxClassRequest = {
     /**
@@ -5743,11 +5748,11 @@ export type TaxSumAnswer = {
 /**
  * TillAnswer
  *
- * All since the last closing; `number` is that of its report.
+ * Activity since the till was last closed. `number` will be the number of its report.
  *
- * The totals of `sales` are those of `methods` less tips and rounding. `expected_minor` is float,
- * cash and movements. `unpaid_before_minor` and `tab_lines`, less `sales`, are `unpaid_minor`.
- * Until `is_float_stated`, the float is `carried_minor`: what the last closing left.
+ * `sales` totals equal `methods` totals minus tips and rounding. `expected_minor` is the float
+ * plus cash payments and movements. `unpaid_minor` is `unpaid_before_minor` plus `tab_lines` minus
+ * `sales`. Until `is_float_stated`, the float is `carried_minor`, the cash left at the last close.
  */
 export type TillAnswer = {
     /**
@@ -5831,8 +5836,8 @@ export type TillAnswer = {
 /**
  * TillClosing
  *
- * `number` is the till's. `left_minor` stays in the drawer; default: all. With `expected_minor`
- * it is refused if cash was booked since that was read.
+ * `number` is the till's current number. `left_minor` stays in the drawer (default: all of it).
+ * With `expected_minor`, the request is refused if the expected cash has changed.
  */
 export type TillClosing = {
     /**
@@ -5860,7 +5865,7 @@ export type TillClosing = {
 /**
  * TillMethodAnswer
  *
- * The total has tips, rounding and refunds (negative) in it.
+ * The total includes tips, rounding and refunds (negative).
  */
 export type TillMethodAnswer = {
     method: PaymentMethod;
@@ -5885,7 +5890,7 @@ export type TillMethodAnswer = {
 /**
  * TillOpening
  *
- * The cash that was in the drawer before the first payment.
+ * The opening float: cash in the drawer before the first payment.
  */
 export type TillOpening = {
     /**
@@ -5897,7 +5902,7 @@ export type TillOpening = {
 /**
  * TillReportAnswer
  *
- * The till as it was closed. `difference_minor` is counted less expected.
+ * The till at closing. `difference_minor` is counted minus expected cash.
  */
 export type TillReportAnswer = {
     /**
@@ -6025,7 +6030,7 @@ export type TillReportPage = {
 /**
  * TillSalesAnswer
  *
- * Less refunds. `category`: `sales`, `deposits` or `overpayments`.
+ * Net of refunds. `category` is `sales`, `deposits` or `overpayments`.
  */
 export type TillSalesAnswer = {
     /**
@@ -6049,7 +6054,7 @@ export type TillSalesAnswer = {
 /**
  * TotalSalesAnswer
  *
- * Of the whole period.
+ * Totals for the period.
  */
 export type TotalSalesAnswer = {
     /**
@@ -6089,7 +6094,8 @@ export type TotalSalesAnswer = {
 /**
  * TransferAnswer
  *
- * `payload` is what the QR code says; for UPI it is a link, too. The rest is for typing.
+ * `payload` is the QR code's content, which for UPI is also a link. The other fields are for
+ * manual entry.
  */
 export type TransferAnswer = {
     /**
@@ -6121,8 +6127,8 @@ export type TransferAnswer = {
 /**
  * TransitionRequest
  *
- * Where the order goes. `disposition` says what becomes of what was mixed when an order is
- * cancelled while it is being prepared: one for all lines, or one for each.
+ * The new status. When cancelling an order in preparation, `disposition` says what happens to
+ * its ingredients: one value for all lines, or one per line.
  */
 export type TransitionRequest = {
     /**
@@ -6142,7 +6148,7 @@ export type TransitionRequest = {
 /**
  * TranslatedTextAnswer
  *
- * The name of a section or of an ingredient, and what it is in other languages.
+ * A section or ingredient name with its translations.
  */
 export type TranslatedTextAnswer = {
     /**
@@ -6158,8 +6164,8 @@ export type TranslatedTextAnswer = {
 /**
  * TranslatedTextRequest
  *
- * The name of a section or of an ingredient as it stands on the menu, whatever its case, and
- * what it is in other languages: one for each.
+ * A section or ingredient name from the menu (case-insensitive), with one translation per
+ * language.
  */
 export type TranslatedTextRequest = {
     /**
@@ -6227,7 +6233,7 @@ export type TranslationsAnswer = {
 /**
  * TranslationsRequest
  *
- * All translations of a menu. Each text is there once.
+ * All translations of a menu. Each text may appear only once.
  */
 export type TranslationsRequest = {
     /**
@@ -6239,7 +6245,7 @@ export type TranslationsRequest = {
 /**
  * UnlockAnswer
  *
- * An ingredient that is all these products lack.
+ * The only ingredient that these products are missing.
  */
 export type UnlockAnswer = {
     /**
@@ -6277,9 +6283,8 @@ export type UnsizedMeasureAnswer = {
 /**
  * UpkeepAnswer
  *
- * What an owner has to know before touching a plug. `may_fail`: how many more machines may be
- * off, whichever they are, while the bar takes orders; 0: none. `backups`: null if none are
- * kept.
+ * Redundancy and backup status. `may_fail`: how many more machine failures the bar can tolerate
+ * while taking orders. `backups` is null if backups are disabled.
  */
 export type UpkeepAnswer = {
     backups: BackupsAnswer | null;
@@ -6300,9 +6305,9 @@ export type UpkeepAnswer = {
 /**
  * VariantAnswer
  *
- * `available`: it can be ordered so. An option is `available` if it goes with what is chosen in
- * the other groups. `abv_permille` is null where it is not known. `allergens_incomplete`:
- * something is put in of which the bar has to be asked.
+ * `available`: the drink can be ordered as selected. An option is `available` if it is
+ * compatible with the selections in other groups. `abv_permille` is null if unknown.
+ * `allergens_incomplete`: an added ingredient has unknown allergens, so ask the bar.
  */
 export type VariantAnswer = {
     /**
@@ -6354,13 +6359,13 @@ export type VariantAnswer = {
 /**
  * VariantRequest
  *
- * A drink, and what is chosen so far.
+ * A drink and the options selected so far.
  */
 export type VariantRequest = {
     /**
      * Choices
      *
-     * Groups that are left out get their defaults.
+     * Omitted groups use their defaults.
      */
     choices?: Array<ChoiceRequest>;
     /**
@@ -6372,7 +6377,7 @@ export type VariantRequest = {
 /**
  * WaitAnswer
  *
- * From now until the order is ready; four of five are inside.
+ * Estimated time until the order is ready. 80% of orders fall within this range.
  */
 export type WaitAnswer = {
     /**
@@ -6388,8 +6393,8 @@ export type WaitAnswer = {
 /**
  * WasteAnswer
  *
- * What was wasted of an ingredient for one reason; null stands for all reasons that are rare.
- * `cost_minor` is null if the price of a pack is not known.
+ * Waste of one ingredient for one reason; rare reasons are grouped under null. `cost_minor` is
+ * null without a pack price.
  */
 export type WasteAnswer = {
     /**
@@ -6418,7 +6423,7 @@ export type WasteAnswer = {
 /**
  * WasteReportAnswer
  *
- * By ingredient. `cost_minor` sums up what has a price; `unpriced` counts what has none.
+ * Waste by ingredient. `cost_minor` totals the priced items; `unpriced` counts the rest.
  */
 export type WasteReportAnswer = {
     /**
@@ -6450,8 +6455,8 @@ export type WasteReportAnswer = {
 /**
  * WebhookAnswer
  *
- * `state`: `on`; `failing`, which is tried again for a day; `off`; or `given_up`, which an
- * owner can switch on again. `secret` is there in the answer that makes it, and never again.
+ * `state` is `on`, `failing` (retried for a day), `off` or `given_up` (an owner can re-enable
+ * it). `secret` is returned only on creation.
  */
 export type WebhookAnswer = {
     /**
@@ -6491,7 +6496,7 @@ export type WebhookAnswer = {
 /**
  * WebhookChange
  *
- * What is left out stays.
+ * Omitted fields are unchanged.
  */
 export type WebhookChange = {
     /**
@@ -6507,8 +6512,8 @@ export type WebhookChange = {
 /**
  * WebhookDeliveryAnswer
  *
- * An event and what came of its last attempt. `status` is null without an answer. `missed`: the
- * webhook was so long behind that what happened meanwhile was no longer kept.
+ * An event and the result of its last delivery attempt. `status` is null if there was no
+ * response. `missed`: the webhook fell so far behind that events were no longer retained.
  */
 export type WebhookDeliveryAnswer = {
     /**
@@ -6540,7 +6545,7 @@ export type WebhookDeliveryAnswer = {
 /**
  * WebhookEvent
  *
- * What a webhook can ask for. The stock's every change is not among it: that is each order.
+ * Event types that a webhook can subscribe to. Individual stock changes are excluded, since every order causes them.
  */
 export type WebhookEvent = 'order.placed' | 'order.accepted' | 'order.preparing' | 'order.ready' | 'order.completed' | 'order.rejected' | 'order.cancelled' | 'order.abandoned' | 'order.expired' | 'stock.low' | 'stock.recovered' | 'menu.published' | 'staff.changed';
 
@@ -6559,7 +6564,7 @@ export type WebhookList = {
 /**
  * WebhookTestAnswer
  *
- * What the receiver made of the test.
+ * The result of a test delivery.
  */
 export type WebhookTestAnswer = {
     /**
@@ -6589,15 +6594,15 @@ export type RegisterAccountData = {
 
 export type RegisterAccountErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -6605,7 +6610,7 @@ export type RegisterAccountErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -6613,7 +6618,7 @@ export type RegisterAccountErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -6621,7 +6626,7 @@ export type RegisterAccountErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -6653,7 +6658,7 @@ export type AcknowledgeAlertData = {
 
 export type AcknowledgeAlertErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -6665,11 +6670,11 @@ export type AcknowledgeAlertErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -6677,7 +6682,7 @@ export type AcknowledgeAlertErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -6685,11 +6690,11 @@ export type AcknowledgeAlertErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -6698,7 +6703,7 @@ export type AcknowledgeAlertError = AcknowledgeAlertErrors[keyof AcknowledgeAler
 
 export type AcknowledgeAlertResponses = {
     /**
-     * The alert as it is now
+     * The updated alert
      */
     200: AlertAnswer;
 };
@@ -6711,7 +6716,7 @@ export type ListBarsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -6720,7 +6725,7 @@ export type ListBarsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -6730,7 +6735,7 @@ export type ListBarsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -6739,19 +6744,19 @@ export type ListBarsData = {
 
 export type ListBarsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -6776,7 +6781,7 @@ export type CreateBarData = {
 
 export type CreateBarErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -6788,11 +6793,11 @@ export type CreateBarErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -6800,7 +6805,7 @@ export type CreateBarErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -6808,7 +6813,7 @@ export type CreateBarErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -6816,7 +6821,7 @@ export type CreateBarErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -6838,7 +6843,7 @@ export type GetBarData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -6854,7 +6859,7 @@ export type GetBarData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -6863,23 +6868,23 @@ export type GetBarData = {
 
 export type GetBarErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -6901,7 +6906,7 @@ export type UpdateBarData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -6917,7 +6922,7 @@ export type UpdateBarData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -6926,7 +6931,7 @@ export type UpdateBarData = {
 
 export type UpdateBarErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -6938,11 +6943,11 @@ export type UpdateBarErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -6950,7 +6955,7 @@ export type UpdateBarErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -6958,11 +6963,11 @@ export type UpdateBarErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -6971,7 +6976,7 @@ export type UpdateBarError = UpdateBarErrors[keyof UpdateBarErrors];
 
 export type UpdateBarResponses = {
     /**
-     * The bar as it is now
+     * The updated bar
      */
     200: BarAnswer;
 };
@@ -6984,7 +6989,7 @@ export type ListAlertsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7000,13 +7005,13 @@ export type ListAlertsData = {
         /**
          * State
          *
-         * One or more states, with commas.
+         * Comma-separated states.
          */
         state?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -7016,7 +7021,7 @@ export type ListAlertsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -7025,7 +7030,7 @@ export type ListAlertsData = {
 
 export type ListAlertsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7033,19 +7038,19 @@ export type ListAlertsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7067,7 +7072,7 @@ export type ListAuditEventsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7083,7 +7088,7 @@ export type ListAuditEventsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -7093,7 +7098,7 @@ export type ListAuditEventsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -7102,7 +7107,7 @@ export type ListAuditEventsData = {
 
 export type ListAuditEventsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7114,19 +7119,19 @@ export type ListAuditEventsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7148,7 +7153,7 @@ export type ListClubMembersData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7164,7 +7169,7 @@ export type ListClubMembersData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7173,7 +7178,7 @@ export type ListClubMembersData = {
 
 export type ListClubMembersErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7185,19 +7190,19 @@ export type ListClubMembersErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7206,7 +7211,7 @@ export type ListClubMembersError = ListClubMembersErrors[keyof ListClubMembersEr
 
 export type ListClubMembersResponses = {
     /**
-     * All of them
+     * The full list
      */
     200: ClubAnswer;
 };
@@ -7219,7 +7224,7 @@ export type AddClubMemberData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7235,7 +7240,7 @@ export type AddClubMemberData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7244,7 +7249,7 @@ export type AddClubMemberData = {
 
 export type AddClubMemberErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7256,15 +7261,15 @@ export type AddClubMemberErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -7272,7 +7277,7 @@ export type AddClubMemberErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -7280,11 +7285,11 @@ export type AddClubMemberErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7306,7 +7311,7 @@ export type RemoveClubMemberData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7320,7 +7325,7 @@ export type RemoveClubMemberData = {
         /**
          * Account Id
          *
-         * Account id of somebody on the staff.
+         * Account id of a staff member.
          */
         account_id: string;
     };
@@ -7328,7 +7333,7 @@ export type RemoveClubMemberData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7337,7 +7342,7 @@ export type RemoveClubMemberData = {
 
 export type RemoveClubMemberErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7349,11 +7354,11 @@ export type RemoveClubMemberErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -7361,7 +7366,7 @@ export type RemoveClubMemberErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -7369,11 +7374,11 @@ export type RemoveClubMemberErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7382,7 +7387,7 @@ export type RemoveClubMemberError = RemoveClubMemberErrors[keyof RemoveClubMembe
 
 export type RemoveClubMemberResponses = {
     /**
-     * No member any more
+     * Member removed
      */
     204: void;
 };
@@ -7395,13 +7400,13 @@ export type StreamBarEventsData = {
         /**
          * Last-Event-Id
          *
-         * Go on after this position.
+         * Resume after this event id.
          */
         'Last-Event-ID'?: string | null;
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7417,13 +7422,13 @@ export type StreamBarEventsData = {
         /**
          * Last Event Id
          *
-         * The same, for clients that cannot set headers.
+         * Same as `Last-Event-ID`, for clients that cannot set headers.
          */
         last_event_id?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7432,7 +7437,7 @@ export type StreamBarEventsData = {
 
 export type StreamBarEventsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7440,19 +7445,19 @@ export type StreamBarEventsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7461,7 +7466,7 @@ export type StreamBarEventsError = StreamBarEventsErrors[keyof StreamBarEventsEr
 
 export type StreamBarEventsResponses = {
     /**
-     * The stream. `retry: 1000`; a comment every 10 seconds
+     * Server-sent events, with `retry: 1000` and a keep-alive comment every 10 seconds
      */
     200: string;
 };
@@ -7474,7 +7479,7 @@ export type LimitGuestsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7490,7 +7495,7 @@ export type LimitGuestsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7499,7 +7504,7 @@ export type LimitGuestsData = {
 
 export type LimitGuestsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7511,11 +7516,11 @@ export type LimitGuestsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -7523,7 +7528,7 @@ export type LimitGuestsErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -7531,11 +7536,11 @@ export type LimitGuestsErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7557,7 +7562,7 @@ export type ListGuestsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7573,7 +7578,7 @@ export type ListGuestsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -7583,7 +7588,7 @@ export type ListGuestsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -7592,7 +7597,7 @@ export type ListGuestsData = {
 
 export type ListGuestsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7600,19 +7605,19 @@ export type ListGuestsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7634,7 +7639,7 @@ export type ListIngredientsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7650,13 +7655,13 @@ export type ListIngredientsData = {
         /**
          * Barcode
          *
-         * Only the ingredient with this barcode, or none.
+         * Filter by barcode.
          */
         barcode?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -7666,7 +7671,7 @@ export type ListIngredientsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -7675,7 +7680,7 @@ export type ListIngredientsData = {
 
 export type ListIngredientsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7683,19 +7688,19 @@ export type ListIngredientsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7717,7 +7722,7 @@ export type CreateIngredientData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7733,7 +7738,7 @@ export type CreateIngredientData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7742,7 +7747,7 @@ export type CreateIngredientData = {
 
 export type CreateIngredientErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7754,15 +7759,15 @@ export type CreateIngredientErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -7770,7 +7775,7 @@ export type CreateIngredientErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -7778,11 +7783,11 @@ export type CreateIngredientErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7804,7 +7809,7 @@ export type ListInvitationsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7820,7 +7825,7 @@ export type ListInvitationsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7829,7 +7834,7 @@ export type ListInvitationsData = {
 
 export type ListInvitationsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7841,19 +7846,19 @@ export type ListInvitationsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7862,7 +7867,7 @@ export type ListInvitationsError = ListInvitationsErrors[keyof ListInvitationsEr
 
 export type ListInvitationsResponses = {
     /**
-     * Invitations that nobody has used yet
+     * Unused invitations
      */
     200: InvitationPage;
 };
@@ -7875,7 +7880,7 @@ export type InviteStaffData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7891,7 +7896,7 @@ export type InviteStaffData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7900,7 +7905,7 @@ export type InviteStaffData = {
 
 export type InviteStaffErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -7912,15 +7917,15 @@ export type InviteStaffErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -7928,7 +7933,7 @@ export type InviteStaffErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -7936,11 +7941,11 @@ export type InviteStaffErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -7962,7 +7967,7 @@ export type WithdrawInvitationData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -7984,7 +7989,7 @@ export type WithdrawInvitationData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -7993,7 +7998,7 @@ export type WithdrawInvitationData = {
 
 export type WithdrawInvitationErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8005,11 +8010,11 @@ export type WithdrawInvitationErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -8017,7 +8022,7 @@ export type WithdrawInvitationErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -8025,11 +8030,11 @@ export type WithdrawInvitationErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8038,7 +8043,7 @@ export type WithdrawInvitationError = WithdrawInvitationErrors[keyof WithdrawInv
 
 export type WithdrawInvitationResponses = {
     /**
-     * The code opens nothing
+     * The code is no longer valid
      */
     204: void;
 };
@@ -8055,7 +8060,7 @@ export type GetMenuData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8071,19 +8076,19 @@ export type GetMenuData = {
         /**
          * Q
          *
-         * As in the search of the menu, but in the menu's own order.
+         * Search terms, as for menu search. Results stay in menu order.
          */
         q?: string | null;
         /**
          * Section
          *
-         * Only this section.
+         * Filter by section.
          */
         section?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8092,23 +8097,23 @@ export type GetMenuData = {
 
 export type GetMenuErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8130,7 +8135,7 @@ export type ExportMenuData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8150,7 +8155,7 @@ export type ExportMenuData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8159,7 +8164,7 @@ export type ExportMenuData = {
 
 export type ExportMenuErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8167,19 +8172,19 @@ export type ExportMenuErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8188,7 +8193,7 @@ export type ExportMenuError = ExportMenuErrors[keyof ExportMenuErrors];
 
 export type ExportMenuResponses = {
     /**
-     * The file; uploading it gives the same menu
+     * The exported menu
      */
     200: {
         [key: string]: unknown;
@@ -8199,7 +8204,7 @@ export type ExportMenuResponse = ExportMenuResponses[keyof ExportMenuResponses];
 
 export type UploadMenuData = {
     /**
-     * What the JSON export gives.
+     * The JSON export format.
      */
     body: {
         [key: string]: unknown;
@@ -8208,7 +8213,7 @@ export type UploadMenuData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8224,25 +8229,25 @@ export type UploadMenuData = {
         /**
          * Sizes
          *
-         * What measures without a size of their own hold at this bar.
+         * This bar's sizes for measures that vary, such as a shot.
          */
         sizes?: string;
         /**
          * Faulty
          *
-         * Whether a bad row holds up the whole file, or only its product.
+         * Whether an invalid row blocks the whole file or only its product.
          */
         faulty?: 'refuse' | 'leave_out';
         /**
          * Encoding
          *
-         * Of a CSV file that does not tell, by IANA name.
+         * IANA name of a CSV file's encoding, if it cannot be detected.
          */
         encoding?: 'windows-1252' | 'windows-1250' | 'windows-1251' | 'windows-1253' | 'windows-1254' | 'windows-1255' | 'windows-1256' | 'windows-1257' | 'windows-1258' | 'macintosh' | 'ibm850' | 'gbk' | 'shift_jis' | 'euc-kr' | 'big5' | 'utf-8' | 'utf-16' | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8251,7 +8256,7 @@ export type UploadMenuData = {
 
 export type UploadMenuErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8263,11 +8268,11 @@ export type UploadMenuErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -8275,7 +8280,7 @@ export type UploadMenuErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -8283,7 +8288,7 @@ export type UploadMenuErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -8291,7 +8296,7 @@ export type UploadMenuErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8300,7 +8305,7 @@ export type UploadMenuError = UploadMenuErrors[keyof UploadMenuErrors];
 
 export type UploadMenuResponses = {
     /**
-     * What the file holds. Nothing changed yet
+     * The import preview; the menu is not changed yet
      */
     201: ImportAnswer;
 };
@@ -8313,7 +8318,7 @@ export type GetMenuImportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8335,7 +8340,7 @@ export type GetMenuImportData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8344,7 +8349,7 @@ export type GetMenuImportData = {
 
 export type GetMenuImportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8352,19 +8357,19 @@ export type GetMenuImportErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8386,7 +8391,7 @@ export type CommitMenuImportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8408,7 +8413,7 @@ export type CommitMenuImportData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8417,7 +8422,7 @@ export type CommitMenuImportData = {
 
 export type CommitMenuImportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8429,15 +8434,15 @@ export type CommitMenuImportErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -8445,7 +8450,7 @@ export type CommitMenuImportErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -8453,11 +8458,11 @@ export type CommitMenuImportErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8466,7 +8471,7 @@ export type CommitMenuImportError = CommitMenuImportErrors[keyof CommitMenuImpor
 
 export type CommitMenuImportResponses = {
     /**
-     * The menu is what the file says
+     * The committed import
      */
     200: ImportAnswer;
 };
@@ -8479,7 +8484,7 @@ export type ArrangeMenuData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8495,7 +8500,7 @@ export type ArrangeMenuData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8504,7 +8509,7 @@ export type ArrangeMenuData = {
 
 export type ArrangeMenuErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8516,11 +8521,11 @@ export type ArrangeMenuErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -8528,7 +8533,7 @@ export type ArrangeMenuErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -8536,11 +8541,11 @@ export type ArrangeMenuErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8562,7 +8567,7 @@ export type SearchMenuData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8578,7 +8583,7 @@ export type SearchMenuData = {
         /**
          * Q
          *
-         * Words that must all occur in name, ingredients, tags or description. Accents and typing errors are forgiven, and German finds English.
+         * Words that must all occur in the name, ingredients, tags or description. Tolerates accents and typos; German words also match English ones.
          */
         q?: string;
         /**
@@ -8606,13 +8611,13 @@ export type SearchMenuData = {
         /**
          * Alcohol Free
          *
-         * Only what says 0 % of alcohol.
+         * Only drinks listed as 0% alcohol.
          */
         alcohol_free?: boolean;
         /**
          * Available
          *
-         * Only what can be ordered now.
+         * Only drinks that can be ordered now.
          */
         available?: boolean;
         /**
@@ -8622,13 +8627,13 @@ export type SearchMenuData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8637,23 +8642,23 @@ export type SearchMenuData = {
 
 export type SearchMenuErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8662,7 +8667,7 @@ export type SearchMenuError = SearchMenuErrors[keyof SearchMenuErrors];
 
 export type SearchMenuResponses = {
     /**
-     * A page of what fits
+     * A page of results
      */
     200: MenuSearchAnswer;
 };
@@ -8675,7 +8680,7 @@ export type ListMyTabsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8691,7 +8696,7 @@ export type ListMyTabsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -8701,7 +8706,7 @@ export type ListMyTabsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -8710,7 +8715,7 @@ export type ListMyTabsData = {
 
 export type ListMyTabsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8718,19 +8723,19 @@ export type ListMyTabsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8752,7 +8757,7 @@ export type ListBarOrdersData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8768,7 +8773,7 @@ export type ListBarOrdersData = {
         /**
          * Status
          *
-         * One or more statuses, with commas.
+         * Comma-separated statuses.
          */
         status?: string | null;
         /**
@@ -8778,7 +8783,7 @@ export type ListBarOrdersData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -8788,7 +8793,7 @@ export type ListBarOrdersData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -8797,7 +8802,7 @@ export type ListBarOrdersData = {
 
 export type ListBarOrdersErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8805,19 +8810,19 @@ export type ListBarOrdersErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8839,7 +8844,7 @@ export type PlaceOrderData = {
         /**
          * Idempotency-Key
          *
-         * Required, 1 to 128 visible ASCII characters. A repeat with the same key and body is answered like the first request, with `Idempotent-Replayed: true`.
+         * Required: 1 to 128 visible ASCII characters. Retrying with the same key and body returns the original response, with `Idempotent-Replayed: true`.
          */
         'Idempotency-Key': string;
         /**
@@ -8851,7 +8856,7 @@ export type PlaceOrderData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8867,7 +8872,7 @@ export type PlaceOrderData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8876,7 +8881,7 @@ export type PlaceOrderData = {
 
 export type PlaceOrderErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8888,15 +8893,15 @@ export type PlaceOrderErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -8904,7 +8909,7 @@ export type PlaceOrderErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -8912,11 +8917,11 @@ export type PlaceOrderErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -8938,7 +8943,7 @@ export type CheckPaymentLinkData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -8960,7 +8965,7 @@ export type CheckPaymentLinkData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -8969,7 +8974,7 @@ export type CheckPaymentLinkData = {
 
 export type CheckPaymentLinkErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -8981,15 +8986,15 @@ export type CheckPaymentLinkErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -8997,7 +9002,7 @@ export type CheckPaymentLinkErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -9005,11 +9010,11 @@ export type CheckPaymentLinkErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9031,7 +9036,7 @@ export type GetPaymentLinkQrData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9053,7 +9058,7 @@ export type GetPaymentLinkQrData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9062,7 +9067,7 @@ export type GetPaymentLinkQrData = {
 
 export type GetPaymentLinkQrErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9070,19 +9075,19 @@ export type GetPaymentLinkQrErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9104,7 +9109,7 @@ export type RemovePaymentProviderData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9120,7 +9125,7 @@ export type RemovePaymentProviderData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9129,7 +9134,7 @@ export type RemovePaymentProviderData = {
 
 export type RemovePaymentProviderErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9141,11 +9146,11 @@ export type RemovePaymentProviderErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -9153,7 +9158,7 @@ export type RemovePaymentProviderErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -9161,11 +9166,11 @@ export type RemovePaymentProviderErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9187,7 +9192,7 @@ export type SetPaymentProviderData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9203,7 +9208,7 @@ export type SetPaymentProviderData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9212,7 +9217,7 @@ export type SetPaymentProviderData = {
 
 export type SetPaymentProviderErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9224,11 +9229,11 @@ export type SetPaymentProviderErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -9236,7 +9241,7 @@ export type SetPaymentProviderErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -9244,11 +9249,11 @@ export type SetPaymentProviderErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9270,7 +9275,7 @@ export type GetPickupData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9286,7 +9291,7 @@ export type GetPickupData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9295,23 +9300,23 @@ export type GetPickupData = {
 
 export type GetPickupErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9320,7 +9325,7 @@ export type GetPickupError = GetPickupErrors[keyof GetPickupErrors];
 
 export type GetPickupResponses = {
     /**
-     * Numbers of orders, and no more
+     * Order numbers only
      */
     200: PickupAnswer;
 };
@@ -9333,7 +9338,7 @@ export type RemoveBarPictureData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9347,7 +9352,7 @@ export type RemoveBarPictureData = {
         /**
          * Role
          *
-         * What the picture of the bar is for.
+         * Which of the bar's images.
          */
         role: 'logo' | 'photograph';
     };
@@ -9355,7 +9360,7 @@ export type RemoveBarPictureData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9364,7 +9369,7 @@ export type RemoveBarPictureData = {
 
 export type RemoveBarPictureErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9376,11 +9381,11 @@ export type RemoveBarPictureErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -9388,7 +9393,7 @@ export type RemoveBarPictureErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -9396,11 +9401,11 @@ export type RemoveBarPictureErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9409,7 +9414,7 @@ export type RemoveBarPictureError = RemoveBarPictureErrors[keyof RemoveBarPictur
 
 export type RemoveBarPictureResponses = {
     /**
-     * The bar without that picture
+     * The bar without that image
      */
     200: BarAnswer;
 };
@@ -9418,14 +9423,14 @@ export type RemoveBarPictureResponse = RemoveBarPictureResponses[keyof RemoveBar
 
 export type PutBarPictureData = {
     /**
-     * JPEG, PNG or WebP, at most 10 MiB. It is drawn anew in three sizes, and nothing else of the file is kept.
+     * JPEG, PNG or WebP, at most 10 MiB. The image is re-encoded in three sizes; the original and its metadata are discarded.
      */
     body: Blob | File;
     headers?: {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9439,7 +9444,7 @@ export type PutBarPictureData = {
         /**
          * Role
          *
-         * What the picture of the bar is for.
+         * Which of the bar's images.
          */
         role: 'logo' | 'photograph';
     };
@@ -9447,7 +9452,7 @@ export type PutBarPictureData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9456,7 +9461,7 @@ export type PutBarPictureData = {
 
 export type PutBarPictureErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9468,15 +9473,15 @@ export type PutBarPictureErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -9484,7 +9489,7 @@ export type PutBarPictureErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -9492,7 +9497,7 @@ export type PutBarPictureErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -9500,7 +9505,7 @@ export type PutBarPictureErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9509,7 +9514,7 @@ export type PutBarPictureError = PutBarPictureErrors[keyof PutBarPictureErrors];
 
 export type PutBarPictureResponses = {
     /**
-     * The bar with its picture
+     * The bar with its image
      */
     200: BarAnswer;
 };
@@ -9522,7 +9527,7 @@ export type GetBarPictureData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9536,13 +9541,13 @@ export type GetBarPictureData = {
         /**
          * Role
          *
-         * What the picture of the bar is for.
+         * Which of the bar's images.
          */
         role: 'logo' | 'photograph';
         /**
          * Content Hash
          *
-         * From the address in the product or the bar.
+         * Taken from the image URL of the product or bar.
          */
         content_hash: string;
         /**
@@ -9554,7 +9559,7 @@ export type GetBarPictureData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9563,23 +9568,23 @@ export type GetBarPictureData = {
 
 export type GetBarPictureErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9588,7 +9593,7 @@ export type GetBarPictureError = GetBarPictureErrors[keyof GetBarPictureErrors];
 
 export type GetBarPictureResponses = {
     /**
-     * The picture; it never changes under this address
+     * The image; the content at this URL never changes
      */
     200: Blob | File;
 };
@@ -9601,7 +9606,7 @@ export type GetPriceRulesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9617,7 +9622,7 @@ export type GetPriceRulesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9626,7 +9631,7 @@ export type GetPriceRulesData = {
 
 export type GetPriceRulesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9634,19 +9639,19 @@ export type GetPriceRulesErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9668,13 +9673,13 @@ export type SetPriceRulesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * If-Match
          *
-         * Only if the version still is this one.
+         * Apply the change only if the ETag still matches.
          */
         'If-Match'?: string | null;
     };
@@ -9690,7 +9695,7 @@ export type SetPriceRulesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9699,7 +9704,7 @@ export type SetPriceRulesData = {
 
 export type SetPriceRulesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9711,11 +9716,11 @@ export type SetPriceRulesErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -9727,7 +9732,7 @@ export type SetPriceRulesErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -9735,11 +9740,11 @@ export type SetPriceRulesErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9748,7 +9753,7 @@ export type SetPriceRulesError = SetPriceRulesErrors[keyof SetPriceRulesErrors];
 
 export type SetPriceRulesResponses = {
     /**
-     * All rules as they are now
+     * The updated rules
      */
     200: PriceRulesAnswer;
 };
@@ -9761,7 +9766,7 @@ export type ListProductsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9777,7 +9782,7 @@ export type ListProductsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9786,7 +9791,7 @@ export type ListProductsData = {
 
 export type ListProductsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9794,19 +9799,19 @@ export type ListProductsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9828,13 +9833,13 @@ export type CreateProductData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Optional: a repeat with the same key answers with the first result.
+         * Optional. A retry with the same key returns the original result.
          */
         'Idempotency-Key'?: string | null;
     };
@@ -9850,7 +9855,7 @@ export type CreateProductData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9859,7 +9864,7 @@ export type CreateProductData = {
 
 export type CreateProductErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9871,15 +9876,15 @@ export type CreateProductErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -9887,7 +9892,7 @@ export type CreateProductErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -9895,11 +9900,11 @@ export type CreateProductErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9921,7 +9926,7 @@ export type GetQueueData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -9937,7 +9942,7 @@ export type GetQueueData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -9946,7 +9951,7 @@ export type GetQueueData = {
 
 export type GetQueueErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -9954,19 +9959,19 @@ export type GetQueueErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -9988,7 +9993,7 @@ export type QuoteOrderData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10004,7 +10009,7 @@ export type QuoteOrderData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -10013,19 +10018,19 @@ export type QuoteOrderData = {
 
 export type QuoteOrderErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -10033,7 +10038,7 @@ export type QuoteOrderErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -10041,11 +10046,11 @@ export type QuoteOrderErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10067,7 +10072,7 @@ export type ListReceiptsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10083,7 +10088,7 @@ export type ListReceiptsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -10093,7 +10098,7 @@ export type ListReceiptsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -10102,7 +10107,7 @@ export type ListReceiptsData = {
 
 export type ListReceiptsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10110,19 +10115,19 @@ export type ListReceiptsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10144,7 +10149,7 @@ export type GetReceiptData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10166,7 +10171,7 @@ export type GetReceiptData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -10175,7 +10180,7 @@ export type GetReceiptData = {
 
 export type GetReceiptErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10183,19 +10188,19 @@ export type GetReceiptErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10217,7 +10222,7 @@ export type CertifyReceiptData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10239,7 +10244,7 @@ export type CertifyReceiptData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -10248,7 +10253,7 @@ export type CertifyReceiptData = {
 
 export type CertifyReceiptErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10260,15 +10265,15 @@ export type CertifyReceiptErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -10276,7 +10281,7 @@ export type CertifyReceiptErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -10284,11 +10289,11 @@ export type CertifyReceiptErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10310,7 +10315,7 @@ export type GetReceiptFileData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10336,7 +10341,7 @@ export type GetReceiptFileData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -10345,7 +10350,7 @@ export type GetReceiptFileData = {
 
 export type GetReceiptFileErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10353,19 +10358,19 @@ export type GetReceiptFileErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10387,13 +10392,13 @@ export type RefundPaymentData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -10415,7 +10420,7 @@ export type RefundPaymentData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -10424,7 +10429,7 @@ export type RefundPaymentData = {
 
 export type RefundPaymentErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10436,15 +10441,15 @@ export type RefundPaymentErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -10452,7 +10457,7 @@ export type RefundPaymentErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -10460,11 +10465,11 @@ export type RefundPaymentErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10486,7 +10491,7 @@ export type ReadRecipeData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10502,7 +10507,7 @@ export type ReadRecipeData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -10511,7 +10516,7 @@ export type ReadRecipeData = {
 
 export type ReadRecipeErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10523,11 +10528,11 @@ export type ReadRecipeErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -10535,7 +10540,7 @@ export type ReadRecipeErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -10543,11 +10548,11 @@ export type ReadRecipeErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10556,7 +10561,7 @@ export type ReadRecipeError = ReadRecipeErrors[keyof ReadRecipeErrors];
 
 export type ReadRecipeResponses = {
     /**
-     * How it is understood, or why not
+     * The parsed recipe and any errors
      */
     200: ReadingAnswer;
 };
@@ -10569,7 +10574,7 @@ export type GetChoicesReportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10585,19 +10590,19 @@ export type GetChoicesReportData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
          * From
          *
-         * First business day. Goes with `to`.
+         * First business day. Requires `to`.
          */
         from?: string | null;
         /**
          * To
          *
-         * Last business day, at most 366 in all. Without both: the last seven days.
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
          */
         to?: string | null;
     };
@@ -10606,7 +10611,7 @@ export type GetChoicesReportData = {
 
 export type GetChoicesReportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10618,19 +10623,19 @@ export type GetChoicesReportErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10652,7 +10657,7 @@ export type GetMenuReportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10668,7 +10673,7 @@ export type GetMenuReportData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -10677,7 +10682,7 @@ export type GetMenuReportData = {
 
 export type GetMenuReportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10685,19 +10690,19 @@ export type GetMenuReportErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10719,7 +10724,7 @@ export type GetSalesReportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10735,31 +10740,31 @@ export type GetSalesReportData = {
         /**
          * Format
          *
-         * CSV is for spreadsheets.
+         * Response format. Use CSV for spreadsheets.
          */
         format?: 'json' | 'csv';
         /**
          * By
          *
-         * The rows of a CSV.
+         * How CSV rows are grouped.
          */
         by?: 'day' | 'section' | 'product';
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
          * From
          *
-         * First business day. Goes with `to`.
+         * First business day. Requires `to`.
          */
         from?: string | null;
         /**
          * To
          *
-         * Last business day, at most 366 in all. Without both: the last seven days.
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
          */
         to?: string | null;
     };
@@ -10768,7 +10773,7 @@ export type GetSalesReportData = {
 
 export type GetSalesReportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10780,19 +10785,19 @@ export type GetSalesReportErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10814,7 +10819,7 @@ export type GetSalesByHourData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10830,19 +10835,19 @@ export type GetSalesByHourData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
          * First Day
          *
-         * First business day. Goes with `last_day`.
+         * First business day. Requires `last_day`.
          */
         first_day?: string | null;
         /**
          * Last Day
          *
-         * Last business day, at most 366 in all. Without both: the last seven days.
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
          */
         last_day?: string | null;
     };
@@ -10851,7 +10856,7 @@ export type GetSalesByHourData = {
 
 export type GetSalesByHourErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10863,19 +10868,19 @@ export type GetSalesByHourErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10897,7 +10902,7 @@ export type GetStockLevelsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -10919,19 +10924,19 @@ export type GetStockLevelsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
          * First Day
          *
-         * First business day. Goes with `last_day`.
+         * First business day. Requires `last_day`.
          */
         first_day?: string | null;
         /**
          * Last Day
          *
-         * Last business day, at most 366 in all. Without both: the last seven days.
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
          */
         last_day?: string | null;
     };
@@ -10940,7 +10945,7 @@ export type GetStockLevelsData = {
 
 export type GetStockLevelsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -10952,19 +10957,19 @@ export type GetStockLevelsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -10973,7 +10978,7 @@ export type GetStockLevelsError = GetStockLevelsErrors[keyof GetStockLevelsError
 
 export type GetStockLevelsResponses = {
     /**
-     * One ingredient, from one point to the next
+     * Stock on hand over time
      */
     200: StockLevelsAnswer;
 };
@@ -10986,7 +10991,7 @@ export type GetStockUseReportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11002,25 +11007,25 @@ export type GetStockUseReportData = {
         /**
          * Format
          *
-         * CSV is for spreadsheets.
+         * Response format. Use CSV for spreadsheets.
          */
         format?: 'json' | 'csv';
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
          * From
          *
-         * First business day. Goes with `to`.
+         * First business day. Requires `to`.
          */
         from?: string | null;
         /**
          * To
          *
-         * Last business day, at most 366 in all. Without both: the last seven days.
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
          */
         to?: string | null;
     };
@@ -11029,7 +11034,7 @@ export type GetStockUseReportData = {
 
 export type GetStockUseReportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11041,19 +11046,19 @@ export type GetStockUseReportErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11062,7 +11067,7 @@ export type GetStockUseReportError = GetStockUseReportErrors[keyof GetStockUseRe
 
 export type GetStockUseReportResponses = {
     /**
-     * Ingredients with what recipes say and what was counted
+     * Expected and counted usage by ingredient
      */
     200: StockUseReportAnswer;
 };
@@ -11075,7 +11080,7 @@ export type GetWasteReportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11091,25 +11096,25 @@ export type GetWasteReportData = {
         /**
          * Format
          *
-         * CSV is for spreadsheets.
+         * Response format. Use CSV for spreadsheets.
          */
         format?: 'json' | 'csv';
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
          * From
          *
-         * First business day. Goes with `to`.
+         * First business day. Requires `to`.
          */
         from?: string | null;
         /**
          * To
          *
-         * Last business day, at most 366 in all. Without both: the last seven days.
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
          */
         to?: string | null;
     };
@@ -11118,7 +11123,7 @@ export type GetWasteReportData = {
 
 export type GetWasteReportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11130,19 +11135,19 @@ export type GetWasteReportErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11164,7 +11169,7 @@ export type GetShoppingListData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11180,7 +11185,7 @@ export type GetShoppingListData = {
         /**
          * Past Days
          *
-         * Business days to go by: the whole weeks in them, and one at least.
+         * Business days of history to use, rounded down to whole weeks (at least one).
          */
         past_days?: number;
         /**
@@ -11192,7 +11197,7 @@ export type GetShoppingListData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11201,7 +11206,7 @@ export type GetShoppingListData = {
 
 export type GetShoppingListErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11209,19 +11214,19 @@ export type GetShoppingListErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11230,7 +11235,7 @@ export type GetShoppingListError = GetShoppingListErrors[keyof GetShoppingListEr
 
 export type GetShoppingListResponses = {
     /**
-     * What is out, low, or will run out
+     * Ingredients that are out, low or forecast to run out
      */
     200: ShoppingList;
 };
@@ -11243,7 +11248,7 @@ export type ListStaffData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11259,7 +11264,7 @@ export type ListStaffData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11268,7 +11273,7 @@ export type ListStaffData = {
 
 export type ListStaffErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11276,19 +11281,19 @@ export type ListStaffErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11310,7 +11315,7 @@ export type JoinStaffData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11326,7 +11331,7 @@ export type JoinStaffData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11335,7 +11340,7 @@ export type JoinStaffData = {
 
 export type JoinStaffErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11347,11 +11352,11 @@ export type JoinStaffErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -11359,7 +11364,7 @@ export type JoinStaffErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -11367,11 +11372,11 @@ export type JoinStaffErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11380,7 +11385,7 @@ export type JoinStaffError = JoinStaffErrors[keyof JoinStaffErrors];
 
 export type JoinStaffResponses = {
     /**
-     * You, as one of the staff
+     * Your staff membership
      */
     201: ColleagueAnswer;
 };
@@ -11393,7 +11398,7 @@ export type RemoveStaffData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11407,7 +11412,7 @@ export type RemoveStaffData = {
         /**
          * Account Id
          *
-         * Account id of somebody on the staff.
+         * Account id of a staff member.
          */
         account_id: string;
     };
@@ -11415,7 +11420,7 @@ export type RemoveStaffData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11424,7 +11429,7 @@ export type RemoveStaffData = {
 
 export type RemoveStaffErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11436,15 +11441,15 @@ export type RemoveStaffErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -11452,7 +11457,7 @@ export type RemoveStaffErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -11460,11 +11465,11 @@ export type RemoveStaffErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11473,7 +11478,7 @@ export type RemoveStaffError = RemoveStaffErrors[keyof RemoveStaffErrors];
 
 export type RemoveStaffResponses = {
     /**
-     * Without any rights here, on every node
+     * Access is revoked on every node
      */
     204: void;
 };
@@ -11486,7 +11491,7 @@ export type ChangeStaffRoleData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11500,7 +11505,7 @@ export type ChangeStaffRoleData = {
         /**
          * Account Id
          *
-         * Account id of somebody on the staff.
+         * Account id of a staff member.
          */
         account_id: string;
     };
@@ -11508,7 +11513,7 @@ export type ChangeStaffRoleData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11517,7 +11522,7 @@ export type ChangeStaffRoleData = {
 
 export type ChangeStaffRoleErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11529,15 +11534,15 @@ export type ChangeStaffRoleErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -11545,7 +11550,7 @@ export type ChangeStaffRoleErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -11553,11 +11558,11 @@ export type ChangeStaffRoleErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11566,7 +11571,7 @@ export type ChangeStaffRoleError = ChangeStaffRoleErrors[keyof ChangeStaffRoleEr
 
 export type ChangeStaffRoleResponses = {
     /**
-     * With the new role
+     * The updated staff member
      */
     200: ColleagueAnswer;
 };
@@ -11579,7 +11584,7 @@ export type GetStockAtData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11595,13 +11600,13 @@ export type GetStockAtData = {
         /**
          * At
          *
-         * RFC 3339 with an offset; now, if left out.
+         * RFC 3339 with an offset. Default: now.
          */
         at?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11610,7 +11615,7 @@ export type GetStockAtData = {
 
 export type GetStockAtErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11618,19 +11623,19 @@ export type GetStockAtErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11639,7 +11644,7 @@ export type GetStockAtError = GetStockAtErrors[keyof GetStockAtErrors];
 
 export type GetStockAtResponses = {
     /**
-     * What was on hand, and who changed it last
+     * Stock on hand, with the last change to each ingredient
      */
     200: StockAtAnswer;
 };
@@ -11652,7 +11657,7 @@ export type GetStockForecastData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11668,13 +11673,13 @@ export type GetStockForecastData = {
         /**
          * Past Days
          *
-         * Business days to go by: the whole weeks in them, and one at least.
+         * Business days of history to use, rounded down to whole weeks (at least one).
          */
         past_days?: number;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11683,7 +11688,7 @@ export type GetStockForecastData = {
 
 export type GetStockForecastErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11691,19 +11696,19 @@ export type GetStockForecastErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11725,7 +11730,7 @@ export type ListStockMovementsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11741,13 +11746,13 @@ export type ListStockMovementsData = {
         /**
          * Ingredient Id
          *
-         * Only of this ingredient.
+         * Filter by ingredient.
          */
         ingredient_id?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -11757,7 +11762,7 @@ export type ListStockMovementsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -11766,7 +11771,7 @@ export type ListStockMovementsData = {
 
 export type ListStockMovementsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11774,19 +11779,19 @@ export type ListStockMovementsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11808,13 +11813,13 @@ export type RecordStockMovementData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Optional: a repeat with the same key answers with the first result.
+         * Optional. A retry with the same key returns the original result.
          */
         'Idempotency-Key'?: string | null;
     };
@@ -11830,7 +11835,7 @@ export type RecordStockMovementData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -11839,7 +11844,7 @@ export type RecordStockMovementData = {
 
 export type RecordStockMovementErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11851,15 +11856,15 @@ export type RecordStockMovementErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -11867,7 +11872,7 @@ export type RecordStockMovementErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -11875,11 +11880,11 @@ export type RecordStockMovementErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11901,7 +11906,7 @@ export type ListStocktakesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11917,7 +11922,7 @@ export type ListStocktakesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -11927,7 +11932,7 @@ export type ListStocktakesData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -11936,7 +11941,7 @@ export type ListStocktakesData = {
 
 export type ListStocktakesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -11944,19 +11949,19 @@ export type ListStocktakesErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -11978,7 +11983,7 @@ export type StartStocktakeData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -11994,7 +11999,7 @@ export type StartStocktakeData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12003,7 +12008,7 @@ export type StartStocktakeData = {
 
 export type StartStocktakeErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12015,11 +12020,11 @@ export type StartStocktakeErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -12027,7 +12032,7 @@ export type StartStocktakeErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -12035,11 +12040,11 @@ export type StartStocktakeErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12048,7 +12053,7 @@ export type StartStocktakeError = StartStocktakeErrors[keyof StartStocktakeError
 
 export type StartStocktakeResponses = {
     /**
-     * The stocktake, without a count
+     * The new, empty stocktake
      */
     201: StocktakeAnswer;
 };
@@ -12061,7 +12066,7 @@ export type GetTabSettingsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12077,7 +12082,7 @@ export type GetTabSettingsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12086,7 +12091,7 @@ export type GetTabSettingsData = {
 
 export type GetTabSettingsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12094,19 +12099,19 @@ export type GetTabSettingsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12128,13 +12133,13 @@ export type SetTabSettingsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * If-Match
          *
-         * Only if the version still is this one.
+         * Apply the change only if the ETag still matches.
          */
         'If-Match'?: string | null;
     };
@@ -12150,7 +12155,7 @@ export type SetTabSettingsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12159,7 +12164,7 @@ export type SetTabSettingsData = {
 
 export type SetTabSettingsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12171,11 +12176,11 @@ export type SetTabSettingsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -12187,7 +12192,7 @@ export type SetTabSettingsErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -12195,11 +12200,11 @@ export type SetTabSettingsErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12221,7 +12226,7 @@ export type GetTabTermsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12237,7 +12242,7 @@ export type GetTabTermsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12246,23 +12251,23 @@ export type GetTabTermsData = {
 
 export type GetTabTermsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12271,7 +12276,7 @@ export type GetTabTermsError = GetTabTermsErrors[keyof GetTabTermsErrors];
 
 export type GetTabTermsResponses = {
     /**
-     * Its terms
+     * The billing terms
      */
     200: TabTermsAnswer;
 };
@@ -12284,7 +12289,7 @@ export type ListTablesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12300,7 +12305,7 @@ export type ListTablesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12309,7 +12314,7 @@ export type ListTablesData = {
 
 export type ListTablesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12317,19 +12322,19 @@ export type ListTablesErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12351,7 +12356,7 @@ export type CreateTableData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12367,7 +12372,7 @@ export type CreateTableData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12376,7 +12381,7 @@ export type CreateTableData = {
 
 export type CreateTableErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12388,15 +12393,15 @@ export type CreateTableErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -12404,7 +12409,7 @@ export type CreateTableErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -12412,11 +12417,11 @@ export type CreateTableErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12438,7 +12443,7 @@ export type RemoveTableData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12460,7 +12465,7 @@ export type RemoveTableData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12469,7 +12474,7 @@ export type RemoveTableData = {
 
 export type RemoveTableErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12481,11 +12486,11 @@ export type RemoveTableErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -12493,7 +12498,7 @@ export type RemoveTableErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -12501,11 +12506,11 @@ export type RemoveTableErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12514,7 +12519,7 @@ export type RemoveTableError = RemoveTableErrors[keyof RemoveTableErrors];
 
 export type RemoveTableResponses = {
     /**
-     * Nobody can sit down there
+     * Table removed
      */
     204: void;
 };
@@ -12527,7 +12532,7 @@ export type ChangeTableCodeData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12549,7 +12554,7 @@ export type ChangeTableCodeData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12558,7 +12563,7 @@ export type ChangeTableCodeData = {
 
 export type ChangeTableCodeErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12570,11 +12575,11 @@ export type ChangeTableCodeErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -12582,7 +12587,7 @@ export type ChangeTableCodeErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -12590,11 +12595,11 @@ export type ChangeTableCodeErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12616,7 +12621,7 @@ export type SitDownData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12638,7 +12643,7 @@ export type SitDownData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12647,7 +12652,7 @@ export type SitDownData = {
 
 export type SitDownErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12655,15 +12660,15 @@ export type SitDownErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -12671,7 +12676,7 @@ export type SitDownErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -12679,7 +12684,7 @@ export type SitDownErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -12687,7 +12692,7 @@ export type SitDownErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12709,7 +12714,7 @@ export type GetTableQrData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12731,7 +12736,7 @@ export type GetTableQrData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12740,7 +12745,7 @@ export type GetTableQrData = {
 
 export type GetTableQrErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12748,19 +12753,19 @@ export type GetTableQrErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12769,7 +12774,7 @@ export type GetTableQrError = GetTableQrErrors[keyof GetTableQrErrors];
 
 export type GetTableQrResponses = {
     /**
-     * A picture to show or to print; good until the code expires
+     * An image to display or print, valid until the code expires
      */
     200: Blob | File;
 };
@@ -12782,7 +12787,7 @@ export type ListTabsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12799,7 +12804,7 @@ export type ListTabsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -12809,7 +12814,7 @@ export type ListTabsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -12818,7 +12823,7 @@ export type ListTabsData = {
 
 export type ListTabsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12826,19 +12831,19 @@ export type ListTabsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12860,13 +12865,13 @@ export type OpenTabData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -12882,7 +12887,7 @@ export type OpenTabData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12891,7 +12896,7 @@ export type OpenTabData = {
 
 export type OpenTabErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12903,15 +12908,15 @@ export type OpenTabErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -12919,7 +12924,7 @@ export type OpenTabErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -12927,11 +12932,11 @@ export type OpenTabErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -12953,7 +12958,7 @@ export type GetTabData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -12975,7 +12980,7 @@ export type GetTabData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -12984,7 +12989,7 @@ export type GetTabData = {
 
 export type GetTabErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -12992,19 +12997,19 @@ export type GetTabErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13026,7 +13031,7 @@ export type ChangeTabData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -13048,7 +13053,7 @@ export type ChangeTabData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13057,7 +13062,7 @@ export type ChangeTabData = {
 
 export type ChangeTabErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13069,15 +13074,15 @@ export type ChangeTabErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -13085,7 +13090,7 @@ export type ChangeTabErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -13093,11 +13098,11 @@ export type ChangeTabErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13119,13 +13124,13 @@ export type ChargeTabData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -13147,7 +13152,7 @@ export type ChargeTabData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13156,7 +13161,7 @@ export type ChargeTabData = {
 
 export type ChargeTabErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13168,15 +13173,15 @@ export type ChargeTabErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -13184,7 +13189,7 @@ export type ChargeTabErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -13192,11 +13197,11 @@ export type ChargeTabErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13218,13 +13223,13 @@ export type CorrectTabData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -13246,7 +13251,7 @@ export type CorrectTabData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13255,7 +13260,7 @@ export type CorrectTabData = {
 
 export type CorrectTabErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13267,15 +13272,15 @@ export type CorrectTabErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -13283,7 +13288,7 @@ export type CorrectTabErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -13291,11 +13296,11 @@ export type CorrectTabErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13317,13 +13322,13 @@ export type MoveTabLinesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -13345,7 +13350,7 @@ export type MoveTabLinesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13354,7 +13359,7 @@ export type MoveTabLinesData = {
 
 export type MoveTabLinesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13366,15 +13371,15 @@ export type MoveTabLinesErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -13382,7 +13387,7 @@ export type MoveTabLinesErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -13390,11 +13395,11 @@ export type MoveTabLinesErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13403,7 +13408,7 @@ export type MoveTabLinesError = MoveTabLinesErrors[keyof MoveTabLinesErrors];
 
 export type MoveTabLinesResponses = {
     /**
-     * The other tab
+     * The destination tab
      */
     200: TabAnswer;
 };
@@ -13416,13 +13421,13 @@ export type CreatePaymentLinkData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -13444,7 +13449,7 @@ export type CreatePaymentLinkData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13453,7 +13458,7 @@ export type CreatePaymentLinkData = {
 
 export type CreatePaymentLinkErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13465,15 +13470,15 @@ export type CreatePaymentLinkErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -13481,7 +13486,7 @@ export type CreatePaymentLinkErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -13489,11 +13494,11 @@ export type CreatePaymentLinkErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13515,13 +13520,13 @@ export type PayTabData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -13543,7 +13548,7 @@ export type PayTabData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13552,7 +13557,7 @@ export type PayTabData = {
 
 export type PayTabErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13564,15 +13569,15 @@ export type PayTabErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -13580,7 +13585,7 @@ export type PayTabErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -13588,11 +13593,11 @@ export type PayTabErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13601,7 +13606,7 @@ export type PayTabError = PayTabErrors[keyof PayTabErrors];
 
 export type PayTabResponses = {
     /**
-     * Its receipt
+     * The payment's receipt
      */
     201: ReceiptAnswer;
 };
@@ -13614,13 +13619,13 @@ export type SplitTabData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -13642,7 +13647,7 @@ export type SplitTabData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13651,7 +13656,7 @@ export type SplitTabData = {
 
 export type SplitTabErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13663,15 +13668,15 @@ export type SplitTabErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -13679,7 +13684,7 @@ export type SplitTabErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -13687,11 +13692,11 @@ export type SplitTabErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13713,7 +13718,7 @@ export type GetTabTransferData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -13735,13 +13740,13 @@ export type GetTabTransferData = {
         /**
          * Amount Minor
          *
-         * With any tip. Default: the balance.
+         * Amount including any tip. Default: the balance.
          */
         amount_minor?: number | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13750,7 +13755,7 @@ export type GetTabTransferData = {
 
 export type GetTabTransferErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13758,23 +13763,23 @@ export type GetTabTransferErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13796,7 +13801,7 @@ export type GetTabTransferQrData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -13818,13 +13823,13 @@ export type GetTabTransferQrData = {
         /**
          * Amount Minor
          *
-         * With any tip. Default: the balance.
+         * Amount including any tip. Default: the balance.
          */
         amount_minor?: number | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13833,7 +13838,7 @@ export type GetTabTransferQrData = {
 
 export type GetTabTransferQrErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13841,23 +13846,23 @@ export type GetTabTransferQrErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13879,7 +13884,7 @@ export type GetTillData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -13895,7 +13900,7 @@ export type GetTillData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -13904,7 +13909,7 @@ export type GetTillData = {
 
 export type GetTillErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -13912,19 +13917,19 @@ export type GetTillErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -13933,7 +13938,7 @@ export type GetTillError = GetTillErrors[keyof GetTillErrors];
 
 export type GetTillResponses = {
     /**
-     * All since the last closing
+     * Activity since the last close
      */
     200: TillAnswer;
 };
@@ -13946,7 +13951,7 @@ export type ExportTillData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -13962,19 +13967,19 @@ export type ExportTillData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
          * First Day
          *
-         * First business day. Goes with `last_day`.
+         * First business day. Requires `last_day`.
          */
         first_day?: string | null;
         /**
          * Last Day
          *
-         * Last business day, at most 366 in all. Without both: the last seven days.
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
          */
         last_day?: string | null;
         /**
@@ -14002,7 +14007,7 @@ export type ExportTillData = {
         /**
          * First Month
          *
-         * DATEV: of the financial year.
+         * DATEV only: start of the financial year.
          */
         first_month?: number;
     };
@@ -14011,7 +14016,7 @@ export type ExportTillData = {
 
 export type ExportTillErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14023,19 +14028,19 @@ export type ExportTillErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14057,13 +14062,13 @@ export type MoveCashData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -14079,7 +14084,7 @@ export type MoveCashData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14088,7 +14093,7 @@ export type MoveCashData = {
 
 export type MoveCashErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14100,15 +14105,15 @@ export type MoveCashErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -14116,7 +14121,7 @@ export type MoveCashErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -14124,11 +14129,11 @@ export type MoveCashErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14137,7 +14142,7 @@ export type MoveCashError = MoveCashErrors[keyof MoveCashErrors];
 
 export type MoveCashResponses = {
     /**
-     * The till
+     * Get the till
      */
     200: TillAnswer;
 };
@@ -14150,13 +14155,13 @@ export type OpenTillData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -14172,7 +14177,7 @@ export type OpenTillData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14181,7 +14186,7 @@ export type OpenTillData = {
 
 export type OpenTillErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14193,15 +14198,15 @@ export type OpenTillErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -14209,7 +14214,7 @@ export type OpenTillErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -14217,11 +14222,11 @@ export type OpenTillErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14230,7 +14235,7 @@ export type OpenTillError = OpenTillErrors[keyof OpenTillErrors];
 
 export type OpenTillResponses = {
     /**
-     * The till
+     * Get the till
      */
     200: TillAnswer;
 };
@@ -14243,7 +14248,7 @@ export type ListTillReportsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14259,7 +14264,7 @@ export type ListTillReportsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -14269,7 +14274,7 @@ export type ListTillReportsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -14278,7 +14283,7 @@ export type ListTillReportsData = {
 
 export type ListTillReportsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14290,19 +14295,19 @@ export type ListTillReportsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14311,7 +14316,7 @@ export type ListTillReportsError = ListTillReportsErrors[keyof ListTillReportsEr
 
 export type ListTillReportsResponses = {
     /**
-     * A page of them
+     * A page of daily reports
      */
     200: TillReportPage;
 };
@@ -14324,13 +14329,13 @@ export type CloseTillData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * Idempotency-Key
          *
-         * Required; best a UUID. What was done under it at this bar is never done again, however late and by whomever it is repeated.
+         * Required; a UUID is recommended. A key takes effect once per bar, whoever retries it, and never expires.
          */
         'Idempotency-Key': string;
     };
@@ -14346,7 +14351,7 @@ export type CloseTillData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14355,7 +14360,7 @@ export type CloseTillData = {
 
 export type CloseTillErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14367,15 +14372,15 @@ export type CloseTillErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -14383,7 +14388,7 @@ export type CloseTillErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -14391,11 +14396,11 @@ export type CloseTillErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14417,7 +14422,7 @@ export type GetTillReportData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14439,7 +14444,7 @@ export type GetTillReportData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14448,7 +14453,7 @@ export type GetTillReportData = {
 
 export type GetTillReportErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14460,19 +14465,19 @@ export type GetTillReportErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14494,7 +14499,7 @@ export type ListTranslationsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14510,7 +14515,7 @@ export type ListTranslationsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14519,7 +14524,7 @@ export type ListTranslationsData = {
 
 export type ListTranslationsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14527,19 +14532,19 @@ export type ListTranslationsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14548,7 +14553,7 @@ export type ListTranslationsError = ListTranslationsErrors[keyof ListTranslation
 
 export type ListTranslationsResponses = {
     /**
-     * All of them
+     * The full list
      */
     200: TranslationsAnswer;
 };
@@ -14561,7 +14566,7 @@ export type TranslateMenuData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14577,7 +14582,7 @@ export type TranslateMenuData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14586,7 +14591,7 @@ export type TranslateMenuData = {
 
 export type TranslateMenuErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14598,11 +14603,11 @@ export type TranslateMenuErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -14610,7 +14615,7 @@ export type TranslateMenuErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -14618,11 +14623,11 @@ export type TranslateMenuErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14631,7 +14636,7 @@ export type TranslateMenuError = TranslateMenuErrors[keyof TranslateMenuErrors];
 
 export type TranslateMenuResponses = {
     /**
-     * All translations as they are now
+     * The updated translations
      */
     200: TranslationsAnswer;
 };
@@ -14644,7 +14649,7 @@ export type TryVariantData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14660,7 +14665,7 @@ export type TryVariantData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14669,19 +14674,19 @@ export type TryVariantData = {
 
 export type TryVariantErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -14689,7 +14694,7 @@ export type TryVariantErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -14697,11 +14702,11 @@ export type TryVariantErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14723,7 +14728,7 @@ export type ListWebhooksData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14739,7 +14744,7 @@ export type ListWebhooksData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14748,7 +14753,7 @@ export type ListWebhooksData = {
 
 export type ListWebhooksErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14760,19 +14765,19 @@ export type ListWebhooksErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14794,7 +14799,7 @@ export type AddWebhookData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14810,7 +14815,7 @@ export type AddWebhookData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14819,7 +14824,7 @@ export type AddWebhookData = {
 
 export type AddWebhookErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14831,15 +14836,15 @@ export type AddWebhookErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -14847,7 +14852,7 @@ export type AddWebhookErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -14855,11 +14860,11 @@ export type AddWebhookErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14881,7 +14886,7 @@ export type RemoveWebhookData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14903,7 +14908,7 @@ export type RemoveWebhookData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -14912,7 +14917,7 @@ export type RemoveWebhookData = {
 
 export type RemoveWebhookErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -14924,11 +14929,11 @@ export type RemoveWebhookErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -14936,7 +14941,7 @@ export type RemoveWebhookErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -14944,11 +14949,11 @@ export type RemoveWebhookErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -14957,7 +14962,7 @@ export type RemoveWebhookError = RemoveWebhookErrors[keyof RemoveWebhookErrors];
 
 export type RemoveWebhookResponses = {
     /**
-     * It is gone, with its secret
+     * The webhook and its secret are deleted
      */
     204: void;
 };
@@ -14970,7 +14975,7 @@ export type ChangeWebhookData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -14992,7 +14997,7 @@ export type ChangeWebhookData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -15001,7 +15006,7 @@ export type ChangeWebhookData = {
 
 export type ChangeWebhookErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15013,11 +15018,11 @@ export type ChangeWebhookErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -15025,7 +15030,7 @@ export type ChangeWebhookErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15033,11 +15038,11 @@ export type ChangeWebhookErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15046,7 +15051,7 @@ export type ChangeWebhookError = ChangeWebhookErrors[keyof ChangeWebhookErrors];
 
 export type ChangeWebhookResponses = {
     /**
-     * The webhook as it is now
+     * The updated webhook
      */
     200: WebhookAnswer;
 };
@@ -15059,7 +15064,7 @@ export type DeliverTestEventData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -15081,7 +15086,7 @@ export type DeliverTestEventData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -15090,7 +15095,7 @@ export type DeliverTestEventData = {
 
 export type DeliverTestEventErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15102,11 +15107,11 @@ export type DeliverTestEventErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -15114,7 +15119,7 @@ export type DeliverTestEventErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15122,11 +15127,11 @@ export type DeliverTestEventErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15135,7 +15140,7 @@ export type DeliverTestEventError = DeliverTestEventErrors[keyof DeliverTestEven
 
 export type DeliverTestEventResponses = {
     /**
-     * What the receiver made of it
+     * The delivery result
      */
     200: WebhookTestAnswer;
 };
@@ -15149,7 +15154,7 @@ export type GetClusterData = {
         /**
          * At
          *
-         * The state hash after this log index instead.
+         * Return the state hash at this log index instead of the latest.
          */
         at?: number | null;
     };
@@ -15158,23 +15163,23 @@ export type GetClusterData = {
 
 export type GetClusterErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15183,7 +15188,7 @@ export type GetClusterError = GetClusterErrors[keyof GetClusterErrors];
 
 export type GetClusterResponses = {
     /**
-     * What this node knows
+     * This node's view of the cluster
      */
     200: ClusterAnswer;
 };
@@ -15196,7 +15201,7 @@ export type ProposeSlugData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -15205,13 +15210,13 @@ export type ProposeSlugData = {
         /**
          * Name
          *
-         * Of the bar, or the slug that it would like.
+         * The bar's name or preferred slug.
          */
         name: string;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -15220,7 +15225,7 @@ export type ProposeSlugData = {
 
 export type ProposeSlugErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15228,15 +15233,15 @@ export type ProposeSlugErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15245,7 +15250,7 @@ export type ProposeSlugError = ProposeSlugErrors[keyof ProposeSlugErrors];
 
 export type ProposeSlugResponses = {
     /**
-     * A slug that no bar has
+     * An available slug
      */
     200: SlugAnswer;
 };
@@ -15268,7 +15273,7 @@ export type BlockGuestData = {
 
 export type BlockGuestErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15280,11 +15285,11 @@ export type BlockGuestErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -15292,7 +15297,7 @@ export type BlockGuestErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15300,11 +15305,11 @@ export type BlockGuestErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15326,7 +15331,7 @@ export type GetIngredientData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -15342,7 +15347,7 @@ export type GetIngredientData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -15351,7 +15356,7 @@ export type GetIngredientData = {
 
 export type GetIngredientErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15359,19 +15364,19 @@ export type GetIngredientErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15393,13 +15398,13 @@ export type UpdateIngredientData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * If-Match
          *
-         * Only if the version still is this one.
+         * Apply the change only if the ETag still matches.
          */
         'If-Match'?: string | null;
     };
@@ -15415,7 +15420,7 @@ export type UpdateIngredientData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -15424,7 +15429,7 @@ export type UpdateIngredientData = {
 
 export type UpdateIngredientErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15436,15 +15441,15 @@ export type UpdateIngredientErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -15456,7 +15461,7 @@ export type UpdateIngredientErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15464,11 +15469,11 @@ export type UpdateIngredientErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15477,7 +15482,7 @@ export type UpdateIngredientError = UpdateIngredientErrors[keyof UpdateIngredien
 
 export type UpdateIngredientResponses = {
     /**
-     * The ingredient as it is now
+     * The updated ingredient
      */
     200: IngredientAnswer;
 };
@@ -15490,7 +15495,7 @@ export type GetProfileData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -15499,7 +15504,7 @@ export type GetProfileData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -15508,7 +15513,7 @@ export type GetProfileData = {
 
 export type GetProfileErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15516,15 +15521,15 @@ export type GetProfileErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15533,7 +15538,7 @@ export type GetProfileError = GetProfileErrors[keyof GetProfileErrors];
 
 export type GetProfileResponses = {
     /**
-     * Your profile
+     * Get your profile
      */
     200: ProfileAnswer;
 };
@@ -15549,7 +15554,7 @@ export type UpdateProfileData = {
 
 export type UpdateProfileErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15561,7 +15566,7 @@ export type UpdateProfileErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -15569,7 +15574,7 @@ export type UpdateProfileErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15577,11 +15582,11 @@ export type UpdateProfileErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15590,7 +15595,7 @@ export type UpdateProfileError = UpdateProfileErrors[keyof UpdateProfileErrors];
 
 export type UpdateProfileResponses = {
     /**
-     * Your account as it is now
+     * The updated account
      */
     200: AccountAnswer;
 };
@@ -15606,7 +15611,7 @@ export type DeleteAccountData = {
 
 export type DeleteAccountErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15618,11 +15623,11 @@ export type DeleteAccountErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -15630,7 +15635,7 @@ export type DeleteAccountErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15638,7 +15643,7 @@ export type DeleteAccountErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -15646,7 +15651,7 @@ export type DeleteAccountErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15668,7 +15673,7 @@ export type StreamMyEventsData = {
         /**
          * Last-Event-Id
          *
-         * Go on after this position.
+         * Resume after this event id.
          */
         'Last-Event-ID'?: string | null;
     };
@@ -15677,7 +15682,7 @@ export type StreamMyEventsData = {
         /**
          * Last Event Id
          *
-         * The same, for clients that cannot set headers.
+         * Same as `Last-Event-ID`, for clients that cannot set headers.
          */
         last_event_id?: string | null;
     };
@@ -15686,7 +15691,7 @@ export type StreamMyEventsData = {
 
 export type StreamMyEventsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15694,15 +15699,15 @@ export type StreamMyEventsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15711,7 +15716,7 @@ export type StreamMyEventsError = StreamMyEventsErrors[keyof StreamMyEventsError
 
 export type StreamMyEventsResponses = {
     /**
-     * The stream. `retry: 1000`; a comment every 10 seconds
+     * Server-sent events, with `retry: 1000` and a keep-alive comment every 10 seconds
      */
     200: string;
 };
@@ -15724,7 +15729,7 @@ export type ListFavouritesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -15733,13 +15738,13 @@ export type ListFavouritesData = {
         /**
          * Bar
          *
-         * Only of this bar, by its id or slug.
+         * Filter by bar id or slug.
          */
         bar?: string | null;
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -15748,7 +15753,7 @@ export type ListFavouritesData = {
 
 export type ListFavouritesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15756,19 +15761,19 @@ export type ListFavouritesErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15800,7 +15805,7 @@ export type RemoveFavouriteData = {
 
 export type RemoveFavouriteErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15812,11 +15817,11 @@ export type RemoveFavouriteErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -15824,7 +15829,7 @@ export type RemoveFavouriteErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15832,11 +15837,11 @@ export type RemoveFavouriteErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15845,7 +15850,7 @@ export type RemoveFavouriteError = RemoveFavouriteErrors[keyof RemoveFavouriteEr
 
 export type RemoveFavouriteResponses = {
     /**
-     * It is no favourite
+     * Favourite removed
      */
     204: void;
 };
@@ -15868,7 +15873,7 @@ export type AddFavouriteData = {
 
 export type AddFavouriteErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15880,15 +15885,15 @@ export type AddFavouriteErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -15896,7 +15901,7 @@ export type AddFavouriteErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -15904,11 +15909,11 @@ export type AddFavouriteErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15917,7 +15922,7 @@ export type AddFavouriteError = AddFavouriteErrors[keyof AddFavouriteErrors];
 
 export type AddFavouriteResponses = {
     /**
-     * It is a favourite
+     * Favourite added
      */
     204: void;
 };
@@ -15930,7 +15935,7 @@ export type ListMyOrdersData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -15939,7 +15944,7 @@ export type ListMyOrdersData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -15949,7 +15954,7 @@ export type ListMyOrdersData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -15958,7 +15963,7 @@ export type ListMyOrdersData = {
 
 export type ListMyOrdersErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -15966,15 +15971,15 @@ export type ListMyOrdersErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -15999,7 +16004,7 @@ export type ChangePasswordData = {
 
 export type ChangePasswordErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16011,7 +16016,7 @@ export type ChangePasswordErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16019,7 +16024,7 @@ export type ChangePasswordErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16027,7 +16032,7 @@ export type ChangePasswordErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -16035,7 +16040,7 @@ export type ChangePasswordErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16044,7 +16049,7 @@ export type ChangePasswordError = ChangePasswordErrors[keyof ChangePasswordError
 
 export type ChangePasswordResponses = {
     /**
-     * Changed; all your other sessions are over
+     * Password changed; all your other sessions are revoked
      */
     200: AccountAnswer;
 };
@@ -16060,7 +16065,7 @@ export type AddPushSubscriptionData = {
 
 export type AddPushSubscriptionErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16072,7 +16077,7 @@ export type AddPushSubscriptionErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16080,7 +16085,7 @@ export type AddPushSubscriptionErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16088,11 +16093,11 @@ export type AddPushSubscriptionErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16101,7 +16106,7 @@ export type AddPushSubscriptionError = AddPushSubscriptionErrors[keyof AddPushSu
 
 export type AddPushSubscriptionResponses = {
     /**
-     * It is told from now on
+     * The subscription
      */
     201: PushSubscriptionAnswer;
 };
@@ -16124,7 +16129,7 @@ export type RemovePushSubscriptionData = {
 
 export type RemovePushSubscriptionErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16136,11 +16141,11 @@ export type RemovePushSubscriptionErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16148,7 +16153,7 @@ export type RemovePushSubscriptionErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16156,11 +16161,11 @@ export type RemovePushSubscriptionErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16169,7 +16174,7 @@ export type RemovePushSubscriptionError = RemovePushSubscriptionErrors[keyof Rem
 
 export type RemovePushSubscriptionResponses = {
     /**
-     * It is told nothing new
+     * Unsubscribed
      */
     204: void;
 };
@@ -16185,7 +16190,7 @@ export type OfferSecondFactorData = {
 
 export type OfferSecondFactorErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16197,11 +16202,11 @@ export type OfferSecondFactorErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -16209,7 +16214,7 @@ export type OfferSecondFactorErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16217,7 +16222,7 @@ export type OfferSecondFactorErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -16225,7 +16230,7 @@ export type OfferSecondFactorErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16250,7 +16255,7 @@ export type ActivateSecondFactorData = {
 
 export type ActivateSecondFactorErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16262,11 +16267,11 @@ export type ActivateSecondFactorErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -16274,7 +16279,7 @@ export type ActivateSecondFactorErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16282,11 +16287,11 @@ export type ActivateSecondFactorErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16311,7 +16316,7 @@ export type EndSecondFactorData = {
 
 export type EndSecondFactorErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16323,7 +16328,7 @@ export type EndSecondFactorErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16331,7 +16336,7 @@ export type EndSecondFactorErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16339,7 +16344,7 @@ export type EndSecondFactorErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -16347,7 +16352,7 @@ export type EndSecondFactorErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16356,7 +16361,7 @@ export type EndSecondFactorError = EndSecondFactorErrors[keyof EndSecondFactorEr
 
 export type EndSecondFactorResponses = {
     /**
-     * The password is enough
+     * Two-factor authentication is disabled
      */
     204: void;
 };
@@ -16372,7 +16377,7 @@ export type EndAllSessionsData = {
 
 export type EndAllSessionsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16384,7 +16389,7 @@ export type EndAllSessionsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16392,7 +16397,7 @@ export type EndAllSessionsErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16400,11 +16405,11 @@ export type EndAllSessionsErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16413,7 +16418,7 @@ export type EndAllSessionsError = EndAllSessionsErrors[keyof EndAllSessionsError
 
 export type EndAllSessionsResponses = {
     /**
-     * All your tokens are dead on every node
+     * All your tokens are revoked on every node
      */
     204: void;
 };
@@ -16426,7 +16431,7 @@ export type ListSessionsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -16435,7 +16440,7 @@ export type ListSessionsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -16444,7 +16449,7 @@ export type ListSessionsData = {
 
 export type ListSessionsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16452,15 +16457,15 @@ export type ListSessionsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16482,7 +16487,7 @@ export type EndSessionData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -16498,7 +16503,7 @@ export type EndSessionData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -16507,7 +16512,7 @@ export type EndSessionData = {
 
 export type EndSessionErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16519,11 +16524,11 @@ export type EndSessionErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16531,7 +16536,7 @@ export type EndSessionErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16539,11 +16544,11 @@ export type EndSessionErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16552,7 +16557,7 @@ export type EndSessionError = EndSessionErrors[keyof EndSessionErrors];
 
 export type EndSessionResponses = {
     /**
-     * Its token is dead on every node
+     * The token is revoked on every node
      */
     204: void;
 };
@@ -16565,7 +16570,7 @@ export type ListNotificationsData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -16574,7 +16579,7 @@ export type ListNotificationsData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
         /**
@@ -16584,7 +16589,7 @@ export type ListNotificationsData = {
         /**
          * Cursor
          *
-         * `next_cursor` of the page before.
+         * `next_cursor` from the previous page.
          */
         cursor?: string | null;
     };
@@ -16593,7 +16598,7 @@ export type ListNotificationsData = {
 
 export type ListNotificationsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16601,15 +16606,15 @@ export type ListNotificationsErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16634,7 +16639,7 @@ export type ReadAllNotificationsData = {
 
 export type ReadAllNotificationsErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16646,7 +16651,7 @@ export type ReadAllNotificationsErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16654,7 +16659,7 @@ export type ReadAllNotificationsErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16662,11 +16667,11 @@ export type ReadAllNotificationsErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16675,7 +16680,7 @@ export type ReadAllNotificationsError = ReadAllNotificationsErrors[keyof ReadAll
 
 export type ReadAllNotificationsResponses = {
     /**
-     * All that were there are read
+     * All marked as read
      */
     204: void;
 };
@@ -16698,7 +16703,7 @@ export type ReadNotificationData = {
 
 export type ReadNotificationErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16710,11 +16715,11 @@ export type ReadNotificationErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -16722,7 +16727,7 @@ export type ReadNotificationErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16730,11 +16735,11 @@ export type ReadNotificationErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16743,7 +16748,7 @@ export type ReadNotificationError = ReadNotificationErrors[keyof ReadNotificatio
 
 export type ReadNotificationResponses = {
     /**
-     * It is read
+     * Marked as read
      */
     204: void;
 };
@@ -16756,7 +16761,7 @@ export type GetOrderData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -16772,7 +16777,7 @@ export type GetOrderData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -16781,7 +16786,7 @@ export type GetOrderData = {
 
 export type GetOrderErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16789,19 +16794,19 @@ export type GetOrderErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16823,7 +16828,7 @@ export type GetPlaceInQueueData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -16839,7 +16844,7 @@ export type GetPlaceInQueueData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -16848,7 +16853,7 @@ export type GetPlaceInQueueData = {
 
 export type GetPlaceInQueueErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16856,19 +16861,19 @@ export type GetPlaceInQueueErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16877,7 +16882,7 @@ export type GetPlaceInQueueError = GetPlaceInQueueErrors[keyof GetPlaceInQueueEr
 
 export type GetPlaceInQueueResponses = {
     /**
-     * Where the order stands, and how long it will take
+     * Queue position and estimated wait
      */
     200: PlaceAnswer;
 };
@@ -16890,7 +16895,7 @@ export type RecallOrderData = {
         /**
          * If-Match
          *
-         * Required: the order's ETag, or `*` for whatever it has become.
+         * Required. The order's ETag, or `*` to match any version.
          */
         'If-Match': string;
     };
@@ -16908,7 +16913,7 @@ export type RecallOrderData = {
 
 export type RecallOrderErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -16920,15 +16925,15 @@ export type RecallOrderErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -16940,7 +16945,7 @@ export type RecallOrderErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -16948,7 +16953,7 @@ export type RecallOrderErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -16956,7 +16961,7 @@ export type RecallOrderErrors = {
      */
     428: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -16965,7 +16970,7 @@ export type RecallOrderError = RecallOrderErrors[keyof RecallOrderErrors];
 
 export type RecallOrderResponses = {
     /**
-     * The order as it is now
+     * The updated order
      */
     200: OrderAnswer;
 };
@@ -16978,7 +16983,7 @@ export type MoveOrderData = {
         /**
          * If-Match
          *
-         * Required: the order's ETag, or `*` for whatever it has become.
+         * Required. The order's ETag, or `*` to match any version.
          */
         'If-Match': string;
     };
@@ -16996,7 +17001,7 @@ export type MoveOrderData = {
 
 export type MoveOrderErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17008,15 +17013,15 @@ export type MoveOrderErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -17028,7 +17033,7 @@ export type MoveOrderErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -17036,7 +17041,7 @@ export type MoveOrderErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -17044,7 +17049,7 @@ export type MoveOrderErrors = {
      */
     428: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17053,7 +17058,7 @@ export type MoveOrderError = MoveOrderErrors[keyof MoveOrderErrors];
 
 export type MoveOrderResponses = {
     /**
-     * The order as it is now
+     * The updated order
      */
     200: OrderAnswer;
 };
@@ -17066,7 +17071,7 @@ export type GetProductData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -17082,7 +17087,7 @@ export type GetProductData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17091,7 +17096,7 @@ export type GetProductData = {
 
 export type GetProductErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17099,19 +17104,19 @@ export type GetProductErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17133,19 +17138,19 @@ export type UpdateProductData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * If-Match
          *
-         * Only if the version still is this one.
+         * Apply the change only if the ETag still matches.
          */
         'If-Match'?: string | null;
         /**
          * Idempotency-Key
          *
-         * Optional: a repeat with the same key answers with the first result.
+         * Optional. A retry with the same key returns the original result.
          */
         'Idempotency-Key'?: string | null;
     };
@@ -17161,7 +17166,7 @@ export type UpdateProductData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17170,7 +17175,7 @@ export type UpdateProductData = {
 
 export type UpdateProductErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17182,15 +17187,15 @@ export type UpdateProductErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -17202,7 +17207,7 @@ export type UpdateProductErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -17210,11 +17215,11 @@ export type UpdateProductErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17223,7 +17228,7 @@ export type UpdateProductError = UpdateProductErrors[keyof UpdateProductErrors];
 
 export type UpdateProductResponses = {
     /**
-     * The product as it is now
+     * The updated product
      */
     200: ProductAnswer;
 };
@@ -17236,7 +17241,7 @@ export type GetChoicesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -17252,7 +17257,7 @@ export type GetChoicesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17261,7 +17266,7 @@ export type GetChoicesData = {
 
 export type GetChoicesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17269,19 +17274,19 @@ export type GetChoicesErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17290,7 +17295,7 @@ export type GetChoicesError = GetChoicesErrors[keyof GetChoicesErrors];
 
 export type GetChoicesResponses = {
     /**
-     * All of them
+     * The full list
      */
     200: ChoicesAnswer;
 };
@@ -17303,13 +17308,13 @@ export type SetChoicesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * If-Match
          *
-         * Only if the version still is this one.
+         * Apply the change only if the ETag still matches.
          */
         'If-Match'?: string | null;
     };
@@ -17325,7 +17330,7 @@ export type SetChoicesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17334,7 +17339,7 @@ export type SetChoicesData = {
 
 export type SetChoicesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17346,11 +17351,11 @@ export type SetChoicesErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -17362,7 +17367,7 @@ export type SetChoicesErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -17370,11 +17375,11 @@ export type SetChoicesErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17383,7 +17388,7 @@ export type SetChoicesError = SetChoicesErrors[keyof SetChoicesErrors];
 
 export type SetChoicesResponses = {
     /**
-     * The choices as they are now
+     * The updated choices
      */
     200: ChoicesAnswer;
 };
@@ -17396,7 +17401,7 @@ export type RemoveProductImageData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -17412,7 +17417,7 @@ export type RemoveProductImageData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17421,7 +17426,7 @@ export type RemoveProductImageData = {
 
 export type RemoveProductImageErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17433,15 +17438,15 @@ export type RemoveProductImageErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -17449,7 +17454,7 @@ export type RemoveProductImageErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -17457,11 +17462,11 @@ export type RemoveProductImageErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17470,7 +17475,7 @@ export type RemoveProductImageError = RemoveProductImageErrors[keyof RemoveProdu
 
 export type RemoveProductImageResponses = {
     /**
-     * The product without a picture
+     * The product without an image
      */
     200: ProductAnswer;
 };
@@ -17479,14 +17484,14 @@ export type RemoveProductImageResponse = RemoveProductImageResponses[keyof Remov
 
 export type PutProductImageData = {
     /**
-     * JPEG, PNG or WebP, at most 10 MiB. It is drawn anew in three sizes, and nothing else of the file is kept.
+     * JPEG, PNG or WebP, at most 10 MiB. The image is re-encoded in three sizes; the original and its metadata are discarded.
      */
     body: Blob | File;
     headers?: {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -17502,7 +17507,7 @@ export type PutProductImageData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17511,7 +17516,7 @@ export type PutProductImageData = {
 
 export type PutProductImageErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17523,15 +17528,15 @@ export type PutProductImageErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -17539,7 +17544,7 @@ export type PutProductImageErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -17547,7 +17552,7 @@ export type PutProductImageErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -17555,7 +17560,7 @@ export type PutProductImageErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17564,7 +17569,7 @@ export type PutProductImageError = PutProductImageErrors[keyof PutProductImageEr
 
 export type PutProductImageResponses = {
     /**
-     * The product with its picture
+     * The product with its image
      */
     200: ProductAnswer;
 };
@@ -17577,7 +17582,7 @@ export type GetProductImageData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -17591,7 +17596,7 @@ export type GetProductImageData = {
         /**
          * Content Hash
          *
-         * From the address in the product or the bar.
+         * Taken from the image URL of the product or bar.
          */
         content_hash: string;
         /**
@@ -17603,7 +17608,7 @@ export type GetProductImageData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17612,23 +17617,23 @@ export type GetProductImageData = {
 
 export type GetProductImageErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17637,7 +17642,7 @@ export type GetProductImageError = GetProductImageErrors[keyof GetProductImageEr
 
 export type GetProductImageResponses = {
     /**
-     * The picture; it never changes under this address
+     * The image; the content at this URL never changes
      */
     200: Blob | File;
 };
@@ -17650,7 +17655,7 @@ export type ListRecipesData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -17666,7 +17671,7 @@ export type ListRecipesData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17675,7 +17680,7 @@ export type ListRecipesData = {
 
 export type ListRecipesErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17683,19 +17688,19 @@ export type ListRecipesErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17720,7 +17725,7 @@ export type GetPushKeyData = {
 
 export type GetPushKeyErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17728,15 +17733,15 @@ export type GetPushKeyErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17745,7 +17750,7 @@ export type GetPushKeyError = GetPushKeyErrors[keyof GetPushKeyErrors];
 
 export type GetPushKeyResponses = {
     /**
-     * The same at every node
+     * The key, which is the same on every node
      */
     200: PushKeyAnswer;
 };
@@ -17761,7 +17766,7 @@ export type SignOutData = {
 
 export type SignOutErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17773,7 +17778,7 @@ export type SignOutErrors = {
      */
     403: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -17781,7 +17786,7 @@ export type SignOutErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -17789,11 +17794,11 @@ export type SignOutErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17802,7 +17807,7 @@ export type SignOutError = SignOutErrors[keyof SignOutErrors];
 
 export type SignOutResponses = {
     /**
-     * The token is dead on every node
+     * The token is revoked on every node
      */
     204: void;
 };
@@ -17818,7 +17823,7 @@ export type SignInData = {
 
 export type SignInErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17826,7 +17831,7 @@ export type SignInErrors = {
      */
     401: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -17834,7 +17839,7 @@ export type SignInErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -17842,7 +17847,7 @@ export type SignInErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
@@ -17850,7 +17855,7 @@ export type SignInErrors = {
      */
     429: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17872,7 +17877,7 @@ export type GetStocktakeData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -17888,7 +17893,7 @@ export type GetStocktakeData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17897,7 +17902,7 @@ export type GetStocktakeData = {
 
 export type GetStocktakeErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17905,19 +17910,19 @@ export type GetStocktakeErrors = {
      */
     401: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -17939,13 +17944,13 @@ export type CountStockData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
         /**
          * If-Match
          *
-         * Only if the version still is this one.
+         * Apply the change only if the ETag still matches.
          */
         'If-Match'?: string | null;
     };
@@ -17961,7 +17966,7 @@ export type CountStockData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -17970,7 +17975,7 @@ export type CountStockData = {
 
 export type CountStockErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -17982,15 +17987,15 @@ export type CountStockErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
-     * The state of things does not allow it
+     * Conflict with the current state
      */
     409: ProblemAnswer;
     /**
@@ -18002,7 +18007,7 @@ export type CountStockErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -18010,11 +18015,11 @@ export type CountStockErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -18023,7 +18028,7 @@ export type CountStockError = CountStockErrors[keyof CountStockErrors];
 
 export type CountStockResponses = {
     /**
-     * The stocktake as it is now
+     * The updated stocktake
      */
     200: StocktakeAnswer;
 };
@@ -18036,7 +18041,7 @@ export type FinishStocktakeData = {
         /**
          * Bitebyte-Min-Index
          *
-         * Wait until the node has this log index; 503 `node_behind` if it is late.
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
          */
         'BiteByte-Min-Index'?: string;
     };
@@ -18052,7 +18057,7 @@ export type FinishStocktakeData = {
         /**
          * Consistency
          *
-         * `linearizable`: sees everything confirmed anywhere before. `session` (default when signed in): sees your own writes. `stale` (default otherwise): whatever the node has at hand.
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
     };
@@ -18061,7 +18066,7 @@ export type FinishStocktakeData = {
 
 export type FinishStocktakeErrors = {
     /**
-     * The request could not be read, or a header is missing
+     * Malformed request or missing header
      */
     400: ProblemAnswer;
     /**
@@ -18073,11 +18078,11 @@ export type FinishStocktakeErrors = {
      */
     403: ProblemAnswer;
     /**
-     * No such thing, or none that you may know of
+     * Not found, or not visible to you
      */
     404: ProblemAnswer;
     /**
-     * The body took too long
+     * The request body timed out
      */
     408: ProblemAnswer;
     /**
@@ -18085,7 +18090,7 @@ export type FinishStocktakeErrors = {
      */
     413: ProblemAnswer;
     /**
-     * The address is too long
+     * The URL is too long
      */
     414: ProblemAnswer;
     /**
@@ -18093,11 +18098,11 @@ export type FinishStocktakeErrors = {
      */
     415: ProblemAnswer;
     /**
-     * Fields at fault
+     * Validation failed
      */
     422: ProblemAnswer;
     /**
-     * No leader, overloaded, behind, outcome unknown, or the database does not answer
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
      */
     503: ProblemAnswer;
 };
@@ -18106,7 +18111,7 @@ export type FinishStocktakeError = FinishStocktakeErrors[keyof FinishStocktakeEr
 
 export type FinishStocktakeResponses = {
     /**
-     * The stocktake, finished
+     * The finished stocktake
      */
     200: StocktakeAnswer;
 };

@@ -32,14 +32,14 @@ TimeoutS = Annotated[
     Query(
         gt=0,
         le=TIMEOUT_S_MAX,
-        description="Seconds after which the outcome is told as far as it is known.",
+        description="Seconds to wait before reporting the outcome so far.",
     ),
 ]
 Confirmed = Annotated[
     bool,
-    Query(description="Only after a majority has confirmed who leads (a linearizable read)."),
+    Query(description="Confirm the leader with a quorum first (a linearizable read)."),
 ]
 Force = Annotated[
     bool,
-    Query(description="Also if those who remain could not confirm anything at this moment."),
+    Query(description="Proceed even if the remaining voters have no quorum right now."),
 ]

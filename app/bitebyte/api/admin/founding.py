@@ -31,14 +31,13 @@ def founding_router(found: Found) -> APIRouter:
 
     @router.post("/bootstrap")
     async def bootstrap(body: BootstrapOrder, timeout_s: TimeoutS = TIMEOUT_S_DEFAULT) -> Response:
-        """The joined, empty node becomes the only voter of a new cluster. Said again, it is done
-        already."""
+        """Makes a joined, empty node the only voter of a new cluster. Idempotent."""
         order = FoundingOrder(int(body.cluster_id), int(body.member_id))
         try:
             async with asyncio.timeout(timeout_s):
                 node = await found(order)
         except TimeoutError:
-            raise OutcomeUnknown("the node has not come back in time") from None
+            raise OutcomeUnknown("the node did not restart in time") from None
         return identity_answer(node)
 
     return router

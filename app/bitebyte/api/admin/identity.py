@@ -14,8 +14,8 @@ router = APIRouter(route_class=StrictRoute)
 
 @router.get("/identity")
 async def get_identity(admin: WithAdmin) -> Response:
-    """Ids are text, because they have 63 bits. `state` is that of a member; `removed`: it was one
-    and never will be again. All of it comes from memory, and needs no leader."""
+    """Returns this node's identity from memory, without needing a leader. Ids are strings because
+    they have 63 bits. `state` is the membership state; `removed` is permanent."""
     return identity_answer(admin.node)
 
 

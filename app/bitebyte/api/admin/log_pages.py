@@ -41,10 +41,10 @@ async def get_log(
     ] = None,
     limit: Annotated[int, Query(ge=1, le=PAGE_ENTRIES_MAX)] = PAGE_ENTRIES_DEFAULT,
     personal: Annotated[
-        bool, Query(description="With e-mail addresses, names and texts of people.")
+        bool, Query(description="Include personal data: e-mail addresses, names and free text.")
     ] = False,
 ) -> Response:
-    """404 `index_not_kept` for what is compacted. Entries above `commit_index` may still vanish."""
+    """404 `index_not_kept` for compacted entries. Entries above `commit_index` may be discarded."""
     stored = admin.entries
     first_index, last_index = stored.first_index, stored.last_index
     low = max(first_index, last_index - limit + 1) if first is None else first
@@ -52,8 +52,8 @@ async def get_log(
     if low < stored.first_index and not entries:
         raise Denied(
             "index_not_kept",
-            f"This node keeps its log from index {stored.first_index} on; what is older is in its"
-            " state.",
+            f"This node keeps its log from index {stored.first_index} on; older entries were "
+            "compacted.",
         )
     commit_index = admin.node.status().commit_index
     following = entries[-1].index + 1 if entries else low

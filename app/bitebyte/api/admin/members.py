@@ -87,8 +87,8 @@ class MembersAnswer(TypedDict):
 async def list_members(
     admin: WithAdmin, confirmed: Confirmed = False, timeout_s: TimeoutS = TIMEOUT_S_DEFAULT
 ) -> Response:
-    """As this node sees them; the leader sees the most. `confirmed`: not older than the request, so
-    not the view of a node that is cut off, or that leads no more."""
+    """Lists members as this node sees them; the leader has the most detail. `confirmed` rules out a
+    stale view from a partitioned node or a former leader."""
     if confirmed:
         await admin.node.read_barrier(timeout_s=timeout_s)
     return _answer(admin)
@@ -98,8 +98,7 @@ async def list_members(
 async def add_member(
     admin: WithAdmin, body: AddMember, timeout_s: TimeoutS = TIMEOUT_S_DEFAULT
 ) -> Response:
-    """Adds a learner. Of one that is there already, name, address and wish are brought up to
-    date."""
+    """Adds a learner, or updates the name, address and desired role of an existing one."""
     await admin.node.members.add_learner(
         int(body.id),
         body.name,
@@ -114,7 +113,7 @@ async def add_member(
 async def promote_member(
     admin: WithAdmin, member_id: MemberIdPath, timeout_s: TimeoutS = TIMEOUT_S_DEFAULT
 ) -> Response:
-    """Writes down that the learner shall vote. The leader sees to it when it has caught up."""
+    """Marks a learner for promotion. The leader promotes it once it has caught up."""
     await admin.node.members.promote(member_id, timeout_s=timeout_s)
     return _answer(admin)
 
@@ -126,7 +125,7 @@ async def demote_member(
     force: Force = False,
     timeout_s: TimeoutS = TIMEOUT_S_DEFAULT,
 ) -> Response:
-    """Makes a learner of a voter."""
+    """Demotes a voter to learner."""
     await admin.node.members.demote(member_id, is_forced=force, timeout_s=timeout_s)
     return _answer(admin)
 
@@ -138,7 +137,7 @@ async def remove_member(
     force: Force = False,
     timeout_s: TimeoutS = TIMEOUT_S_DEFAULT,
 ) -> Response:
-    """Removes a member. Its id never comes back."""
+    """Removes a member. Its id is never reused."""
     await admin.node.members.remove(member_id, is_forced=force, timeout_s=timeout_s)
     return _answer(admin)
 
@@ -150,8 +149,7 @@ async def replace_member(
     body: NewMember,
     timeout_s: TimeoutS = TIMEOUT_S_DEFAULT,
 ) -> Response:
-    """Adds the node of the body; when it has caught up, it takes the vote and the other one
-    leaves, in one change."""
+    """Adds the given node. Once it has caught up, it replaces the old voter in a single change."""
     await admin.node.members.replace(
         member_id,
         int(body.id),
@@ -166,7 +164,7 @@ async def replace_member(
 async def transfer_leader(
     admin: WithAdmin, body: TransferLeader, timeout_s: TimeoutS = TIMEOUT_S_DEFAULT
 ) -> Response:
-    """Answers when this node knows the new leader."""
+    """Responds once this node knows the new leader."""
     await admin.node.transfer_leader(int(body.to), timeout_s=timeout_s)
     return _answer(admin)
 

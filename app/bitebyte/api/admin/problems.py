@@ -25,20 +25,20 @@ RETRY: Final = ((b"retry-after", b"1"),)
 _TEXTS: Final[dict[type[NodeError], tuple[str, str]]] = {
     NoLeader: (
         "no_leader",
-        "No leader was found in time, so nothing was changed. A majority of the voters is needed:"
-        " `bitebyte member list` shows who is there.",
+        "No leader was found in time, so nothing was changed. A majority of the voters is "
+        "needed: check them with `bitebyte member list`.",
     ),
-    NodeStopped: ("no_leader", "This node is stopping. Nothing was changed. Ask another one."),
-    Overloaded: ("overloaded", "Too much is waiting here. Nothing was changed. Try again."),
-    VolumeFull: ("volume_full", "There is no room to write. Nothing was changed."),
+    NodeStopped: ("no_leader", "This node is stopping. Nothing was changed. Try another node."),
+    Overloaded: ("overloaded", "This node is overloaded. Nothing was changed. Try again."),
+    VolumeFull: ("volume_full", "There is not enough disk space. Nothing was changed."),
     TooFarBehind: (
         "node_behind",
-        "This node has not caught up in time, so it cannot tell what is so. Nothing was changed."
-        " Try again, or ask another node.",
+        "This node has not caught up in time, so its view may be stale. Nothing was changed. Try "
+        "again, or use another node.",
     ),
     OutcomeUnknown: (
         "outcome_unknown",
-        "It is not known whether this happened, or will. Repeat it: what is already so stays so.",
+        "The outcome is unknown: the change may still take effect. It is safe to retry.",
     ),
 }
 

@@ -11,7 +11,7 @@ router = APIRouter(route_class=StrictRoute)
 
 @router.get("/snapshots")
 async def get_snapshots(admin: WithAdmin) -> Response:
-    """`index` is null for one that waits for its turn."""
+    """`index` is null for a queued snapshot."""
     node = admin.node
     incoming = node.traffic.receiver.incoming
     answer = {

@@ -51,7 +51,7 @@ class VerificationAnswer(TypedDict):
 
 @router.post("/verify")
 async def begin_verification(admin: WithAdmin, timeout_s: TimeoutS = TIMEOUT_S_DEFAULT) -> Response:
-    """Writes a checkpoint into the log. `GET /admin/v1/verify/{index}` tells what came of it."""
+    """Writes a checkpoint to the log. Get the result with `GET /admin/v1/verify/{index}`."""
     command = admin.node.keeper.commands.new(Checkpoint)
     proposed = await admin.node.propose(command, timeout_s=timeout_s)
     return JsonAnswer(_answer(admin, proposed.index), index=admin.node.applied_index)
@@ -61,7 +61,7 @@ async def begin_verification(admin: WithAdmin, timeout_s: TimeoutS = TIMEOUT_S_D
 async def get_verification(
     admin: WithAdmin, index: Annotated[int, Path(ge=1, le=INDEX_MAX)]
 ) -> Response:
-    """What the members have reported of the checkpoint at `index`, and whether it is the same."""
+    """Each member's checksums for the checkpoint at `index`, and whether they match."""
     return JsonAnswer(_answer(admin, index), index=admin.node.applied_index)
 
 

@@ -31,7 +31,7 @@ FaultAnswer = TypedDict(
 
 
 class AffectedOrderAnswer(TypedDict):
-    """An order that holds what is missing."""
+    """An order that has reserved the missing stock."""
 
     id: str
     number: int
@@ -39,7 +39,7 @@ class AffectedOrderAnswer(TypedDict):
 
 
 class ProblemAnswer(TypedDict):
-    """RFC 9457. `code` is stable; `detail` is for people."""
+    """Problem details (RFC 9457). `code` is stable; `detail` is human-readable and may change."""
 
     type: str
     title: str

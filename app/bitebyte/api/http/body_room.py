@@ -33,7 +33,7 @@ class BodyRoom:
             nonlocal held_bytes
             more_bytes = max(size_bytes - FREE_BYTES_MAX, 0) - held_bytes
             if self.used_bytes + more_bytes > ROOM_BYTES:
-                raise Busy("Too many large requests are under way. Try again in a few seconds.")
+                raise Busy("Too many large requests are in progress. Try again in a few seconds.")
             self.used_bytes += more_bytes
             held_bytes += more_bytes
 

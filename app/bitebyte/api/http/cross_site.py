@@ -29,7 +29,7 @@ def refuse_cross_site(headers: Iterable[tuple[bytes, bytes]]) -> None:
         is_own = True
     if not is_own:
         raise Denied(
-            "cross_site_request", "Another site asked for this with your sign-in. It was refused."
+            "cross_site_request", "Cross-site requests with your session cookie are not allowed."
         )
 
 

@@ -119,7 +119,7 @@ def site_url_of(request: Request) -> str:
     `validation_failed`."""
     host = request.headers.get("host", "")
     if _HOST.fullmatch(host) is None:
-        raise Denied("validation_failed", "The Host header names no host.")
+        raise Denied("validation_failed", "The Host header is not valid.")
     scheme = "https" if app_state(request).settings.cookie_secure else "http"
     return f"{scheme}://{host}"
 
@@ -137,7 +137,7 @@ async def _min_index(
         WithJsonSchema({"type": "string", "pattern": "^[0-9]{1,19}$"}),
         Header(
             alias=MIN_INDEX_HEADER,
-            description="Wait until the node has this log index; 503 `node_behind` if it is late.",
+            description="Wait for this log index to be applied; 503 `node_behind` on timeout.",
         ),
     ] = None,
 ) -> int:
@@ -153,9 +153,9 @@ async def _min_index(
 ConsistencyParameter = Annotated[
     Consistency | None,
     Query(
-        description="`linearizable`: sees everything confirmed anywhere before. `session`"
-        " (default when signed in): sees your own writes. `stale` (default otherwise): whatever"
-        " the node has at hand."
+        description="`linearizable`: sees all confirmed writes. `session` (default when "
+        "signed in): sees your own writes. `stale` (default otherwise): reads the node's "
+        "local state."
     ),
 ]
 
@@ -251,7 +251,7 @@ async def _page(
     limit: Annotated[int, Query(ge=1, le=PAGE_LIMIT_MAX)] = PAGE_LIMIT_DEFAULT,
     cursor: Annotated[
         str | None,
-        Query(max_length=1024, description="`next_cursor` of the page before."),
+        Query(max_length=1024, description="`next_cursor` from the previous page."),
     ] = None,
 ) -> PageRequest:
     return PageRequest(limit, cursor)

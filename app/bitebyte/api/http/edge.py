@@ -214,7 +214,7 @@ def refuse_address(scope: Scope) -> Denied | None:
     """Why this path or query is not even looked at; None if it is."""
     query = scope.get("query_string", b"")
     if len(scope.get("raw_path") or b"") > PATH_BYTES_MAX or len(query) > QUERY_BYTES_MAX:
-        return Denied("path_too_long", "The address is too long.")
+        return Denied("path_too_long", "The URL is too long.")
     if not is_clean_text(scope["path"]) or "\n" in scope["path"] or "\r" in scope["path"]:
         return Denied(
             "validation_failed",
@@ -232,7 +232,7 @@ def _refuse_query(query: bytes) -> Denied | None:
         if name is None or value is None:
             return _parameter_fault(raw_name, "must be UTF-8 without control characters")
         if name.encode() in seen and name not in LIST_PARAMETERS:
-            return _parameter_fault(raw_name, "is there more than once")
+            return _parameter_fault(raw_name, "must not appear more than once")
         seen.add(name.encode())
         if len(seen) > PARAMETERS_MAX:
             return _parameter_fault(b"", f"there are more than {PARAMETERS_MAX} parameters")
@@ -251,6 +251,6 @@ def _parameter_fault(raw_name: bytes, message: str) -> Denied:
     name = raw_name[:50].decode("ascii", "replace").replace("\ufffd", "?")
     return Denied(
         "validation_failed",
-        "The query cannot be used.",
+        "The query string is not valid.",
         errors=(FieldError(pointer=f"/{name}", message=message),),
     )

@@ -194,7 +194,7 @@ class OpenStreams:
     def admit(self) -> None:
         """Raises Busy when one more is too many, or when the node is stopping."""
         if self._is_closed or len(self._tasks) >= self._streams_max:
-            raise Busy("This node serves as many event streams as it can.")
+            raise Busy("This node has reached its limit of event streams.")
 
     def close(self) -> None:
         """Ends all streams, and lets none begin."""

@@ -19,8 +19,8 @@ def parse_idempotency_key(header: str | None) -> str:
     if header is None or header == "":
         raise Denied(
             "idempotency_key_required",
-            "Send an Idempotency-Key header: any text that is new for each order and the same"
-            " for each repeat of it.",
+            "Send an Idempotency-Key header: a unique value for each order, reused when you "
+            "retry it.",
         )
     if IDEMPOTENCY_KEY.fullmatch(header) is None:
         raise Denied(
@@ -35,7 +35,7 @@ async def _optional_key(
         str | None,
         Header(
             alias="Idempotency-Key",
-            description="Optional: a repeat with the same key answers with the first result.",
+            description="Optional. A retry with the same key returns the original result.",
         ),
     ] = None,
 ) -> str:
@@ -52,8 +52,8 @@ async def _required_key(
         WithJsonSchema(required_text(f"^{IDEMPOTENCY_KEY.pattern}$")),
         Header(
             alias="Idempotency-Key",
-            description="Required; best a UUID. What was done under it at this bar is never done"
-            " again, however late and by whomever it is repeated.",
+            description="Required; a UUID is recommended. A key takes effect once per bar, whoever "
+            "retries it, and never expires.",
         ),
     ] = None,
 ) -> str:

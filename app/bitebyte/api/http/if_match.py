@@ -25,7 +25,7 @@ def parse_if_match(header: str | None) -> int | None:
     if tags is None:
         raise Denied(
             "if_match_invalid",
-            'If-Match must be an ETag as an answer gave it, for example "3" with its quotes, or *.',
+            'If-Match must be an ETag from a response, for example "3" including the quotes, or *.',
         )
     if tags == ANY:
         return None
@@ -34,7 +34,8 @@ def parse_if_match(header: str | None) -> int | None:
 
 async def _optional_version(
     if_match: Annotated[
-        str | None, Header(alias="If-Match", description="Only if the version still is this one.")
+        str | None,
+        Header(alias="If-Match", description="Apply the change only if the ETag still matches."),
     ] = None,
 ) -> int | None:
     return parse_if_match(if_match)

@@ -101,13 +101,13 @@ async def _on_http_exception(request: Request, error: Exception) -> Response:
         allowed = ", ".join(allowed_methods(request.app.routes, request.scope))
         refused = problem(
             "method_not_allowed",
-            f"Only {allowed} are answered here.",
+            f"Allowed methods: {allowed}.",
             request_id=request_id,
             headers=((b"allow", allowed.encode()),),
         )
         return ProblemResponse(refused)
     if error.status_code == 404:
-        refused = problem("not_found", "There is nothing at this address.", request_id=request_id)
+        refused = problem("not_found", "No resource exists at this URL.", request_id=request_id)
         return ProblemResponse(refused)
     # What is left is FastAPI's own for bodies that it cannot read.
     refused = problem("invalid_json", "The body could not be read.", request_id=request_id)
@@ -138,7 +138,7 @@ async def _on_validation_error(request: Request, error: Exception) -> Response:
     return ProblemResponse(
         problem(
             "validation_failed",
-            f"{len(faults)} {'field is' if len(faults) == 1 else 'fields are'} at fault.",
+            f"{len(faults)} {'field is' if len(faults) == 1 else 'fields are'} invalid.",
             request_id=request_id,
             errors=listed,
         )

@@ -6,10 +6,13 @@ PROBLEM_REF: Final = {"$ref": "#/components/schemas/ProblemAnswer"}
 
 INDEX_HEADER_DOC: Final[dict[str, Any]] = {
     "BiteByte-Index": {
-        "description": "Log index of the state that this answer reflects.",
+        "description": "Log index of the state that this response reflects.",
         "schema": {"type": "integer", "format": "int64"},
     },
-    "X-Request-Id": {"description": "Names this answer in the logs.", "schema": {"type": "string"}},
+    "X-Request-Id": {
+        "description": "Identifies this request in the logs.",
+        "schema": {"type": "string"},
+    },
 }
 
 ETAG_DOC: Final[dict[str, Any]] = {
@@ -17,20 +20,20 @@ ETAG_DOC: Final[dict[str, Any]] = {
 }
 
 _TEXTS: Final = {
-    400: "The request could not be read, or a header is missing",
+    400: "Malformed request or missing header",
     401: "Not signed in",
     403: "Not allowed",
-    404: "No such thing, or none that you may know of",
-    408: "The body took too long",
-    409: "The state of things does not allow it",
+    404: "Not found, or not visible to you",
+    408: "The request body timed out",
+    409: "Conflict with the current state",
     412: "The version is stale",
     413: "The body is too large",
-    414: "The address is too long",
+    414: "The URL is too long",
     415: "The content type is not supported",
-    422: "Fields at fault",
+    422: "Validation failed",
     428: "If-Match is missing",
     429: "Too many attempts",
-    503: "No leader, overloaded, behind, outcome unknown, or the database does not answer",
+    503: "No leader, node overloaded or behind, outcome unknown, or database unavailable",
 }
 
 

@@ -65,7 +65,7 @@ class StrictRoute(APIRoute):
         if media_type not in self.media_types:
             raise Denied(
                 "unsupported_media_type",
-                f"Send {' or '.join(self.media_types)}, and say so in Content-Type.",
+                f"Content-Type must be {' or '.join(self.media_types)}.",
             )
 
 
@@ -139,7 +139,7 @@ async def read_body(request: Request, bytes_max: int, grow_to: Callable[[int], N
 
 def body_too_large(bytes_max: int) -> Denied:
     """The body is over its bound."""
-    return Denied("body_too_large", f"The body may have at most {bytes_max} bytes.")
+    return Denied("body_too_large", f"The body must be at most {bytes_max} bytes.")
 
 
 def media_type_of(request: Request) -> str:

@@ -66,7 +66,7 @@ def parse_json(body: bytes) -> Any:
     _refuse_many(body, b",[{")  # only now: too deep says more
     faults = tuple(islice(_faults(value, ()), ERRORS_MAX))
     if faults:
-        raise Denied("validation_failed", "The body has faults.", errors=faults)
+        raise Denied("validation_failed", "The body is not valid.", errors=faults)
     return value
 
 

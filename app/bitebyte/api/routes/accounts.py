@@ -46,7 +46,7 @@ _ROLES: Final[dict[str, RoleName]] = {
 
 
 class RegisterRequest(RequestModel):
-    """A new account. Any password of 8 to 128 characters that is not among the first guessed."""
+    """A new account. The password must have 8 to 128 characters and not be a common one."""
 
     email: Email
     password: Password
@@ -55,7 +55,7 @@ class RegisterRequest(RequestModel):
 
 
 class SignInRequest(RequestModel):
-    """Who signs in."""
+    """Sign-in credentials."""
 
     email: Annotated[str, Field(max_length=254)]
     password: PasswordAttempt
@@ -63,26 +63,30 @@ class SignInRequest(RequestModel):
         str,
         Field(
             max_length=32,
-            description="Of the authenticator, or a recovery code: for accounts that ask for one.",
+            description="Authenticator or recovery code, for accounts with two-factor "
+            "authentication.",
             examples=["", "492039"],
         ),
     ] = ""
 
 
 class ProfileUpdate(RequestModel):
-    """What is left out stays as it is."""
+    """Omitted fields are unchanged."""
 
     display_name: Name | None = None
     locale: Language | None = None
     units: UnitSystem | None = None
     allergens: Annotated[
         list[AllergenName] | None,
-        Field(max_length=14, description="What you must not have: drinks with it are marked."),
+        Field(
+            max_length=14,
+            description="Your allergies. Drinks that contain these allergens are flagged.",
+        ),
     ] = None
 
 
 class AccountAnswer(TypedDict):
-    """An account, as its owner sees it. That of a `guest` at a table has no e-mail address."""
+    """Your own account. A `guest` at a table has no e-mail address."""
 
     id: str
     email: str
@@ -106,14 +110,14 @@ class MembershipAnswer(TypedDict):
 
 
 class ProfileAnswer(AccountAnswer):
-    """Your account and the bars that you work at. `has_second_factor`: signing in takes a code."""
+    """Your account and the bars you work at. `has_second_factor`: sign-in requires a code."""
 
     bars: list[MembershipAnswer]
     has_second_factor: bool
 
 
 class SessionAnswer(TypedDict):
-    """A new session. `token` is shown this once."""
+    """A new session. `token` is returned only once."""
 
     token: str
     expires_at: str
@@ -124,7 +128,7 @@ class SessionAnswer(TypedDict):
 async def register_account(
     body: RegisterRequest, request: Request, services: WithServices
 ) -> At[AccountAnswer]:
-    """Makes an account; signing in is the next step. 409 `email_taken`."""
+    """Creates an account without signing in. 409 `email_taken`."""
     limit_rate(request, "accounts")
     registered = await services.accounts.register(
         email=body.email,
@@ -140,10 +144,10 @@ async def register_account(
 async def sign_in(
     body: SignInRequest, request: Request, state: WithState
 ) -> JsonAnswer[SessionAnswer]:
-    """A session of 12 hours, or until nobody uses it for four, as a token for programs and a cookie
-    for browsers. 401 `second_factor_required` asks for the same again with a `code`. 429
-    `too_many_attempts`: others have guessed from your address; a browser that has signed in to this
-    account before is not held up by them."""
+    """Creates a session, returned as a bearer token and a cookie. It expires after 12 hours, or 4
+    hours of inactivity. 401 `second_factor_required`: retry with a `code`. 429 `too_many_attempts`:
+    too many failures from your IP address; other clients' failures do not block a browser that has
+    signed in to this account before."""
     is_secure = state.settings.cookie_secure
     devices = devices_of(request.headers.get("cookie", ""), is_secure=is_secure)
     signed_in = await state.services.sessions.sign_in(
@@ -162,9 +166,9 @@ async def sign_in(
     return answer
 
 
-@router.on("DELETE /session", "Sign out", "The token is dead on every node", status=204)
+@router.on("DELETE /session", "Sign out", "The token is revoked on every node", status=204)
 async def sign_out(caller: SignedIn, state: WithState) -> Response:
-    """Ends the session that this request carries."""
+    """Revokes the current session."""
     index = await state.services.sessions.sign_out(caller)
     answer = Response(status_code=204, headers={"BiteByte-Index": str(index)})
     answer.headers.append(
@@ -173,7 +177,7 @@ async def sign_out(caller: SignedIn, state: WithState) -> Response:
     return answer
 
 
-@router.on("GET /me", "Your profile", "Your profile")
+@router.on("GET /me", "Get your profile", "Get your profile")
 async def get_profile(
     caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ProfileAnswer]:
@@ -189,11 +193,11 @@ async def get_profile(
     )
 
 
-@router.on("PATCH /me", "Change your profile", "Your account as it is now")
+@router.on("PATCH /me", "Update your profile", "The updated account")
 async def update_profile(
     body: ProfileUpdate, caller: SignedIn, services: WithServices
 ) -> At[AccountAnswer]:
-    """Changes what the body names."""
+    """Updates only the fields in the body."""
     updated = await services.accounts.update_profile(
         caller,
         display_name=body.display_name,

@@ -20,8 +20,8 @@ AlertId = Annotated[Id, Path(description="Id of the alert.")]
 
 
 class AlertAnswer(TypedDict):
-    """`reason` is `threshold` (available fell to it) or `shortage` (an order was refused).
-    `available` is what there was when the alert last changed."""
+    """`reason` is `threshold` (stock fell to the threshold) or `shortage` (an order was refused).
+    `available` is the stock level when the alert last changed."""
 
     id: str
     bar_id: str
@@ -48,11 +48,13 @@ def _check_states(text: str) -> str:
     known = {state.value for state in AlertState}
     for part in text.split(","):
         if part not in known:
-            raise ValueError(f"must be one or more of {', '.join(sorted(known))}, with commas")
+            raise ValueError(
+                f"must be one or more of {', '.join(sorted(known))}, separated by commas"
+            )
     return text
 
 
-@router.on("GET /bars/{bar}/alerts", "Low-stock alerts", "A page of alerts, newest first")
+@router.on("GET /bars/{bar}/alerts", "List low-stock alerts", "A page of alerts, newest first")
 async def list_alerts(
     bar: BarRef,
     caller: SignedIn,
@@ -61,11 +63,11 @@ async def list_alerts(
     services: WithServices,
     state: Annotated[
         str | None,
-        Query(max_length=60, description="One or more states, with commas."),
+        Query(max_length=60, description="Comma-separated states."),
         AfterValidator(lambda text: text if text is None else _check_states(text)),
     ] = None,
 ) -> At[AlertPage]:
-    """At most one per ingredient is not resolved."""
+    """Each ingredient has at most one unresolved alert."""
     found = await services.alerts.page(
         caller,
         bar,
@@ -83,11 +85,11 @@ async def list_alerts(
     )
 
 
-@router.on("POST /alerts/{alert_id}/acknowledge", "Acknowledge an alert", "The alert as it is now")
+@router.on("POST /alerts/{alert_id}/acknowledge", "Acknowledge an alert", "The updated alert")
 async def acknowledge_alert(
     alert_id: AlertId, caller: SignedIn, services: WithServices
 ) -> At[AlertAnswer]:
-    """Somebody has seen it. Acknowledging twice changes nothing."""
+    """Marks the alert as seen. Idempotent."""
     acknowledged = await services.alerts.acknowledge(caller, alert_id)
     return acknowledged.to(alert_answer)
 

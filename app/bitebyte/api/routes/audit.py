@@ -14,7 +14,7 @@ router = Routes("staff")
 
 
 class AuditChangeAnswer(TypedDict):
-    """A field that was changed; both values are empty for what is too large to tell."""
+    """A changed field. Both values are empty if they are too large to record."""
 
     field: str
     before: str
@@ -22,8 +22,8 @@ class AuditChangeAnswer(TypedDict):
 
 
 class AuditEventAnswer(TypedDict):
-    """What somebody did. `action` is stable snake_case; names are those of people now, and of
-    things then."""
+    """An audit log entry. `action` is a stable snake_case identifier. People have their current
+    names; objects have the names they had at the time."""
 
     id: str
     at: str
@@ -43,12 +43,12 @@ class AuditPage(TypedDict):
     next_cursor: str | None
 
 
-@router.on("GET /bars/{bar}/audit", "Who changed what", "A page of the audit log", 403)
+@router.on("GET /bars/{bar}/audit", "List audit log entries", "A page of the audit log", 403)
 async def list_audit_events(
     bar: BarRef, caller: SignedIn, intent: OwnRead, page: Paging, services: WithServices
 ) -> At[AuditPage]:
-    """For owners. Orders and stock tell their own histories; of orders only those are here that the
-    staff rejected, cancelled or gave up."""
+    """Owners only. Orders and stock have their own histories; orders appear here only when staff
+    reject, cancel or abandon them."""
     found = await services.staff.audit(caller, bar, intent, limit=page.limit, cursor=page.cursor)
     names = found.value.names
     answer = AuditPage(

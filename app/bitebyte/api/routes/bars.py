@@ -50,13 +50,13 @@ BarRef = Annotated[
 
 BarFilter = Annotated[
     Annotated[str, AfterValidator(_bar_ref)] | None,
-    Query(max_length=64, description="Only of this bar, by its id or slug."),
+    Query(max_length=64, description="Filter by bar id or slug."),
 ]
 
 
 class BarRequest(RequestModel):
-    """A new bar. `slug` is its name in addresses: 3 to 40 of a-z, 0-9 and single hyphens. Left out,
-    it is made of the name, whatever that is written in, and free."""
+    """A new bar. `slug` is its name in URLs: 3 to 40 characters from a-z, 0-9 and single hyphens.
+    If omitted, an unused slug is derived from the name, in any script."""
 
     name: Name
     slug: Slug | None = None
@@ -64,7 +64,7 @@ class BarRequest(RequestModel):
     timezone: Timezone
     day_begins_at: Annotated[
         DayBegin | None,
-        Field(description=f"When the bar's business days begin; {NEW_BARS_BEGIN_AT}, if left out."),
+        Field(description=f"Start time of the business day. Default: {NEW_BARS_BEGIN_AT}."),
     ] = None
 
 
@@ -72,7 +72,7 @@ OrderingState = Literal["open", "paused"]
 
 
 class OrderingRequest(RequestModel):
-    """How the bar takes orders, and how it looks. What is left out stays as it is."""
+    """Ordering and appearance settings. Omitted fields are unchanged."""
 
     ordering_state: OrderingState | None = None
     auto_accept: bool | None = None
@@ -81,7 +81,7 @@ class OrderingRequest(RequestModel):
         Field(
             ge=ORDER_ACCEPT_WITHIN_S_MIN,
             le=ORDER_ACCEPT_WITHIN_S_MAX,
-            description="Seconds after which an order that nobody accepted expires.",
+            description="Seconds until an unaccepted order expires.",
         ),
     ] = None
     open_orders_max: Annotated[
@@ -89,27 +89,25 @@ class OrderingRequest(RequestModel):
         Field(
             ge=0,
             le=OPEN_ORDERS_MAX_MAX,
-            description="Orders that one customer may have open at a time; 0: no limit.",
+            description="Maximum open orders per customer; 0 for no limit.",
         ),
     ] = None
     day_begins_at: Annotated[
         DayBegin | None,
-        Field(
-            description="When the bar's business days begin. A day that has begun stays as it is."
-        ),
+        Field(description="Start time of the business day. Does not affect the current day."),
     ] = None
     accent_color: Annotated[
-        Color | None, Field(description="Of the bar's pages; empty: none of its own.")
+        Color | None, Field(description="Accent colour of the bar's pages; empty for the default.")
     ] = None
     language: Annotated[
         Literal[Language, ""] | None,
-        Field(description="That the bar writes its menu in; empty: it does not say."),
+        Field(description="Language of the menu; empty if unspecified."),
     ] = None
 
 
 class LookAnswer(TypedDict):
-    """How the bar looks; null is what it has not chosen. `accent_color` is `#rrggbb` in lower case,
-    `language` the one of its menu (BCP 47). The logo may be transparent."""
+    """The bar's appearance; unset fields are null. `accent_color` is lower-case `#rrggbb`, and
+    `language` is the menu's language (BCP 47). The logo may be transparent."""
 
     accent_color: str | None
     language: str | None
@@ -118,11 +116,11 @@ class LookAnswer(TypedDict):
 
 
 class BarAnswer(TypedDict):
-    """A bar, as everybody may see it. While its `ordering_state` is `paused` it takes no orders.
+    """A bar's public details. It takes no orders while `ordering_state` is `paused`.
 
-    Its business days begin at `day_begins_at`, HH:MM by its own clock: what is ordered before then
-    counts to the day before. It is so since the business day `day_begins_from`, which may be
-    tomorrow's; null: it never was otherwise.
+    The business day starts at `day_begins_at` (HH:MM, bar time); earlier orders belong to the
+    previous day. That time applies from the business day `day_begins_from`, which may be tomorrow,
+    or null if it never changed.
     """
 
     id: str
@@ -142,7 +140,7 @@ class BarAnswer(TypedDict):
 
 
 class SlugAnswer(TypedDict):
-    """A bar's name in addresses that was free a moment ago. Opening the bar takes it."""
+    """An available slug. It is not reserved until the bar is created."""
 
     slug: str
 
@@ -154,7 +152,7 @@ class BarPage(TypedDict):
     next_cursor: str | None
 
 
-@router.on("POST /bars", "Open a bar", "The new bar", 409, 429, status=201, location="/bars/{id}")
+@router.on("POST /bars", "Create a bar", "The new bar", 409, 429, status=201, location="/bars/{id}")
 async def create_bar(
     body: BarRequest, request: Request, caller: SignedIn, services: WithServices
 ) -> At[BarAnswer]:
@@ -171,21 +169,23 @@ async def create_bar(
     return At(await show_bar(created.value, services), created.index)
 
 
-@router.on("GET /free-slug", "An address for a bar", "A slug that no bar has")
+@router.on("GET /free-slug", "Suggest a slug", "An available slug")
 async def propose_slug(
-    name: Annotated[Name, Query(description="Of the bar, or the slug that it would like.")],
+    name: Annotated[Name, Query(description="The bar's name or preferred slug.")],
     caller: SignedIn,
     intent: OwnRead,
     services: WithServices,
 ) -> At[SlugAnswer]:
-    """What a bar of that name is called in addresses, in letters that any keyboard has:
-    `a-ming-de-jiu-ba` for 阿明的酒吧. Where that is taken, a number follows."""
+    """Derives an ASCII slug from a name.
+
+    For example, 阿明的酒吧 becomes `a-ming-de-jiu-ba`. A number is appended if it is taken.
+    """
     del caller  # Whoever opens a bar is signed in; nobody else needs to know which are taken.
     proposed = await services.bars.addresses.propose(name, intent)
     return At(SlugAnswer(slug=proposed.value), proposed.index)
 
 
-@router.on("GET /bars", "All bars", "A page of bars, by name")
+@router.on("GET /bars", "List bars", "A page of bars, by name")
 async def list_bars(intent: PublicRead, page: Paging, services: WithServices) -> At[BarPage]:
     """Public."""
     found = await services.bars.page(intent, limit=page.limit, cursor=page.cursor)
@@ -201,19 +201,19 @@ async def list_bars(intent: PublicRead, page: Paging, services: WithServices) ->
     )
 
 
-@router.on("GET /bars/{bar}", "One bar", "The bar")
+@router.on("GET /bars/{bar}", "Get a bar", "The bar")
 async def get_bar(bar: BarRef, intent: PublicRead, services: WithServices) -> At[BarAnswer]:
     """Public."""
     found = await services.bars.find(bar, intent)
     return At(await show_bar(found.value, services), found.index)
 
 
-@router.on("PATCH /bars/{bar}", "Change how the bar works", "The bar as it is now")
+@router.on("PATCH /bars/{bar}", "Update bar settings", "The updated bar")
 async def update_bar(
     bar: BarRef, body: OrderingRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[BarAnswer]:
-    """The staff may pause and resume; all else is for owners: whether orders are accepted by
-    themselves, how long they wait otherwise, when the bar's days begin, and how it looks."""
+    """Staff can pause and resume ordering. Only owners can change the rest: auto-accept, order
+    expiry, the start of the business day and appearance."""
     if body.accent_color is not None or body.language is not None:
         await services.looks.change(
             caller, bar, intent, accent_color=body.accent_color, language=body.language

@@ -49,9 +49,9 @@ CONTENTS_MAX: Final = RECIPE_LINES_MAX + GROUPS_MAX * OPTIONS_MAX * CHANGES_MAX
 
 
 class ChangeRequest(RequestModel):
-    """`add` an amount of an ingredient; `remove` it; `scale` it, or without one the whole recipe,
-    to `percent`; `replace` it by `replacement`, in the same amount unless one is said. Ingredients
-    are the bar's, by name."""
+    """A recipe change: `add` an amount of an ingredient, `remove` it, `scale` it (or the whole
+    recipe, if none is given) to `percent`, or `replace` it with `replacement`, by default in the
+    same amount. Ingredients are referenced by name."""
 
     kind: ChangeKind
     ingredient: Name | None = None
@@ -62,7 +62,7 @@ class ChangeRequest(RequestModel):
 
 
 class OptionRequest(RequestModel):
-    """Its price comes on top of the drink's, and may be below 0."""
+    """An option. Its price is added to the drink's and may be negative."""
 
     name: ShortName
     price_minor: Annotated[int, Field(ge=-PRICE_MINOR_MAX, le=PRICE_MINOR_MAX)] | None = None
@@ -72,7 +72,8 @@ class OptionRequest(RequestModel):
 
 
 class GroupRequest(RequestModel):
-    """Of these options a drink has `min` to `max`. With fewer defaults, guests have to choose."""
+    """A group from which `min` to `max` options are selected. Guests must choose if it has fewer
+    than `min` defaults."""
 
     name: ShortName
     min: Annotated[int, Field(ge=0, le=OPTIONS_MAX)] = 0
@@ -81,7 +82,7 @@ class GroupRequest(RequestModel):
 
 
 class ContentsRequest(RequestModel):
-    """What an ingredient contains, for all drinks with choices. Null is "not known"."""
+    """An ingredient's contents, shared by all drinks with choices. Null means unknown."""
 
     ingredient: Name
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
@@ -94,22 +95,22 @@ class ContentsRequest(RequestModel):
 
 
 class ChoicesRequest(RequestModel):
-    """`choices` take the place of all that the drink had. Of ingredients that are not in
-    `contents`, what was said stays."""
+    """`choices` replaces all of the drink's choices. Ingredients omitted from `contents` are
+    unchanged."""
 
     choices: Annotated[list[GroupRequest], Field(max_length=GROUPS_MAX)]
     contents: Annotated[list[ContentsRequest], Field(max_length=CONTENTS_MAX)] | None = None
 
 
 class VariantRequest(RequestModel):
-    """A drink, and what is chosen so far."""
+    """A drink and the options selected so far."""
 
     product_id: Id
     choices: Wanted = Field(default_factory=list[ChoiceRequest])
 
 
 class ChangeAnswer(TypedDict):
-    """As it is sent, with the amount as it was read."""
+    """A recipe change, with its parsed amount."""
 
     kind: ChangeKind
     ingredient: NotRequired[str]
@@ -129,15 +130,15 @@ class FactsAnswer(TypedDict):
 
 
 class KeptOptionAnswer(OfferedOptionAnswer, FactsAnswer):
-    """Servings, strength, allergens and `cost_minor` are those of the whole drink with this option
-    and otherwise its defaults; null where they are not known."""
+    """Servings, strength, allergens and `cost_minor` describe the whole drink with this option and
+    the other defaults. Null means unknown."""
 
     changes: list[ChangeAnswer]
     cost_minor: int | None
 
 
 class KeptGroupAnswer(TypedDict):
-    """Of these options a drink has `min` to `max`."""
+    """A group from which `min` to `max` options are selected."""
 
     name: str
     min: int
@@ -146,7 +147,7 @@ class KeptGroupAnswer(TypedDict):
 
 
 class ContentsAnswer(TypedDict):
-    """What an ingredient contains. Null is "not known"."""
+    """An ingredient's contents. Null means unknown."""
 
     ingredient: str
     abv_permille: int | None
@@ -154,7 +155,8 @@ class ContentsAnswer(TypedDict):
 
 
 class ChoicesAnswer(TypedDict):
-    """`version` is the product's; `contents` are all that the bar has said."""
+    """`version` is the product's version. `contents` covers every ingredient with recorded
+    contents."""
 
     choices: list[KeptGroupAnswer]
     contents: list[ContentsAnswer]
@@ -162,9 +164,9 @@ class ChoicesAnswer(TypedDict):
 
 
 class VariantAnswer(FactsAnswer, ReducedAnswer):
-    """`available`: it can be ordered so. An option is `available` if it goes with what is chosen in
-    the other groups. `abv_permille` is null where it is not known. `allergens_incomplete`:
-    something is put in of which the bar has to be asked."""
+    """`available`: the drink can be ordered as selected. An option is `available` if it is
+    compatible with the selections in other groups. `abv_permille` is null if unknown.
+    `allergens_incomplete`: an added ingredient has unknown allergens, so ask the bar."""
 
     available: bool
     price_minor: int
@@ -174,19 +176,22 @@ class VariantAnswer(FactsAnswer, ReducedAnswer):
 
 
 @router.on(
-    "GET /products/{product_id}/choices", "The choices on a drink", "All of them", has_etag=True
+    "GET /products/{product_id}/choices",
+    "Get a drink's choices (modifiers)",
+    "The full list",
+    has_etag=True,
 )
 async def get_choices(
     product_id: ProductId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ChoicesAnswer]:
-    """For the staff, with what they do to the recipe. Guests get them with the menu."""
+    """Staff only. Includes each option's recipe changes. Guests get choices with the menu."""
     return (await services.choices.of_product(caller, product_id, intent)).to(_choices_answer)
 
 
 @router.on(
     "PUT /products/{product_id}/choices",
-    "Say what can be chosen",
-    "The choices as they are now",
+    "Set a drink's choices (modifiers)",
+    "The updated choices",
     412,
     has_etag=True,
 )
@@ -198,7 +203,7 @@ async def set_choices(
     services: WithServices,
     expected_version: ExpectedVersion,
 ) -> At[ChoicesAnswer]:
-    """By owners. 422 `invalid_choices`. Orders keep what they were placed with."""
+    """Owners only. Existing orders are not affected. 422 `invalid_choices`."""
     replaced = await services.choices.replace(
         caller,
         product_id,
@@ -212,7 +217,7 @@ async def set_choices(
 
 @router.on(
     "POST /bars/{bar}/variants",
-    "Try choices on a drink",
+    "Preview a drink with choices",
     "The drink as chosen; nothing is reserved",
     409,
     is_read=True,
@@ -220,7 +225,7 @@ async def set_choices(
 async def try_variant(
     request: Request, bar: BarRef, body: VariantRequest, intent: PublicRead, services: WithServices
 ) -> At[VariantAnswer]:
-    """Public. Groups may still lack their options. 409 `choice_not_available`."""
+    """Public. The selection may be incomplete. 409 `choice_not_available`."""
     tried = await services.choices.try_out(
         bar, body.product_id, parse_choices(body.choices), intent, partial(caller_if_known, request)
     )

@@ -21,7 +21,7 @@ router = Routes("cluster")
 
 
 class MemberAnswer(TypedDict):
-    """A member. Ids are text, because they have 63 bits. What this node does not know is null."""
+    """A cluster member. Ids are strings because they have 63 bits. Unknown values are null."""
 
     id: str
     name: str
@@ -42,7 +42,7 @@ class StateAnswer(TypedDict):
 
 
 class SelfAnswer(TypedDict):
-    """The node that answers."""
+    """The responding node."""
 
     id: str
     name: str
@@ -54,8 +54,8 @@ class SelfAnswer(TypedDict):
 
 
 class MachineAnswer(TypedDict):
-    """A machine, as seen from the one that answers. `silent_since` is when that last heard it; null
-    while it `answers`, and if it has been away for longer than the other has been on."""
+    """A machine as seen by the responding node. `silent_since` is the time of last contact: null
+    while it `answers`, or if there has been no contact since this node started."""
 
     name: str
     answers: bool
@@ -63,9 +63,9 @@ class MachineAnswer(TypedDict):
 
 
 class BackupsAnswer(TypedDict):
-    """`last_at`: the newest that was restored on trial; null: none is known yet. `is_late`: a night
-    was missed. `log_behind_since`: orders after that are on these machines only; null: they are
-    copied within seconds."""
+    """`last_at`: time of the newest verified backup, or null if none is known. `is_late`: a nightly
+    backup was missed. `log_behind_since`: orders after this time are not archived yet; null if
+    archiving is up to date."""
 
     last_at: str | None
     is_late: bool
@@ -73,9 +73,8 @@ class BackupsAnswer(TypedDict):
 
 
 class UpkeepAnswer(TypedDict):
-    """What an owner has to know before touching a plug. `may_fail`: how many more machines may be
-    off, whichever they are, while the bar takes orders; 0: none. `backups`: null if none are
-    kept."""
+    """Redundancy and backup status. `may_fail`: how many more machine failures the bar can tolerate
+    while taking orders. `backups` is null if backups are disabled."""
 
     takes_orders: bool
     may_fail: int
@@ -84,8 +83,7 @@ class UpkeepAnswer(TypedDict):
 
 
 class ClusterAnswer(TypedDict):
-    """Who leads, who follows, and how far each has come. `upkeep` is for merchants, null for
-    others."""
+    """Roles and replication progress of all members. `upkeep` is null except for merchants."""
 
     cluster_id: str
     term: int
@@ -96,13 +94,17 @@ class ClusterAnswer(TypedDict):
     upkeep: UpkeepAnswer | None
 
 
-@router.on("GET /cluster", "The cluster", "What this node knows", 404)
+@router.on("GET /cluster", "Get cluster status", "This node's view of the cluster", 404)
 async def get_cluster(
     request: Request,
     services: WithServices,
     at: Annotated[
         int | None,
-        Query(ge=0, le=INDEX_MAX, description="The state hash after this log index instead."),
+        Query(
+            ge=0,
+            le=INDEX_MAX,
+            description="Return the state hash at this log index instead of the latest.",
+        ),
     ] = None,
 ) -> At[ClusterAnswer]:
     """`state` is this node's own. 404 `index_not_kept` outside the last 10,000 indexes."""

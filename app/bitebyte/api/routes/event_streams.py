@@ -23,14 +23,14 @@ router = Routes("events")
 POSITION_DIGITS_MAX: Final = 18
 
 LastEventIdHeader = Annotated[
-    str | None, Header(alias="Last-Event-ID", description="Go on after this position.")
+    str | None, Header(alias="Last-Event-ID", description="Resume after this event id.")
 ]
 LastEventIdQuery = Annotated[
     str | None,
     Query(
         alias="last_event_id",
         max_length=20,
-        description="The same, for clients that cannot set headers.",
+        description="Same as `Last-Event-ID`, for clients that cannot set headers.",
     ),
 ]
 
@@ -39,8 +39,8 @@ _STREAM = {"text/event-stream": {"schema": {"type": "string"}}}
 
 @router.on(
     "GET /bars/{bar}/events",
-    "What happens at a bar",
-    "The stream. `retry: 1000`; a comment every 10 seconds",
+    "Stream a bar's events",
+    "Server-sent events, with `retry: 1000` and a keep-alive comment every 10 seconds",
     401,
     content=_STREAM,
 )
@@ -52,10 +52,10 @@ async def stream_bar_events(
     last_event_id: LastEventIdHeader = None,
     last_event_id_query: LastEventIdQuery = None,
 ) -> Response:
-    """All events for those who work there: `order.*`, `stock.*`, `menu.*`, `tab.changed`,
-    `till.changed`, `receipt.issued`, `notification.created`. Guests get `menu.published`,
-    `tab_settings.changed` and, at most once a second each and
-    without content, `menu.availability_changed` and `pickup.changed`."""
+    """Staff receive all events: `order.*`, `stock.*`, `menu.*`, `tab.changed`, `till.changed`,
+    `receipt.issued`, `notification.created`. Guests receive `menu.published` and
+    `tab_settings.changed`, plus `menu.availability_changed` and `pickup.changed` without a payload,
+    each at most once per second."""
     services = state.services
     found = await services.bars.find(bar, intent)
     bar_id = found.value.id
@@ -67,8 +67,8 @@ async def stream_bar_events(
 
 @router.on(
     "GET /me/events",
-    "What happens to you",
-    "The stream. `retry: 1000`; a comment every 10 seconds",
+    "Stream your events",
+    "Server-sent events, with `retry: 1000` and a keep-alive comment every 10 seconds",
     content=_STREAM,
 )
 async def stream_my_events(
@@ -77,7 +77,7 @@ async def stream_my_events(
     last_event_id: LastEventIdHeader = None,
     last_event_id_query: LastEventIdQuery = None,
 ) -> Response:
-    """Your own orders as they move, and the notifications of the bars where you work."""
+    """Updates to your orders, and notifications from the bars where you work."""
     services = state.services
     after_index = _position(last_event_id, last_event_id_query)
     viewer = Viewer(services, Audience("owner", caller.account_id), caller)
@@ -92,7 +92,7 @@ def _position(header: str | None, parameter: str | None) -> int | None:
     if not (text.isascii() and text.isdigit() and len(text) <= POSITION_DIGITS_MAX):
         raise Denied(
             "validation_failed",
-            "The position to resume from cannot be used.",
+            "The resume position is not valid.",
             errors=(FieldError(pointer="/last_event_id", message="must be the `id` of an event"),),
         )
     return int(text)

@@ -19,43 +19,42 @@ DrinkId = Annotated[Id, Path(description="Id of the product.")]
 
 
 class FavouriteAnswer(TypedDict):
-    """A drink that you like. The bar may have taken it off its menu since."""
+    """A favourite drink, which may no longer be on the menu."""
 
     product_id: str
     bar_id: str
 
 
 class FavouriteList(TypedDict):
-    """All of them, the newest first."""
+    """All favourites, newest first."""
 
     items: list[FavouriteAnswer]
 
 
-@router.on("GET /me/favourites", "Your favourite drinks", "Your favourites, newest first", 404)
+@router.on("GET /me/favourites", "List your favourites", "Your favourites, newest first", 404)
 async def list_favourites(
     caller: SignedIn,
     intent: OwnRead,
     services: WithServices,
     bar: BarFilter = None,
 ) -> At[FavouriteList]:
-    """At most 200, in one answer. Guests at a table have their own, too. 404 for a `bar` that does
+    """Returns up to 200 favourites, unpaginated. Also available to table guests. 404 if `bar` does
     not exist."""
     found = await services.favourites.of(caller, intent, bar_ref=bar)
     return found.to(lambda drinks: FavouriteList(items=[_answer(drink) for drink in drinks]))
 
 
-@router.on("PUT /me/favourites/{product_id}", "Add a favourite", "It is a favourite", 409)
+@router.on("PUT /me/favourites/{product_id}", "Add a favourite", "Favourite added", 409)
 async def add_favourite(product_id: DrinkId, caller: SignedIn, services: WithServices) -> NoContent:
-    """Adding twice changes nothing. 404 for what is on no menu; 409 `favourite_limit_reached`
-    when there are 200."""
+    """Idempotent. 404 if the drink is not on a menu; 409 `favourite_limit_reached` at 200."""
     return NoContent(index=await services.favourites.mark(caller, product_id, is_favourite=True))
 
 
-@router.on("DELETE /me/favourites/{product_id}", "Remove a favourite", "It is no favourite")
+@router.on("DELETE /me/favourites/{product_id}", "Remove a favourite", "Favourite removed")
 async def remove_favourite(
     product_id: DrinkId, caller: SignedIn, services: WithServices
 ) -> NoContent:
-    """Also of what never was one, or does not exist."""
+    """Succeeds even if the drink is not a favourite or does not exist."""
     return NoContent(index=await services.favourites.mark(caller, product_id, is_favourite=False))
 
 

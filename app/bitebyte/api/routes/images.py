@@ -30,27 +30,28 @@ router = Routes("menu", route_class=ImageRoute)
 
 PICTURE_FILE: Final = {
     "required": True,
-    "description": "JPEG, PNG or WebP, at most 10 MiB. It is drawn anew in three sizes, and"
-    " nothing else of the file is kept.",
+    "description": (
+        "JPEG, PNG or WebP, at most 10 MiB. The image is re-encoded in three sizes; the original "
+        "and its metadata are discarded."
+    ),
     "content": {
         media_type: {"schema": {"type": "string", "format": "binary"}} for media_type in MEDIA_TYPES
     },
 }
 
 ContentHash = Annotated[
-    str, Path(pattern="^[0-9a-f]{32}$", description="From the address in the product or the bar.")
+    str,
+    Path(pattern="^[0-9a-f]{32}$", description="Taken from the image URL of the product or bar."),
 ]
 SizeName = Literal["small", "medium", "large"]
-Role = Annotated[
-    Literal["logo", "photograph"], Path(description="What the picture of the bar is for.")
-]
+Role = Annotated[Literal["logo", "photograph"], Path(description="Which of the bar's images.")]
 SHOWN: Final = {"image/webp": {"schema": {"type": "string", "format": "binary"}}}
 
 
 @router.on(
     "PUT /products/{product_id}/image",
-    "Give a product a picture",
-    "The product with its picture",
+    "Upload a product image",
+    "The product with its image",
     409,
     429,
     has_etag=True,
@@ -63,7 +64,7 @@ async def put_product_image(
     intent: OwnRead,
     services: WithServices,
 ) -> At[ProductAnswer]:
-    """Replaces the one before. 409 `image_limit_reached` when the bar's pictures take too much."""
+    """Replaces any existing image. 409 `image_limit_reached` if the bar's image quota is full."""
     limit_rate(request, "uploads", caller)
     changed = await services.images.put(caller, product_id, intent, await request.body())
     return changed.to(product_answer)
@@ -71,23 +72,23 @@ async def put_product_image(
 
 @router.on(
     "DELETE /products/{product_id}/image",
-    "Take a product's picture away",
-    "The product without a picture",
+    "Delete a product image",
+    "The product without an image",
     409,
     has_etag=True,
 )
 async def remove_product_image(
     product_id: ProductId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ProductAnswer]:
-    """Taking it away twice is taking it away once."""
+    """Idempotent."""
     changed = await services.images.put(caller, product_id, intent, None)
     return changed.to(product_answer)
 
 
 @router.on(
     "GET /products/{product_id}/image/{content_hash}/{size}",
-    "A picture",
-    "The picture; it never changes under this address",
+    "Get a product image",
+    "The image; the content at this URL never changes",
     content=SHOWN,
 )
 async def get_product_image(
@@ -104,8 +105,8 @@ async def get_product_image(
 
 @router.on(
     "PUT /bars/{bar}/pictures/{role}",
-    "Give the bar a logo or a photograph",
-    "The bar with its picture",
+    "Upload the bar's logo or photo",
+    "The bar with its image",
     409,
     429,
     body=PICTURE_FILE,
@@ -118,8 +119,8 @@ async def put_bar_picture(
     intent: OwnRead,
     services: WithServices,
 ) -> At[BarAnswer]:
-    """By owners; it replaces the one before. What is transparent stays so. 409
-    `image_limit_reached` when the bar's pictures take too much, those of its menu among them."""
+    """Owners only. Replaces any existing image and preserves transparency. 409
+    `image_limit_reached` if the bar's image quota, which includes product images, is full."""
     limit_rate(request, "uploads", caller)
     put = await services.images.put_of_bar(caller, bar, role, intent, await request.body())
     return await _bar_now(bar, put, services)
@@ -127,21 +128,21 @@ async def put_bar_picture(
 
 @router.on(
     "DELETE /bars/{bar}/pictures/{role}",
-    "Take the bar's logo or photograph away",
-    "The bar without that picture",
+    "Delete the bar's logo or photo",
+    "The bar without that image",
 )
 async def remove_bar_picture(
     bar: BarRef, role: Role, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[BarAnswer]:
-    """By owners. Taking it away twice is taking it away once."""
+    """Owners only. Idempotent."""
     removed = await services.images.put_of_bar(caller, bar, role, intent, None)
     return await _bar_now(bar, removed, services)
 
 
 @router.on(
     "GET /bars/{bar}/pictures/{role}/{content_hash}/{size}",
-    "A picture of the bar",
-    "The picture; it never changes under this address",
+    "Get the bar's logo or photo",
+    "The image; the content at this URL never changes",
     content=SHOWN,
 )
 async def get_bar_picture(
@@ -152,7 +153,7 @@ async def get_bar_picture(
     intent: PublicRead,
     services: WithServices,
 ) -> Response:
-    """As large as those of products."""
+    """Available in the same sizes as product images."""
     return _file(await services.images.one_of_bar(bar, role, content_hash, size, intent))
 
 

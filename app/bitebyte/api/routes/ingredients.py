@@ -31,7 +31,7 @@ IngredientId = Annotated[Id, Path(description="Id of the ingredient.")]
 
 
 class QuantityRequest(RequestModel):
-    """An amount as people say it."""
+    """An amount and its unit."""
 
     amount: Amount
     unit: UnitName
@@ -42,8 +42,8 @@ class QuantityRequest(RequestModel):
 
 
 class ConversionRequest(RequestModel):
-    """So many of a unit are so much of the ingredient: 1 bottle is 700 ml, 8 wedges are 1 piece,
-    30 ml of a lime are 1 piece."""
+    """A unit conversion for the ingredient, such as 1 bottle = 700 ml, 8 wedges = 1 piece, or 30 ml
+    of lime = 1 piece."""
 
     amount: Amount = "1"
     unit: UnitName
@@ -55,8 +55,8 @@ class ConversionRequest(RequestModel):
 
 
 class PackRequest(RequestModel):
-    """In what the ingredient is bought and counted, and what one costs. `unit` is one of its
-    conversions, or any that converts."""
+    """The pack in which the ingredient is bought and counted, and its price. `unit` is one of the
+    ingredient's conversions or any compatible unit."""
 
     unit: UnitName
     price_minor: PriceMinor | None = None
@@ -71,8 +71,8 @@ Conversions = Annotated[
     list[ConversionRequest],
     Field(
         max_length=CONVERSIONS_MAX,
-        description="Used by recipes, imports and movements from now on; what is written already"
-        " keeps its quantity.",
+        description="Applies to future recipes, imports and movements. Existing quantities are "
+        "unchanged.",
         examples=[[{"amount": "1", "unit": "bottle", "equals": {"amount": "700", "unit": "ml"}}]],
     ),
 ]
@@ -95,15 +95,15 @@ Barcodes = Annotated[
     list[Barcode],
     Field(
         max_length=BARCODES_MAX,
-        description="EAN-8, EAN-13, UPC-A or GTIN-14, with the check digit. One is of one"
-        " ingredient of the bar.",
+        description="EAN-8, EAN-13, UPC-A or GTIN-14, including the check digit. Unique within the "
+        "bar.",
     ),
     AfterValidator(_once),
 ]
 
 
 class IngredientRequest(RequestModel):
-    """A new ingredient, with nothing on hand. `unit` is the one that people use for it."""
+    """A new ingredient, with no stock. `unit` is its display unit."""
 
     name: Name
     unit: UnitName
@@ -115,8 +115,8 @@ class IngredientRequest(RequestModel):
 
 
 class IngredientPatch(RequestModel):
-    """What is left out stays as it is. A threshold or pack of null removes it; conversions and
-    barcodes are replaced whole. `is_out` is for those that are not counted."""
+    """Omitted fields are unchanged. Null removes the threshold or pack. Conversions and barcodes
+    are replaced as a whole. `is_out` applies to uncounted ingredients."""
 
     name: Name | None = None
     unit: UnitName | None = None
@@ -129,7 +129,7 @@ class IngredientPatch(RequestModel):
 
 
 class StockAnswer(TypedDict):
-    """What there is. available = on_hand - reserved."""
+    """Stock levels: available = on_hand - reserved."""
 
     on_hand: QuantityAnswer
     reserved: QuantityAnswer
@@ -137,7 +137,7 @@ class StockAnswer(TypedDict):
 
 
 class ConversionAnswer(TypedDict):
-    """As it was said."""
+    """A unit conversion, as entered."""
 
     amount: str
     unit: str
@@ -145,7 +145,7 @@ class ConversionAnswer(TypedDict):
 
 
 class PackAnswer(TypedDict):
-    """In what it is bought, what that holds and costs."""
+    """The purchase pack, with its size and price."""
 
     unit: str
     holds: QuantityAnswer
@@ -191,8 +191,8 @@ class IngredientPage(TypedDict):
 async def create_ingredient(
     bar: BarRef, body: IngredientRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[IngredientAnswer]:
-    """409 `name_taken`; names are compared without case. 409 `barcode_taken` says by which
-    ingredient."""
+    """409 `name_taken` (names are case-insensitive). 409 `barcode_taken` names the ingredient that
+    has the barcode."""
     threshold = body.low_stock_threshold
     created = await services.inventory.create_ingredient(
         caller,
@@ -209,18 +209,16 @@ async def create_ingredient(
     return created.to(ingredient_answer)
 
 
-@router.on("GET /bars/{bar}/ingredients", "Ingredients and stock", "A page of ingredients, by name")
+@router.on("GET /bars/{bar}/ingredients", "List ingredients", "A page of ingredients, by name")
 async def list_ingredients(
     bar: BarRef,
     caller: SignedIn,
     intent: OwnRead,
     page: Paging,
     services: WithServices,
-    barcode: Annotated[
-        Barcode | None, Query(description="Only the ingredient with this barcode, or none.")
-    ] = None,
+    barcode: Annotated[Barcode | None, Query(description="Filter by barcode.")] = None,
 ) -> At[IngredientPage]:
-    """What the bar has, by name."""
+    """The bar's ingredients with stock levels, sorted by name."""
     if barcode is not None:
         one = await services.inventory.ingredient_of_barcode(caller, bar, intent, barcode)
         items = [] if one.value is None else [ingredient_answer(one.value)]
@@ -237,7 +235,7 @@ async def list_ingredients(
     )
 
 
-@router.on("GET /ingredients/{ingredient_id}", "One ingredient", "The ingredient", has_etag=True)
+@router.on("GET /ingredients/{ingredient_id}", "Get an ingredient", "The ingredient", has_etag=True)
 async def get_ingredient(
     ingredient_id: IngredientId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[IngredientAnswer]:
@@ -248,8 +246,8 @@ async def get_ingredient(
 
 @router.on(
     "PATCH /ingredients/{ingredient_id}",
-    "Change an ingredient",
-    "The ingredient as it is now",
+    "Update an ingredient",
+    "The updated ingredient",
     409,
     412,
     has_etag=True,
@@ -262,7 +260,7 @@ async def update_ingredient(
     services: WithServices,
     expected_version: ExpectedVersion,
 ) -> At[IngredientAnswer]:
-    """Stock itself changes by movements only. 412 `stale_version` if `If-Match` is given."""
+    """To change stock levels, record a movement. 412 `stale_version` if `If-Match` is outdated."""
     threshold = body.low_stock_threshold
     updated = await services.inventory.update_ingredient(
         caller,

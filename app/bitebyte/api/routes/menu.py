@@ -43,8 +43,8 @@ router = Routes("menu")
 
 
 class MenuChoicesAnswer(TypedDict):
-    """What can be chosen. `needs_choice`: the defaults are too few, or sold out. The regular price
-    is `base_price_minor` and that of every chosen option; the lowest by `reductions` counts."""
+    """A drink's choices. `needs_choice`: the defaults are incomplete or sold out. The regular price
+    is `base_price_minor` plus the selected options; the lowest price from `reductions` applies."""
 
     groups: list[OfferedGroupAnswer]
     needs_choice: bool
@@ -53,13 +53,14 @@ class MenuChoicesAnswer(TypedDict):
 
 
 class MenuProductAnswer(ReducedAnswer):
-    """A product on the menu. `available`: it can be ordered now. `servings_left` is null when
-    nothing that it needs is counted; `ingredients` are names only: what is in stock is not for
-    guests. `abv_permille` is tenths of a percent of alcohol.
+    """A product on the menu. `available`: it can be ordered now. `servings_left` is null if none of
+    its ingredients is counted. `ingredients` has names only, without stock levels. `abv_permille`
+    is alcohol by volume in tenths of a percent.
 
-    `price_minor` is what whoever asks pays now; `price_rule` and `regular_price_minor` are there
-    when that is less than usual. A drink with `choices` is described with its defaults, and
-    available while it can be made in any way."""
+    `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
+    if it is discounted. A drink with `choices` is described with its defaults, and is available if
+    any combination can be made.
+    """
 
     id: str
     name: str
@@ -89,8 +90,8 @@ class MenuSectionAnswer(TypedDict):
 
 
 class MenuAnswer(TypedDict):
-    """What can be ordered. `ingredient_translations` has the names in `ingredients` that have any,
-    each said once, since most are in many drinks; also those of choices and what they add."""
+    """The menu. `ingredient_translations` lists each translated name once, covering ingredients,
+    choices and the ingredients that choices add."""
 
     bar: BarAnswer
     sections: list[MenuSectionAnswer]
@@ -99,7 +100,7 @@ class MenuAnswer(TypedDict):
 
 @router.on(
     "GET /bars/{bar}/menu",
-    "The menu",
+    "Get the menu",
     "The menu",
     has_etag=True,
     also={304: {"description": "Not changed since that ETag", "headers": ETAG_DOC}},
@@ -112,13 +113,14 @@ async def get_menu(
     q: Annotated[
         str | None,
         Query(
-            max_length=100, description="As in the search of the menu, but in the menu's own order."
+            max_length=100,
+            description="Search terms, as for menu search. Results stay in menu order.",
         ),
     ] = None,
-    section: Annotated[str | None, Query(max_length=120, description="Only this section.")] = None,
+    section: Annotated[str | None, Query(max_length=120, description="Filter by section.")] = None,
     if_none_match: Annotated[str | None, Header(alias="If-None-Match")] = None,
 ) -> JsonAnswer[MenuAnswer] | Response:
-    """Public. Search goes over names, descriptions and ingredients."""
+    """Public. Search covers names, descriptions and ingredients."""
     found = await state.services.menus.menu(
         bar, intent, partial(caller_if_known, request), search=q, section=section
     )

@@ -69,7 +69,7 @@ _MEDIA_TYPES: Final[dict[FileFormat, str]] = {
 
 _FILE_DOC = {
     "required": True,
-    "description": "At most 2 MiB and 5,000 rows. The type does not matter.",
+    "description": "At most 2 MiB and 5,000 rows. The format is detected from the content.",
     "content": {
         "text/csv": {
             "schema": {
@@ -83,14 +83,14 @@ _FILE_DOC = {
             "example": _CSV_EXAMPLE,
         },
         "application/json": {
-            "schema": {"type": "object", "description": "What the JSON export gives."},
+            "schema": {"type": "object", "description": "The JSON export format."},
             "example": _JSON_EXAMPLE,
         },
         _XLSX: {
             "schema": {
                 "type": "string",
                 "format": "binary",
-                "description": "A workbook (.xlsx, .ods, .xls) with such a table in a sheet.",
+                "description": "A workbook (.xlsx, .ods, .xls) with the same columns as the CSV.",
             }
         },
     },
@@ -100,7 +100,7 @@ _FILE_DOC = {
 @router.on(
     "POST /bars/{bar}/menu-imports",
     "Upload a menu",
-    "What the file holds. Nothing changed yet",
+    "The import preview; the menu is not changed yet",
     429,
     status=201,
     body=_FILE_DOC,
@@ -115,21 +115,23 @@ async def upload_menu(
     sizes: Annotated[
         StatedSizes,
         Query(
-            description="What measures without a size of their own hold at this bar.",
+            description="This bar's sizes for measures that vary, such as a shot.",
             examples=["shot:4 cl; part:1 oz"],
         ),
     ] = "",
     faulty: Annotated[
         Literal["refuse", "leave_out"],
-        Query(description="Whether a bad row holds up the whole file, or only its product."),
+        Query(description="Whether an invalid row blocks the whole file or only its product."),
     ] = "refuse",
     encoding: Annotated[
-        CodePage | None, Query(description="Of a CSV file that does not tell, by IANA name.")
+        CodePage | None,
+        Query(description="IANA name of a CSV file's encoding, if it cannot be detected."),
     ] = None,
 ) -> At[ImportAnswer]:
-    """A preview: how every recipe line was read or why it was refused, and what would change.
+    """Returns a preview: how each recipe line was parsed or why it was rejected, and what would
+    change.
 
-    Lists every bad row (the first 5,000). A file that is no menu at all is 422.
+    Lists up to 5,000 invalid rows. 422 if the file is not a menu.
     """
     limit_rate(request, "uploads", caller)
     content = await request.body()
@@ -145,33 +147,33 @@ async def upload_menu(
     return uploaded.to(import_answer)
 
 
-@router.on("GET /bars/{bar}/menu-imports/{import_id}", "An uploaded menu", "The import")
+@router.on("GET /bars/{bar}/menu-imports/{import_id}", "Get a menu import", "The import")
 async def get_menu_import(
     bar: BarRef, import_id: ImportId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ImportAnswer]:
-    """What the file holds, and whether it was committed."""
+    """The import's contents and whether it was committed."""
     found = await services.menu_imports.one(caller, bar, import_id, intent)
     return found.to(import_answer)
 
 
 @router.on(
     "POST /bars/{bar}/menu-imports/{import_id}/commit",
-    "Make it the menu",
-    "The menu is what the file says",
+    "Commit a menu import",
+    "The committed import",
     409,
 )
 async def commit_menu_import(
     bar: BarRef, import_id: ImportId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ImportAnswer]:
-    """All or nothing. 409 `import_has_errors`. Committing twice is one commit."""
+    """Atomic and idempotent. 409 `import_has_errors`."""
     committed = await services.menu_imports.commit(caller, bar, import_id, intent)
     return committed.to(import_answer)
 
 
 @router.on(
     "GET /bars/{bar}/menu-export",
-    "The menu as a file",
-    "The file; uploading it gives the same menu",
+    "Export the menu",
+    "The exported menu",
     content={
         "application/json": {"schema": {"type": "object"}},
         "text/csv": {"schema": {"type": "string"}},
@@ -185,7 +187,7 @@ async def export_menu(
     services: WithServices,
     format: Annotated[FileFormat, Query()] = "json",
 ) -> Response:
-    """Re-imports to the same menu."""
+    """Importing the file reproduces the menu."""
     exported = await services.menu_imports.export(caller, bar, intent, file_format=format)
     name = f"{exported.value.bar.slug}-menu.{format}"
     return FileAnswer(exported.value.content, _MEDIA_TYPES[format], index=exported.index, name=name)

@@ -27,8 +27,8 @@ SECTION_PRODUCTS_MAX: Final = 1_000
 
 
 class SectionOrderRequest(RequestModel):
-    """A section, and the products that come first in it, from whichever section they are in. A name
-    that is new is a new section; one that has lost all its products is gone."""
+    """A section and the products to place first in it, moved from other sections if needed. A new
+    name creates a section; empty sections are removed."""
 
     name: Section
     product_ids: Annotated[list[Id], Field(max_length=SECTION_PRODUCTS_MAX)] = Field(
@@ -37,7 +37,7 @@ class SectionOrderRequest(RequestModel):
 
 
 class MenuOrderRequest(RequestModel):
-    """Sections in the order in which guests read them. What is left out follows as it stood."""
+    """Sections in display order. Omitted items follow in their existing order."""
 
     sections: Annotated[
         list[SectionOrderRequest],
@@ -50,7 +50,7 @@ class MenuOrderRequest(RequestModel):
 
 
 class RecipeRevisionAnswer(TypedDict):
-    """A recipe as it was from then on."""
+    """A version of a recipe."""
 
     recipe_version: int
     recipe: list[RecipeLineAnswer]
@@ -66,12 +66,12 @@ class RecipeRevisionList(TypedDict):
 
 
 @router.on(
-    "PUT /bars/{bar}/menu-order", "Order sections and products", "All products in their new order"
+    "PUT /bars/{bar}/menu-order", "Reorder sections and products", "All products in their new order"
 )
 async def arrange_menu(
     bar: BarRef, body: MenuOrderRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ProductList]:
-    """Whole sections, or single products, within theirs or into another."""
+    """Moves whole sections, or products within or between sections."""
     order = tuple(
         SectionOrder(section.name, tuple(section.product_ids)) for section in body.sections
     )
@@ -82,11 +82,13 @@ async def arrange_menu(
     )
 
 
-@router.on("GET /products/{product_id}/recipes", "Earlier recipes", "The recipes, newest first")
+@router.on(
+    "GET /products/{product_id}/recipes", "List recipe versions", "The recipes, newest first"
+)
 async def list_recipes(
     product_id: ProductId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[RecipeRevisionList]:
-    """Orders name the version of the recipe that they were made by."""
+    """Each order records the recipe version that it used."""
     found = await services.products.recipes(caller, product_id, intent)
     return At(
         RecipeRevisionList(

@@ -20,15 +20,15 @@ class NamedIngredientAnswer(TypedDict):
 
 
 class StandInAnswer(TypedDict):
-    """What there is instead of what is missing, in the same amount."""
+    """An available substitute for a missing ingredient, in the same amount."""
 
     missing: NamedIngredientAnswer
     instead: NamedIngredientAnswer
 
 
 class ProductReportAnswer(TypedDict):
-    """`servings_left` is null if nothing in it is counted. `cost_minor`, of the ingredients, and
-    `margin_minor`, price less cost, are null until all of them have a price."""
+    """`servings_left` is null if no ingredient is counted. `cost_minor` (ingredient cost) and
+    `margin_minor` (price minus cost) are null until every ingredient has a price."""
 
     product_id: str
     name: str
@@ -43,7 +43,7 @@ class ProductReportAnswer(TypedDict):
 
 
 class UnlockAnswer(TypedDict):
-    """An ingredient that is all these products lack."""
+    """The only ingredient that these products are missing."""
 
     ingredient_id: str
     name: str
@@ -61,13 +61,14 @@ class MenuReportAnswer(TypedDict):
 
 @router.on(
     "GET /bars/{bar}/reports/menu",
-    "What can be made, and what it earns",
+    "Get menu availability and margins",
     "All products with stock, cost and margin",
 )
 async def get_menu_report(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[MenuReportAnswer]:
-    """What can be made now; what is missing for the rest, and which one bottle helps most."""
+    """Shows which drinks can be made, what the rest are missing, and which purchase unlocks the
+    most."""
     found = await services.menu_reports.report(caller, bar, intent)
     report = found.value
     names = {product.product.id: product.product.name for product in report.products}

@@ -28,16 +28,16 @@ VALUE_LENGTH_MAX: Final = 120
 
 
 class FacetValueAnswer(TypedDict):
-    """How many of the products that were found have this value."""
+    """Number of matching products with this value."""
 
     value: str
     count: int
 
 
 class MenuSearchAnswer(TypedDict):
-    """What fits, the best first. `facets` are over all of it, not over this page: `section`, `tag`,
-    `glass`, `ingredient`, `allergen`, each with its most frequent values. `ingredient_translations`
-    are those that this page needs, as in the menu."""
+    """Search results, best match first. `facets` gives the most frequent `section`, `tag`, `glass`,
+    `ingredient` and `allergen` values across all pages. `ingredient_translations` covers this
+    page."""
 
     items: list[MenuProductAnswer]
     total: int
@@ -49,7 +49,7 @@ class MenuSearchAnswer(TypedDict):
 Value = Annotated[str | None, Query(max_length=VALUE_LENGTH_MAX)]
 
 
-@router.on("GET /bars/{bar}/menu/search", "Search the menu", "A page of what fits")
+@router.on("GET /bars/{bar}/menu/search", "Search the menu", "A page of results")
 async def search_menu(
     request: Request,
     bar: BarRef,
@@ -59,8 +59,8 @@ async def search_menu(
         str,
         Query(
             max_length=100,
-            description="Words that must all occur in name, ingredients, tags or description."
-            " Accents and typing errors are forgiven, and German finds English.",
+            description="Words that must all occur in the name, ingredients, tags or description. "
+            "Tolerates accents and typos; German words also match English ones.",
             examples=["limettensaft"],
         ),
     ] = "",
@@ -71,14 +71,15 @@ async def search_menu(
     without: Annotated[
         list[AllergenName] | None, Query(max_length=14, description="Allergens to avoid.")
     ] = None,
-    alcohol_free: Annotated[bool, Query(description="Only what says 0 % of alcohol.")] = False,
-    available: Annotated[bool, Query(description="Only what can be ordered now.")] = False,
+    alcohol_free: Annotated[bool, Query(description="Only drinks listed as 0% alcohol.")] = False,
+    available: Annotated[bool, Query(description="Only drinks that can be ordered now.")] = False,
     limit: Annotated[int, Query(ge=1, le=PAGE_LIMIT_MAX)] = PAGE_LIMIT_DEFAULT,
     cursor: Annotated[
-        str | None, Query(pattern="^[0-9]{1,6}$", description="`next_cursor` of the page before.")
+        str | None,
+        Query(pattern="^[0-9]{1,6}$", description="`next_cursor` from the previous page."),
     ] = None,
 ) -> JsonAnswer[MenuSearchAnswer]:
-    """The same answer on every node that has the same menu."""
+    """Nodes with the same menu return the same results."""
     offset = 0 if cursor is None else int(cursor)
     found = await services.menu_search.find(
         bar,

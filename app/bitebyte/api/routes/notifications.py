@@ -19,7 +19,7 @@ NotificationId = Annotated[Id, Path(description="Id of the notification.")]
 
 
 class NotifyingBarAnswer(TypedDict):
-    """Where it happened."""
+    """The bar that the notification is from."""
 
     id: str
     slug: str
@@ -27,10 +27,9 @@ class NotifyingBarAnswer(TypedDict):
 
 
 class NotificationAnswer(TypedDict):
-    """`kind` says what happened, and so what the subject is: the order of `order.*` with its number
-    as `subject_name`, the ingredient of `stock.low`, the person of `staff.joined`, or the host of
-    `webhook.off`. `reason` is what the bar wrote to the order, or `threshold` or `shortage` for
-    stock."""
+    """`kind` determines the subject: an order for `order.*` (with its number as `subject_name`), an
+    ingredient for `stock.low`, a person for `staff.joined`, or a host for `webhook.off`. `reason`
+    is the bar's note on the order, or `threshold` or `shortage` for stock."""
 
     id: str
     kind: str
@@ -43,21 +42,22 @@ class NotificationAnswer(TypedDict):
 
 
 class NotificationPage(TypedDict):
-    """Newest first. `unread_count` is of the whole inbox."""
+    """Notifications, newest first. `unread_count` covers the whole inbox."""
 
     items: list[NotificationAnswer]
     next_cursor: str | None
     unread_count: int
 
 
-@router.on("GET /notifications", "Your inbox", "A page of your notifications, newest first")
+@router.on(
+    "GET /notifications", "List your notifications", "A page of your notifications, newest first"
+)
 async def list_notifications(
     caller: SignedIn, intent: OwnRead, page: Paging, services: WithServices
 ) -> At[NotificationPage]:
-    """What others did with your orders, and at the bars where you work: low stock, orders that
-    guests cancelled or that expired, new staff. The newest 100; the oldest go. Orders to make are
-    on the board, not here. In `/me/events`, `order.*`, `notification.created` and
-    `notification.read` say when to look again."""
+    """Changes that others made to your orders and, for staff, low stock, cancelled or expired
+    orders and new staff. The newest 100 are kept. New orders appear on the board instead. Refetch
+    on `order.*`, `notification.created` and `notification.read` from `/me/events`."""
     found = await services.inbox.page(caller, intent, limit=page.limit, cursor=page.cursor)
     return At(
         NotificationPage(
@@ -69,17 +69,19 @@ async def list_notifications(
     )
 
 
-@router.on("POST /notifications/read", "Mark all as read", "All that were there are read")
+@router.on("POST /notifications/read", "Mark all as read", "All marked as read")
 async def read_all_notifications(caller: SignedIn, services: WithServices) -> NoContent:
-    """What arrives meanwhile stays unread."""
+    """Notifications that arrive during the request stay unread."""
     return NoContent(index=await services.inbox.mark_read(caller))
 
 
-@router.on("POST /notifications/{notification_id}/read", "Mark one as read", "It is read")
+@router.on(
+    "POST /notifications/{notification_id}/read", "Mark a notification as read", "Marked as read"
+)
 async def read_notification(
     notification_id: NotificationId, caller: SignedIn, services: WithServices
 ) -> NoContent:
-    """Reading twice changes nothing."""
+    """Idempotent."""
     return NoContent(index=await services.inbox.mark_read(caller, notification_id))
 
 

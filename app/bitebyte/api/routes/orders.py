@@ -46,13 +46,13 @@ OrderTag = Annotated[
     WithJsonSchema(required_text('^(\\*|(W/)?"[^"]*")$')),
     Header(
         alias="If-Match",
-        description="Required: the order's ETag, or `*` for whatever it has become.",
+        description="Required. The order's ETag, or `*` to match any version.",
     ),
 ]
 
 
 class OrderLineRequest(RequestModel):
-    """What to order. The price is the menu's."""
+    """An order line. The price comes from the menu."""
 
     product_id: Id
     quantity: Annotated[int, Field(ge=1, le=ORDER_LINE_QUANTITY_MAX)]
@@ -60,9 +60,9 @@ class OrderLineRequest(RequestModel):
     allow_substitutes: Annotated[
         bool | None,
         Field(
-            description="Whether an ingredient that has run out may be replaced by one that the"
-            " recipe names as a substitute. If not, the order is refused. Left out, it may, unless"
-            " your profile names allergens: of a substitute the bar has to be asked."
+            description="Allow the recipe's substitutes for out-of-stock ingredients; otherwise "
+            "such an order is refused. Defaults to true unless your profile lists allergens, "
+            "because a substitute's allergens must be checked with the bar."
         ),
     ] = None
     choices: Wanted = Field(default_factory=list[ChoiceRequest])
@@ -73,7 +73,7 @@ class OrderLineRequest(RequestModel):
 
 
 class OrderRequest(RequestModel):
-    """One order: reserved whole, or not at all."""
+    """An order. Stock is reserved for all of it or none of it."""
 
     lines: Annotated[list[OrderLineRequest], Field(min_length=1, max_length=ORDER_LINES_MAX)]
 
@@ -83,8 +83,8 @@ class OrderRequest(RequestModel):
 
 
 class TransitionRequest(RequestModel):
-    """Where the order goes. `disposition` says what becomes of what was mixed when an order is
-    cancelled while it is being prepared: one for all lines, or one for each."""
+    """The new status. When cancelling an order in preparation, `disposition` says what happens to
+    its ingredients: one value for all lines, or one per line."""
 
     to: StatusName
     reason: Reason = ""
@@ -96,14 +96,14 @@ class TransitionRequest(RequestModel):
 
 
 class RecallRequest(RequestModel):
-    """`to`: only if the order goes back there, so that a repeat takes no second step back."""
+    """`to` is the expected resulting status, which keeps a retry from undoing a second step."""
 
     to: StatusName | None = None
     reason: Reason = ""
 
 
 class SubstitutionAnswer(TypedDict):
-    """So many servings of the line are made with `name` instead of what the recipe has first."""
+    """Servings of the line that use the substitute `name` instead of the original ingredient."""
 
     ingredient_id: str
     name: str
@@ -112,9 +112,9 @@ class SubstitutionAnswer(TypedDict):
 
 
 class OrderLineAnswer(TermsAnswer):
-    """A line as it was sold. `substitutions` is there if something was replaced, `choices` if
-    it has any, `price_rule` and `regular_price_minor` if a rule made its price lower. `recipe` is
-    for the staff: that of one serving, where the choices have changed it."""
+    """An order line as sold. `substitutions` and `choices` are present if any apply; `price_rule`
+    and `regular_price_minor` if it was discounted. `recipe` (staff only) describes one serving if
+    choices changed it."""
 
     product_id: str
     name: str
@@ -127,7 +127,7 @@ class OrderLineAnswer(TermsAnswer):
 
 
 class OrderHistoryAnswer(TypedDict):
-    """A step of the order. `actor_id` is for the bar's staff."""
+    """A status change. `actor_id` is visible to staff only."""
 
     status: StatusName
     at: str
@@ -137,8 +137,8 @@ class OrderHistoryAnswer(TypedDict):
 
 
 class OrderAnswer(TypedDict):
-    """An order. `number` counts per bar and day. `customer_name` is for the bar's staff;
-    empty once that account is deleted. `table_name` is there for guests who sit at a table."""
+    """An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
+    and empty if the account was deleted. `table_name` is present for table guests."""
 
     id: str
     number: int
@@ -158,7 +158,7 @@ class OrderAnswer(TypedDict):
 
 
 class OrderPage(TypedDict):
-    """Orders, newest first unless asked otherwise."""
+    """Orders, newest first by default."""
 
     items: list[OrderAnswer]
     next_cursor: str | None
@@ -168,7 +168,9 @@ def _check_statuses(text: str) -> str:
     known = {status.value for status in OrderStatus}
     for part in text.split(","):
         if part not in known:
-            raise ValueError(f"must be one or more of {', '.join(sorted(known))}, with commas")
+            raise ValueError(
+                f"must be one or more of {', '.join(sorted(known))}, separated by commas"
+            )
     return text
 
 
@@ -192,8 +194,8 @@ async def place_order(
         WithJsonSchema(required_text("^[\\x21-\\x7e]{1,128}$")),
         Header(
             alias="Idempotency-Key",
-            description="Required, 1 to 128 visible ASCII characters. A repeat with the same key"
-            " and body is answered like the first request, with `Idempotent-Replayed: true`.",
+            description="Required: 1 to 128 visible ASCII characters. Retrying with the same key "
+            "and body returns the original response, with `Idempotent-Replayed: true`.",
         ),
     ] = None,
     total_minor_max: Annotated[
@@ -206,10 +208,9 @@ async def place_order(
         ),
     ] = None,
 ) -> At[OrderAnswer]:
-    """Reserves all that it needs or nothing. 409 `insufficient_stock` names each short
-    ingredient in `shortages`; 409 `product_not_available`, `choice_not_available`, `bar_paused`,
-    `open_orders_limit_reached` where the bar limits them, `guest_limit_reached`; 422
-    `idempotency_key_reused`."""
+    """Reserves all required stock atomically. 409 `insufficient_stock` lists the ingredients in
+    `shortages`. Other errors: 409 `product_not_available`, `choice_not_available`, `bar_paused`,
+    `open_orders_limit_reached`, `guest_limit_reached`; 422 `idempotency_key_reused`."""
     key = parse_idempotency_key(idempotency_key)
     found = await services.bars.find(bar, intent)
     wanted = WantedOrder(
@@ -224,7 +225,7 @@ async def place_order(
     return placed.to(partial(order_answer, is_staff=False))
 
 
-@router.on("GET /bars/{bar}/orders", "The queue", "A page of orders")
+@router.on("GET /bars/{bar}/orders", "List a bar's orders", "A page of orders")
 async def list_bar_orders(
     bar: BarRef,
     caller: SignedIn,
@@ -233,12 +234,12 @@ async def list_bar_orders(
     services: WithServices,
     status: Annotated[
         str | None,
-        Query(max_length=120, description="One or more statuses, with commas."),
+        Query(max_length=120, description="Comma-separated statuses."),
         AfterValidator(lambda text: text if text is None else _check_statuses(text)),
     ] = None,
     sort: Annotated[Literal["newest", "oldest"], Query()] = "newest",
 ) -> At[OrderPage]:
-    """For those who work at the bar."""
+    """Staff only."""
     found = await services.ordering.queue(
         caller,
         bar,
@@ -257,11 +258,11 @@ async def list_bar_orders(
     )
 
 
-@router.on("GET /me/orders", "Your orders", "A page of your orders, newest first")
+@router.on("GET /me/orders", "List your orders", "A page of your orders, newest first")
 async def list_my_orders(
     caller: SignedIn, intent: OwnRead, page: Paging, services: WithServices
 ) -> At[OrderPage]:
-    """At all bars."""
+    """Includes orders at all bars."""
     found = await services.ordering.history(caller, intent, limit=page.limit, cursor=page.cursor)
     return At(
         OrderPage(
@@ -272,19 +273,19 @@ async def list_my_orders(
     )
 
 
-@router.on("GET /orders/{order_id}", "One order", "The order", has_etag=True)
+@router.on("GET /orders/{order_id}", "Get an order", "The order", has_etag=True)
 async def get_order(
     order_id: OrderId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[OrderAnswer]:
-    """For whoever placed it and for those who work at its bar."""
+    """Available to the customer who placed the order and to staff."""
     found = await services.ordering.one(caller, order_id, intent)
     return found.to(seen_order_answer)
 
 
 @router.on(
     "POST /orders/{order_id}/transitions",
-    "Move an order on",
-    "The order as it is now",
+    "Change an order's status",
+    "The updated order",
     409,
     412,
     428,
@@ -297,9 +298,9 @@ async def move_order(
     services: WithServices,
     if_match: OrderTag = None,
 ) -> At[OrderAnswer]:
-    """placed → accepted → preparing → ready → completed; rejected, cancelled, abandoned.
-    Customers may cancel until it is being prepared. 409 `invalid_transition`. An order that the bar
-    does not accept in time becomes `expired` by itself."""
+    """placed → accepted → preparing → ready → completed; or rejected, cancelled, abandoned.
+    Customers can cancel until preparation starts. An order that is not accepted in time becomes
+    `expired` automatically. 409 `invalid_transition`."""
     expected_version = _version_in(if_match)
     disposition = body.disposition or ()
     moved = await services.ordering.transition(
@@ -315,8 +316,8 @@ async def move_order(
 
 @router.on(
     "POST /orders/{order_id}/recall",
-    "Take the last step back",
-    "The order as it is now",
+    "Undo an order's last status change",
+    "The updated order",
     403,
     409,
     412,
@@ -330,10 +331,10 @@ async def recall_order(
     services: WithServices,
     if_match: OrderTag = None,
 ) -> At[OrderAnswer]:
-    """For those who work at the bar, within ten minutes after the step: accepted → placed,
-    preparing → accepted, ready → preparing, completed → ready; `recall` in `x-order-states`. What a
-    ready order had used up is reserved for it again. 409 `invalid_transition`; 409
-    `stock_corrected` if any of that was counted since."""
+    """Staff only, within ten minutes of the change: accepted → placed, preparing → accepted, ready
+    → preparing, completed → ready (see `recall` in `x-order-states`). Recalling a ready order turns
+    its consumed stock back into a reservation. 409 `invalid_transition`; 409 `stock_corrected` if
+    that stock has since been counted."""
     recalled = await services.ordering.recall(
         caller,
         order_id,
@@ -346,9 +347,7 @@ async def recall_order(
 
 def _version_in(if_match: str | None) -> int | None:
     if if_match is None:
-        raise Denied(
-            "if_match_required", "Send If-Match with the ETag of the order that you looked at."
-        )
+        raise Denied("if_match_required", "Send If-Match with the order's ETag.")
     return parse_if_match(if_match)
 
 

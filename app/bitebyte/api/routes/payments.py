@@ -36,7 +36,9 @@ ReceiptId = Annotated[Id, Path(description="Id of the receipt.")]
 LinkId = Annotated[Id, Path(description="Id of the payment link.")]
 TransferMinor = Annotated[
     int | None,
-    Query(ge=1, le=TRANSFER_MINOR_MAX, description="With any tip. Default: the balance."),
+    Query(
+        ge=1, le=TRANSFER_MINOR_MAX, description="Amount including any tip. Default: the balance."
+    ),
 ]
 _TEXT: Final = {"schema": {"type": "string"}}
 _SVG: Final = "image/svg+xml"
@@ -48,15 +50,15 @@ def _without_card(text: str) -> str:
         digits = [int(one) for one in reversed(run) if one.isdigit()]
         check = sum(sum(divmod(digit * (1 + n % 2), 10)) for n, digit in enumerate(digits))
         if len(digits) in {15, 16} and run[0] in "23456" and check % 10 == 0:
-            raise ValueError("must not be the number of a card; its last four digits will do")
+            raise ValueError("must not be a full card number; use the last four digits")
     return text
 
 
 class NewPayment(RequestModel):
-    """`amount_minor` goes off the tab: without tip, not rounded; negative pays out deposits.
-    With `lines` it is of those charges only. `payments_seen` is the length of the tab's `payments`
-    when the money was taken. `tendered_minor` is the cash that was handed over. `reference` is the
-    terminal's or the bank's, never the number of a card. `billed_to` is printed as the buyer."""
+    """`amount_minor` is deducted from the tab, before tip and rounding; a negative amount pays out
+    deposits. `lines` limits the payment to those charges. `payments_seen` is the length of the
+    tab's `payments` when the money was taken. `tendered_minor` is the cash tendered. `reference` is
+    the terminal or bank reference, never a card number. `billed_to` is printed as the buyer."""
 
     method: Annotated[PaymentMethod, Field(strict=False)]
     amount_minor: SignedMinor
@@ -69,8 +71,9 @@ class NewPayment(RequestModel):
 
 
 class NewRefund(RequestModel):
-    """With a reason alone: all that is left of the payment and its tip. An amount is first of what
-    the bar owes anyway. `is_owed_again`: the payment was a slip, and the drinks are due again."""
+    """With only a reason, refunds the remaining payment and tip. An amount goes first towards any
+    credit on the tab. `is_owed_again`: the payment was a mistake, so the drinks become due
+    again."""
 
     reason: Why
     lines: Lines | None = None
@@ -80,20 +83,20 @@ class NewRefund(RequestModel):
 
 
 class Certification(RequestModel):
-    """What a certified device wants printed on the receipt."""
+    """Data from a certified fiscal device, to print on the receipt."""
 
     text: Annotated[Description, Field(min_length=1)]
 
 
 class NewPaymentLink(RequestModel):
-    """The guest pays both together."""
+    """The guest pays the amount plus the tip."""
 
     amount_minor: Annotated[Minor, Field(ge=1)]
     tip_minor: Minor = 0
 
 
 class PaymentLinkAnswer(TypedDict):
-    """`url` is the provider's page. `status`: `pending`, `paid` or `expired`."""
+    """`url` is the provider's checkout page. `status` is `pending`, `paid` or `expired`."""
 
     id: str
     tab_id: str
@@ -105,7 +108,8 @@ class PaymentLinkAnswer(TypedDict):
 
 
 class TransferAnswer(TypedDict):
-    """`payload` is what the QR code says; for UPI it is a link, too. The rest is for typing."""
+    """`payload` is the QR code's content, which for UPI is also a link. The other fields are for
+    manual entry."""
 
     scheme: Literal["sepa", "upi"]
     payee: str
@@ -125,7 +129,7 @@ class ReceiptPage(TypedDict):
 @router.on(
     "POST /bars/{bar}/tabs/{tab_id}/payments",
     "Take a payment",
-    "Its receipt",
+    "The payment's receipt",
     401,
     403,
     409,
@@ -134,23 +138,25 @@ class ReceiptPage(TypedDict):
 async def pay_tab(
     asking: AtBar, tab_id: TabId, body: NewPayment, key: RequiredKey, services: WithServices
 ) -> At[ReceiptAnswer]:
-    """By the staff. Of two who take money for one tab at once, one gets `tab_paid_meanwhile`."""
+    """Staff only. If two payments for a tab are concurrent, one gets `tab_paid_meanwhile`."""
     fields = body.model_dump(mode="json", exclude_none=True, exclude={"lines"})
     command = PayTab(tab_id=tab_id, lines=tuple(body.lines or ()), **fields)
     return (await services.tabs.book(asking, command, key)).to(receipt_answer)
 
 
-@router.on("GET /bars/{bar}/tabs/{tab_id}/transfer", "How to pay by bank", "The transfer", 401, 409)
+@router.on(
+    "GET /bars/{bar}/tabs/{tab_id}/transfer", "Get bank transfer details", "The transfer", 401, 409
+)
 async def get_tab_transfer(
     asking: AtBar, tab_id: TabId, services: WithServices, amount_minor: TransferMinor = None
 ) -> At[TransferAnswer]:
-    """Books nothing: the staff take the payment when they see that the money has come."""
+    """Does not record a payment. Staff do that once the money arrives."""
     found = await services.tabs.tab(asking, tab_id)
     tab, bar = found.value.it, found.value.bar
     terms = (await services.tabs.row_or(TabSettings(bar.id))).terms
     scheme, amount_minor = transfer_scheme(terms), amount_minor or tab.balance_minor
     if scheme is None:
-        raise Denied("transfers_off", "This bar has named no account for transfers.")
+        raise Denied("transfers_off", "This bar has not set up a bank account for transfers.")
     if tab.balance_minor <= 0:
         raise Denied("tab_settled", "Nothing is due.")
     payee, reference = terms.seller.name or bar.name, f"Tab {tab.number}"
@@ -167,7 +173,7 @@ async def get_tab_transfer(
 
 @router.on(
     "GET /bars/{bar}/tabs/{tab_id}/transfer/qr",
-    "A transfer to scan",
+    "Get a bank transfer QR code",
     "A QR code",
     401,
     409,
@@ -184,7 +190,7 @@ async def get_tab_transfer_qr(
 
 @router.on(
     "POST /bars/{bar}/tabs/{tab_id}/payment-links",
-    "Make a payment link",
+    "Create a payment link",
     "The link",
     401,
     403,
@@ -199,31 +205,37 @@ async def create_payment_link(
     request: Request,
     services: WithServices,
 ) -> At[PaymentLinkAnswer]:
-    """For whoever may see the tab. Once it is paid it is booked by itself, within seconds."""
+    """Available to anyone who can view the tab. The payment is recorded automatically within
+    seconds."""
     command = AddPaymentLink(tab_id=tab_id, **body.model_dump())
     made = await services.payment_links.create(asking, command, key, site_url_of(request))
     return made.to(_link_answer)
 
 
 @router.on(
-    "POST /bars/{bar}/payment-links/{link_id}/check", "Is it paid?", "The link", 401, 403, 409
+    "POST /bars/{bar}/payment-links/{link_id}/check",
+    "Check a payment link's status",
+    "The link",
+    401,
+    403,
+    409,
 )
 async def check_payment_link(
     asking: AtBar, link_id: LinkId, services: WithServices
 ) -> At[PaymentLinkAnswer]:
-    """Asks the provider now. However often, it is booked once."""
+    """Queries the provider immediately. The payment is never recorded twice."""
     return (await services.payment_links.check(asking, link_id)).to(_link_answer)
 
 
 @router.on(
     "GET /bars/{bar}/payment-links/{link_id}/qr",
-    "A link to scan",
+    "Get a payment link's QR code",
     "A QR code",
     401,
     content={_SVG: _TEXT},
 )
 async def get_payment_link_qr(asking: AtBar, link_id: LinkId, services: WithServices) -> FileAnswer:
-    """Of the provider's page."""
+    """Links to the provider's checkout page."""
     found = await services.tabs.of_tab(asking, PaymentLink, link_id)
     return FileAnswer(await asyncio.to_thread(qr_svg, found.value.it.url), _SVG, index=found.index)
 
@@ -240,25 +252,25 @@ def _link_answer(link: PaymentLink) -> PaymentLinkAnswer:
     }
 
 
-@router.on("GET /bars/{bar}/receipts", "Payments and refunds", "A page of receipts", 401)
+@router.on("GET /bars/{bar}/receipts", "List receipts", "A page of receipts", 401)
 async def list_receipts(asking: AtBar, page: Paging, services: WithServices) -> At[ReceiptPage]:
-    """For the staff. The event `receipt.issued` tells of each new one."""
+    """Staff only. Covers payments and refunds. Each new receipt emits `receipt.issued`."""
     found = await services.tabs.receipts(asking, page.limit, page.cursor)
     items = [receipt_answer(found.value, one) for one in found.value.it.items]
     return At(ReceiptPage(items=items, next_cursor=found.value.it.next_cursor), found.index)
 
 
-@router.on("GET /bars/{bar}/receipts/{receipt_id}", "One receipt", "The receipt", 401)
+@router.on("GET /bars/{bar}/receipts/{receipt_id}", "Get a receipt", "The receipt", 401)
 async def get_receipt(
     asking: AtBar, receipt_id: ReceiptId, services: WithServices
 ) -> At[ReceiptAnswer]:
-    """For whoever may see its tab."""
+    """Available to anyone who can view the tab."""
     return (await services.tabs.of_tab(asking, Receipt, receipt_id)).to(receipt_answer)
 
 
 @router.on(
     "GET /bars/{bar}/receipts/{receipt_id}/file",
-    "A receipt to print or mail",
+    "Get a receipt to print or e-mail",
     "The receipt",
     401,
     content={"text/plain": _TEXT, "message/rfc822": _TEXT},
@@ -269,7 +281,7 @@ async def get_receipt_file(
     services: WithServices,
     form: Annotated[Literal["text", "mail"], Query(alias="format")] = "text",
 ) -> FileAnswer:
-    """`text` has 42 columns, for a roll of paper; `mail` is a draft for a mail program."""
+    """`text` is 42 columns wide, for receipt printers. `mail` is an e-mail draft."""
     found = await services.tabs.of_tab(asking, Receipt, receipt_id)
     receipt, zone, index = found.value.it, found.value.bar.timezone, found.index
     if form == "text":
@@ -290,8 +302,8 @@ async def get_receipt_file(
 async def refund_payment(
     asking: AtBar, receipt_id: ReceiptId, body: NewRefund, key: RequiredKey, services: WithServices
 ) -> At[ReceiptAnswer]:
-    """By an owner, who hands the money back as it came: from the drawer, at the terminal, the bank
-    or the provider. This books it."""
+    """Owners only. Records the refund but moves no money: return it by the original payment method
+    (cash, terminal, bank or provider)."""
     fields = body.model_dump(exclude={"lines"})
     command = RefundPayment(receipt_id=receipt_id, lines=tuple(body.lines or ()), **fields)
     return (await services.tabs.book(asking, command, key)).to(receipt_answer)
@@ -299,7 +311,7 @@ async def refund_payment(
 
 @router.on(
     "PUT /bars/{bar}/receipts/{receipt_id}/certification",
-    "Add a device's signature",
+    "Add a fiscal signature to a receipt",
     "The receipt",
     401,
     403,
@@ -308,6 +320,6 @@ async def refund_payment(
 async def certify_receipt(
     asking: AtBar, receipt_id: ReceiptId, body: Certification, services: WithServices
 ) -> At[ReceiptAnswer]:
-    """The port for certified devices; once for each receipt. BiteByte itself is not certified."""
+    """For certified fiscal devices, once per receipt. BiteByte itself is not certified."""
     command = CertifyReceipt(receipt_id=receipt_id, text=body.text)
     return (await services.tabs.book(asking, command)).to(receipt_answer)

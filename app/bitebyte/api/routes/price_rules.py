@@ -17,38 +17,36 @@ router = Routes("menu")
 
 
 class ClubMemberRequest(RequestModel):
-    """By the address of their account."""
+    """Identifies the customer by their account's e-mail address."""
 
     email: Email
 
 
 class ClubMemberAnswer(TypedDict):
-    """`email` is empty once the account is deleted. An address tells nobody a name."""
+    """A club member. `email` is empty if the account was deleted. Names are not disclosed."""
 
     account_id: str
     email: str
 
 
 class ClubAnswer(TypedDict):
-    """All who pay the members' prices, the newest first."""
+    """Customers who get member prices, newest first."""
 
     items: list[ClubMemberAnswer]
 
 
-@router.on(
-    "GET /bars/{bar}/price-rules", "Happy hours and other prices", "All rules", has_etag=True
-)
+@router.on("GET /bars/{bar}/price-rules", "List price rules", "All rules", has_etag=True)
 async def get_price_rules(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[PriceRulesAnswer]:
-    """For the staff. Guests see in the menu what counts for them."""
+    """Staff only. Covers happy hours and other discounts. Guests see their prices in the menu."""
     return (await services.prices.rules(caller, bar, intent)).to(rules_answer)
 
 
 @router.on(
     "PUT /bars/{bar}/price-rules",
-    "Say when prices are lower",
-    "All rules as they are now",
+    "Set price rules",
+    "The updated rules",
     412,
     has_etag=True,
 )
@@ -60,32 +58,32 @@ async def set_price_rules(
     services: WithServices,
     expected_version: ExpectedVersion,
 ) -> At[PriceRulesAnswer]:
-    """By owners. 422 `invalid_price_rules`. Orders keep the prices that they were placed at."""
+    """Owners only. Existing orders keep their prices. 422 `invalid_price_rules`."""
     replaced = await services.prices.replace(caller, bar, intent, body.parsed, expected_version)
     return replaced.to(rules_answer)
 
 
-@router.on("GET /bars/{bar}/club-members", "Who pays the members' prices", "All of them", 403)
+@router.on("GET /bars/{bar}/club-members", "List club members", "The full list", 403)
 async def list_club_members(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ClubAnswer]:
-    """For owners."""
+    """Owners only."""
     return (await services.prices.members(caller, bar, intent)).to(_club_answer)
 
 
-@router.on("POST /bars/{bar}/club-members", "Give somebody the members' prices", "All members", 409)
+@router.on("POST /bars/{bar}/club-members", "Add a club member", "All members", 409)
 async def add_club_member(
     bar: BarRef, body: ClubMemberRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ClubAnswer]:
-    """By owners; twice is once. 409 `club_limit_reached`."""
+    """Owners only. Grants member prices. Idempotent. 409 `club_limit_reached`."""
     return (await services.prices.add_member(caller, bar, intent, body.email)).to(_club_answer)
 
 
-@router.on("DELETE /bars/{bar}/club-members/{account_id}", "End a membership", "No member any more")
+@router.on("DELETE /bars/{bar}/club-members/{account_id}", "Remove a club member", "Member removed")
 async def remove_club_member(
     bar: BarRef, account_id: AccountId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> NoContent:
-    """By owners; twice is once."""
+    """Owners only. Idempotent."""
     removed = await services.prices.remove_member(caller, bar, intent, account_id)
     return NoContent(index=removed.index)
 

@@ -53,16 +53,16 @@ RecipeAmount = Annotated[
     str,
     Field(
         max_length=AMOUNT_LENGTH_MAX,
-        description="A decimal number of `unit`; without a unit, as recipes say it.",
+        description="A decimal amount of `unit`, or a recipe measure if `unit` is omitted.",
         examples=["45", "1 1/2 oz", "juice of half a lime"],
     ),
 ]
 
 
 class RecipeLineRequest(RequestModel):
-    """What one serving takes of one ingredient, which is said by its id or by its name. A name that
-    is new is an ingredient from then on, taken to be there until somebody counts it. Optional ones
-    are not reserved."""
+    """The amount of one ingredient per serving, referenced by id or name. A new name creates an
+    ingredient, which is assumed in stock until it is counted. Optional ingredients are not
+    reserved."""
 
     ingredient_id: Id | None = None
     ingredient: Name | None = None
@@ -74,12 +74,15 @@ class RecipeLineRequest(RequestModel):
         list[Id],
         Field(
             max_length=SUBSTITUTES_MAX,
-            description="Ingredients that will do in the same amount, the best first.",
+            description="Substitute ingredients, used in the same amount, in order of preference.",
         ),
     ] = Field(default_factory=list[str])
     substitute_names: Annotated[
         list[Name],
-        Field(max_length=SUBSTITUTES_MAX, description="More of them by name, behind the others."),
+        Field(
+            max_length=SUBSTITUTES_MAX,
+            description="Further substitutes by name, tried after the others.",
+        ),
     ] = Field(default_factory=list[str])
 
 
@@ -98,7 +101,7 @@ class ProductRequest(DetailsRequest):
 
 
 class ProductPatch(DetailsRequest):
-    """What is left out stays as it is. A recipe is replaced whole."""
+    """Omitted fields are unchanged. A recipe is replaced as a whole."""
 
     name: Name | None = None
     section: Section | None = None
@@ -111,7 +114,7 @@ class ProductPatch(DetailsRequest):
 
 
 class RecipeLineAnswer(TypedDict):
-    """A line as typed, and exactly."""
+    """A recipe line as entered, with its exact quantity."""
 
     ingredient_id: str
     amount: str
@@ -179,8 +182,8 @@ async def create_product(
     services: WithServices,
     idempotency_key: OptionalKey,
 ) -> At[ProductAnswer]:
-    """409 `name_taken`; 422 `unit_mismatch` if an ingredient is not measured that way. New
-    ingredients are made with the product, or nothing is."""
+    """Creates the product and any new ingredients atomically. 409 `name_taken`; 422 `unit_mismatch`
+    if a unit does not convert to the ingredient's."""
     price = price_of(body.price_minor, body.price)
     if price is None:
         raise Denied(
@@ -203,11 +206,13 @@ async def create_product(
     return created.to(product_answer)
 
 
-@router.on("GET /bars/{bar}/products", "All products", "All products; `next_cursor` is always null")
+@router.on(
+    "GET /bars/{bar}/products", "List products", "All products; `next_cursor` is always null"
+)
 async def list_products(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ProductList]:
-    """With recipes, hidden and archived ones included. A menu is bounded, so it is one page."""
+    """Includes recipes, and hidden and archived products. Not paginated."""
     found = await services.products.all_of_bar(caller, bar, intent)
     return At(
         ProductList(items=[product_answer(sold) for sold in found.value], next_cursor=None),
@@ -215,19 +220,19 @@ async def list_products(
     )
 
 
-@router.on("GET /products/{product_id}", "One product", "The product", has_etag=True)
+@router.on("GET /products/{product_id}", "Get a product", "The product", has_etag=True)
 async def get_product(
     product_id: ProductId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ProductAnswer]:
-    """With its recipe. Guests see products in the menu."""
+    """Includes the recipe. Guests get products from the menu instead."""
     found = await services.products.one(caller, product_id, intent)
     return found.to(product_answer)
 
 
 @router.on(
     "PATCH /products/{product_id}",
-    "Change a product",
-    "The product as it is now",
+    "Update a product",
+    "The updated product",
     409,
     412,
     has_etag=True,
@@ -241,7 +246,7 @@ async def update_product(
     expected_version: ExpectedVersion,
     idempotency_key: OptionalKey,
 ) -> At[ProductAnswer]:
-    """Orders that were placed before keep what they were placed with."""
+    """Existing orders are not affected."""
     updated = await services.products.update(
         caller,
         product_id,
@@ -304,7 +309,7 @@ def recipe_entries(recipe: list[RecipeLineRequest]) -> tuple[RecipeEntry, ...]:
                 "A recipe line needs an ingredient.",
                 errors=(
                     FieldError(
-                        f"/recipe/{number}/ingredient_id", "must be there, or else `ingredient`"
+                        f"/recipe/{number}/ingredient_id", "is required unless `ingredient` is set"
                     ),
                 ),
             )

@@ -20,7 +20,7 @@ BrowserKey = Annotated[str, Field(min_length=1, max_length=PUSH_KEY_LENGTH_MAX)]
 
 
 class PushKeyAnswer(TypedDict):
-    """`public_key` is what a browser takes as `applicationServerKey`. It never changes."""
+    """Pass `public_key` to the browser as `applicationServerKey`. It never changes."""
 
     public_key: str
 
@@ -33,7 +33,7 @@ class PushKeysRequest(RequestModel):
 
 
 class PushSubscriptionRequest(RequestModel):
-    """What `PushSubscription.toJSON()` says in the browser."""
+    """The result of `PushSubscription.toJSON()` in the browser."""
 
     endpoint: Annotated[
         str,
@@ -47,7 +47,7 @@ class PushSubscriptionRequest(RequestModel):
     keys: PushKeysRequest
     expirationTime: Annotated[  # the browser's own word
         float | None,
-        Field(description="Not needed: a push service says when a browser is gone."),
+        Field(description="Ignored: the push service reports expired subscriptions."),
     ] = None
 
 
@@ -57,7 +57,9 @@ class PushSubscriptionAnswer(TypedDict):
     id: str
 
 
-@router.on("GET /push-key", "The key to subscribe for", "The same at every node")
+@router.on(
+    "GET /push-key", "Get the Web Push public key", "The key, which is the same on every node"
+)
 async def get_push_key(caller: SignedIn, services: WithServices) -> At[PushKeyAnswer]:
     """For `PushManager.subscribe()`."""
     del caller
@@ -67,19 +69,21 @@ async def get_push_key(caller: SignedIn, services: WithServices) -> At[PushKeyAn
 
 @router.on(
     "POST /me/push-subscriptions",
-    "Have this browser told of your orders",
-    "It is told from now on",
+    "Subscribe to push notifications",
+    "The subscription",
     status=201,
 )
 async def add_push_subscription(
     body: PushSubscriptionRequest, request: Request, caller: SignedIn, services: WithServices
 ) -> At[PushSubscriptionAnswer]:
-    """For guests at a table, too. Ends with your session, so send it again after each sign-in; also
-    when another account had it. Of more than five browsers the oldest goes.
+    """Also available to table guests. The subscription ends with your session, so send it after
+    each sign-in, even if another account used it before. Beyond five browsers, the oldest is
+    removed.
 
-    What arrives is JSON: `{type, order_id, number, status, bar_name, bar_slug}` with the type
-    `order`, for each status that `x-order-states` says is told to whoever ordered. A newer state
-    takes the place of one that has not arrived, and after ten minutes it is not sent any more."""
+    The payload is JSON: `{type, order_id, number, status, bar_name, bar_slug}` with type `order`,
+    sent for each status that notifies the customer in `x-order-states`. A newer status replaces an
+    undelivered one, and notifications expire after ten minutes.
+    """
     added = await services.push.subscribe(
         caller,
         endpoint=body.endpoint,
@@ -92,11 +96,11 @@ async def add_push_subscription(
 
 @router.on(
     "DELETE /me/push-subscriptions/{subscription_id}",
-    "Have a browser told no more",
-    "It is told nothing new",
+    "Unsubscribe from push notifications",
+    "Unsubscribed",
 )
 async def remove_push_subscription(
     subscription_id: SubscriptionId, caller: SignedIn, services: WithServices
 ) -> NoContent:
-    """Removing twice changes nothing."""
+    """Idempotent."""
     return NoContent(index=await services.push.unsubscribe(caller, subscription_id))

@@ -12,7 +12,7 @@ router = Routes("orders")
 
 
 class QueueAnswer(TypedDict):
-    """Open orders in the order to make them. Not complete: there are more than 200, and these are
+    """Open orders in preparation order. With more than 200, the list is marked incomplete and holds
     the oldest."""
 
     items: list[OrderAnswer]
@@ -20,33 +20,35 @@ class QueueAnswer(TypedDict):
 
 
 class PickupAnswer(TypedDict):
-    """Numbers of orders: `making` in the order to make them, `ready` since when they are."""
+    """Order numbers: `making` in preparation order, `ready` by the time they became ready."""
 
     making: list[int]
     ready: list[int]
 
 
 class WaitAnswer(TypedDict):
-    """From now until the order is ready; four of five are inside."""
+    """Estimated time until the order is ready. 80% of orders fall within this range."""
 
     minutes_min: int
     minutes_max: int
 
 
 class PlaceAnswer(TypedDict):
-    """Where an order stands. `position` 1 is the next; null: it does not wait, or too far back to
-    say. `wait` is null while the bar has made too few orders to tell, or has stalled."""
+    """An order's place in the queue. `position` 1 is next; null if the order is not waiting or is
+    too far back. `wait` is null if there is too little history or the queue has stalled."""
 
     position: int | None
     wait: WaitAnswer | None
 
 
-@router.on("GET /bars/{bar}/queue", "What to make next", "The open orders, the next one first")
+@router.on(
+    "GET /bars/{bar}/queue", "Get the preparation queue", "The open orders, the next one first"
+)
 async def get_queue(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[QueueAnswer]:
-    """For those who work at the bar. What is being made comes first; then everybody's first order
-    before anybody's second, the oldest first."""
+    """Staff only. Orders in preparation come first, then each customer's first order before
+    anyone's second, oldest first."""
     found = await services.queueing.queue(caller, bar, intent)
     answer: QueueAnswer = {
         "items": [seen_order_answer(seen) for seen in found.value.orders],
@@ -55,11 +57,10 @@ async def get_queue(
     return At(answer, found.index)
 
 
-@router.on("GET /bars/{bar}/pickup", "The screen for guests", "Numbers of orders, and no more")
+@router.on("GET /bars/{bar}/pickup", "Get the pickup screen", "Order numbers only")
 async def get_pickup(bar: BarRef, intent: PublicRead, services: WithServices) -> At[PickupAnswer]:
-    """For everybody. At most 50 of each, the newest orders; what has been ready for an hour is not
-    shown any more. `pickup.changed` in `/bars/{bar}/events` says when to look again; whoever works
-    at the bar gets `order.*` there instead."""
+    """Public. Lists the newest 50 orders of each kind, omitting those that have been ready for an
+    hour. Refetch on `pickup.changed` (guests) or `order.*` (staff) from `/bars/{bar}/events`."""
     found = await services.queueing.pickup(bar, intent)
     answer: PickupAnswer = {"making": list(found.value.making), "ready": list(found.value.ready)}
     return At(answer, found.index)
@@ -67,13 +68,13 @@ async def get_pickup(bar: BarRef, intent: PublicRead, services: WithServices) ->
 
 @router.on(
     "GET /orders/{order_id}/place",
-    "Place in the queue",
-    "Where the order stands, and how long it will take",
+    "Get an order's queue position",
+    "Queue position and estimated wait",
 )
 async def get_place_in_queue(
     order_id: OrderId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[PlaceAnswer]:
-    """For whoever placed the order and for those who work at its bar."""
+    """Available to the customer who placed the order and to staff."""
     found = await services.queueing.place(caller, order_id, intent)
     place = found.value
     wait = None if place is None else place.wait

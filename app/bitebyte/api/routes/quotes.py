@@ -21,11 +21,10 @@ router = Routes("orders")
 
 
 class QuoteLineAnswer(TermsAnswer):
-    """A line at today's price. `servings_left`: how many there is enough for beside all other
-    lines; null where nothing in it is counted. `substitutions`: what would be made with something
-    else than the recipe has first, because that is short. `allergens` are those of the drink by its
-    recipe and choices; of a substitute the bar has to be asked, and where `allergens_incomplete` is
-    there. Choices and price rules are told as in an order."""
+    """A line at the current price. `servings_left`: servings available after all other lines, or
+    null if no ingredient is counted. `substitutions`: substitutes that would be used for short
+    ingredients. `allergens` covers the recipe and choices; ask the bar about substitutes, or if
+    `allergens_incomplete` is set. Choices and price rules appear as in an order."""
 
     product_id: str
     name: str
@@ -58,8 +57,8 @@ class QuoteAnswer(TypedDict):
 async def quote_order(
     request: Request, bar: BarRef, body: OrderRequest, intent: PublicRead, services: WithServices
 ) -> At[QuoteAnswer]:
-    """Public. Takes what placing the order takes, and writes nothing. 409
-    `product_not_available`, `choice_not_available`. Prices are those of whoever asks."""
+    """Public. Takes the same body as placing an order and returns the caller's prices, without
+    writing anything. 409 `product_not_available`, `choice_not_available`."""
     lines = tuple(line.parsed() for line in body.lines)
     quoted = await services.quoting.quote(
         bar, lines, body.choices(), intent, partial(caller_if_known, request)

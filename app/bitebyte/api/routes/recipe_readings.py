@@ -21,15 +21,15 @@ router = Routes("menu")
 
 
 class ReadingRequest(RequestModel):
-    """What has been typed so far, as it would be saved."""
+    """A draft price and recipe, in the same format as for saving."""
 
     price: Price | None = None
     recipe: Annotated[Recipe, Field(default_factory=list[RecipeLineRequest])]
 
 
 class ReadLineAnswer(TypedDict):
-    """`quantity` is null for an amount that cannot be read, `cost_minor` for an ingredient without
-    a price. `is_new`: the bar does not keep the ingredient yet, and would from then on."""
+    """`quantity` is null if the amount cannot be parsed, and `cost_minor` if the ingredient has no
+    price. `is_new`: saving would create the ingredient."""
 
     ingredient: str
     is_new: bool
@@ -39,13 +39,13 @@ class ReadLineAnswer(TypedDict):
 
 
 class ReadingErrorAnswer(FieldFault):
-    """What a save would be refused for, by JSON pointer into the request. `message` is English;
-    `code`, one of `x-fault-codes`, and `values` say the same for other languages."""
+    """A validation error, with a JSON pointer into the request. `message` is English; use `code`
+    (from `x-fault-codes`) and `values` to translate it."""
 
 
 class ReadingAnswer(TypedDict):
-    """`cost_minor`, of the ingredients, and `margin_minor`, price less cost, are null until all of
-    it is known."""
+    """`cost_minor` (ingredient cost) and `margin_minor` (price minus cost) are null until all
+    inputs are known."""
 
     currency: str
     price_minor: int | None
@@ -57,14 +57,14 @@ class ReadingAnswer(TypedDict):
 
 @router.on(
     "POST /bars/{bar}/recipe-readings",
-    "How a recipe is understood",
-    "How it is understood, or why not",
+    "Validate a recipe",
+    "The parsed recipe and any errors",
     is_read=True,
 )
 async def read_recipe(
     bar: BarRef, body: ReadingRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ReadingAnswer]:
-    """Price and recipe as typed, read as a save would read them. Changes nothing."""
+    """Parses a price and recipe without saving them."""
     typed = TypedDrink(body.price, recipe_entries(body.recipe))
     found = await services.recipes.preview(caller, bar, intent, typed)
     return found.to(_answer)

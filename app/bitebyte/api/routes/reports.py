@@ -49,7 +49,7 @@ def _check_day(text: str) -> str:
             raise ValueError(text)
         datetime.date.fromisoformat(text)
     except ValueError:
-        raise ValueError("must be a day of this century, such as `2026-12-31`") from None
+        raise ValueError("must be a date in this century, such as `2026-12-31`") from None
     return text
 
 
@@ -60,14 +60,14 @@ def _period_in(first_name: str, last_name: str) -> Callable[..., Awaitable[Perio
     async def period(
         first: Annotated[
             Day | None,
-            Query(alias=first_name, description=f"First business day. Goes with `{last_name}`."),
+            Query(alias=first_name, description=f"First business day. Requires `{last_name}`."),
         ] = None,
         last: Annotated[
             Day | None,
             Query(
                 alias=last_name,
-                description=f"Last business day, at most {PERIOD_DAYS_MAX} in all. Without both:"
-                " the last seven days.",
+                description=f"Last business day, for a period of at most {PERIOD_DAYS_MAX} days. "
+                "Default period: the last seven days.",
             ),
         ] = None,
     ) -> Period | None:
@@ -75,7 +75,7 @@ def _period_in(first_name: str, last_name: str) -> Callable[..., Awaitable[Perio
             return None
         if first is None or last is None:
             missing = first_name if first is None else last_name
-            raise _unusable(missing, "must be there, too: a period has two ends")
+            raise _unusable(missing, "is required: give both the first and the last day")
         asked = Period(datetime.date.fromisoformat(first), datetime.date.fromisoformat(last))
         if not 0 <= (asked.last - asked.first).days < PERIOD_DAYS_MAX:
             raise _unusable(
@@ -93,7 +93,9 @@ def _unusable(name: str, message: str) -> RequestValidationError:
 WithPeriod = Annotated[Period | None, Depends(_period_in("from", "to"))]
 WithDays = Annotated[Period | None, Depends(_period_in("first_day", "last_day"))]
 """The same, called as in the answer."""
-Format = Annotated[Literal["json", "csv"], Query(description="CSV is for spreadsheets.")]
+Format = Annotated[
+    Literal["json", "csv"], Query(description="Response format. Use CSV for spreadsheets.")
+]
 
 DRINKS_COLUMNS: Final = (
     *("sold", "revenue_minor", "open", "cancelled", "rejected", "expired", "abandoned"),
@@ -115,7 +117,7 @@ _CSV: Final = {"text/csv": {"schema": {"type": "string"}}}
 
 @router.on(
     "GET /bars/{bar}/reports/sales",
-    "What was sold",
+    "Get the sales report",
     "Drinks by day, section and product",
     403,
     content=_CSV,
@@ -128,10 +130,10 @@ async def get_sales_report(
     services: WithServices,
     format: Format = "json",
     by: Annotated[
-        Literal["day", "section", "product"], Query(description="The rows of a CSV.")
+        Literal["day", "section", "product"], Query(description="How CSV rows are grouped.")
     ] = "day",
 ) -> At[SalesReportAnswer] | Response:
-    """For owners. 422 `report_too_large` if it takes too long."""
+    """Owners only. 422 `report_too_large` if it takes too long."""
     found = await services.reports.sales(caller, bar, intent, period)
     answer = sales_answer(found.value)
     if format == "json":
@@ -141,30 +143,33 @@ async def get_sales_report(
 
 
 @router.on(
-    "GET /bars/{bar}/reports/sales-by-hour", "When it was sold", "Drinks by day and hour", 403
+    "GET /bars/{bar}/reports/sales-by-hour", "Get sales by hour", "Drinks by day and hour", 403
 )
 async def get_sales_by_hour(
     bar: BarRef, caller: SignedIn, intent: OwnRead, period: WithDays, services: WithServices
 ) -> At[HourlyReportAnswer]:
-    """For owners. 422 `report_too_large` if it takes too long."""
+    """Owners only. 422 `report_too_large` if it takes too long."""
     found = await services.reports.sales_by_hour(caller, bar, intent, period)
     return found.to(hourly_answer)
 
 
 @router.on(
-    "GET /bars/{bar}/reports/choices", "What was chosen", "Drinks by option and price rule", 403
+    "GET /bars/{bar}/reports/choices",
+    "Get sales by option and price rule",
+    "Drinks by option and price rule",
+    403,
 )
 async def get_choices_report(
     bar: BarRef, caller: SignedIn, intent: OwnRead, period: WithPeriod, services: WithServices
 ) -> At[ChoicesReportAnswer]:
-    """For owners. 422 `report_too_large` if it takes too long."""
+    """Owners only. 422 `report_too_large` if it takes too long."""
     return (await services.reports.choices(caller, bar, intent, period)).to(choices_report_answer)
 
 
 @router.on(
     "GET /bars/{bar}/reports/stock-use",
-    "What was used, and what is missing",
-    "Ingredients with what recipes say and what was counted",
+    "Get stock usage and variance",
+    "Expected and counted usage by ingredient",
     403,
     content=_CSV,
 )
@@ -176,7 +181,7 @@ async def get_stock_use_report(
     services: WithServices,
     format: Format = "json",
 ) -> At[StockUseReportAnswer] | Response:
-    """For owners. 422 `report_too_large` if it takes too long."""
+    """Owners only. 422 `report_too_large` if it takes too long."""
     found = await services.reports.stock_use(caller, bar, intent, period)
     answer = stock_use_answer(found.value)
     if format == "json":
@@ -186,8 +191,8 @@ async def get_stock_use_report(
 
 @router.on(
     "GET /bars/{bar}/reports/stock-levels",
-    "What was on hand",
-    "One ingredient, from one point to the next",
+    "Get an ingredient's stock history",
+    "Stock on hand over time",
     403,
 )
 async def get_stock_levels(
@@ -198,7 +203,7 @@ async def get_stock_levels(
     services: WithServices,
     ingredient_id: Annotated[Id, Query(description="Id of the ingredient.")],
 ) -> At[StockLevelsAnswer]:
-    """For owners. 404 `ingredient_not_found`; 422 `report_too_large` if it takes too long."""
+    """Owners only. 404 `ingredient_not_found`; 422 `report_too_large` if it takes too long."""
     found = await services.reports.stock_levels(
         caller, bar, intent, period, ingredient_id=ingredient_id
     )
@@ -207,7 +212,7 @@ async def get_stock_levels(
 
 @router.on(
     "GET /bars/{bar}/reports/waste",
-    "What was wasted, and why",
+    "Get the waste report",
     "Waste by ingredient and reason, with its cost",
     403,
     content=_CSV,
@@ -220,7 +225,7 @@ async def get_waste_report(
     services: WithServices,
     format: Format = "json",
 ) -> At[WasteReportAnswer] | Response:
-    """For owners. 422 `report_too_large` if it takes too long."""
+    """Owners only. 422 `report_too_large` if it takes too long."""
     found = await services.reports.waste(caller, bar, intent, period)
     answer = waste_answer(found.value)
     if format == "json":

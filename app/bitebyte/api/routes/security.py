@@ -23,26 +23,26 @@ SessionId = Annotated[Id, Path(description="Id of the session.")]
 
 
 class PasswordChange(RequestModel):
-    """The new password, and the one that is to go."""
+    """The current and new passwords."""
 
     current_password: PasswordAttempt
     new_password: Password
 
 
 class PasswordConfirmation(RequestModel):
-    """Proof that it is you, and not somebody at your open screen."""
+    """Your password, to confirm your identity."""
 
     current_password: PasswordAttempt
 
 
 class CodeRequest(RequestModel):
-    """What the authenticator shows."""
+    """The code from your authenticator app."""
 
     code: Annotated[str, Field(min_length=6, max_length=10, examples=["492039"])]
 
 
 class OpenSessionAnswer(TypedDict):
-    """One of your sessions. `user_agent` is what the browser or program called itself."""
+    """One of your sessions. `user_agent` is as reported by the client."""
 
     id: str
     created_at: str
@@ -59,7 +59,7 @@ class OpenSessionPage(TypedDict):
 
 
 class SecondFactorAnswer(TypedDict):
-    """For an authenticator: `uri` as `qr`, a picture (a `data:` address), or `secret` by hand."""
+    """Authenticator setup: scan `qr` (`uri` as a `data:` image), or enter `secret` manually."""
 
     secret: str
     uri: str
@@ -67,16 +67,16 @@ class SecondFactorAnswer(TypedDict):
 
 
 class RecoveryCodesAnswer(TypedDict):
-    """Each signs you in once without the authenticator. They are shown this once."""
+    """Single-use recovery codes for signing in without the authenticator. Returned only once."""
 
     recovery_codes: list[str]
 
 
-@router.on("GET /sessions", "Where you are signed in", "Your sessions")
+@router.on("GET /sessions", "List your sessions", "Your sessions")
 async def list_sessions(
     caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[OpenSessionPage]:
-    """All that are not over."""
+    """Returns all active sessions."""
     found = await services.sessions.all_live(caller, intent)
     items: list[OpenSessionAnswer] = [
         {
@@ -91,9 +91,9 @@ async def list_sessions(
     return At(OpenSessionPage(items=items, next_cursor=None), found.index)
 
 
-@router.on("DELETE /sessions", "Sign out everywhere", "All your tokens are dead on every node")
+@router.on("DELETE /sessions", "Sign out everywhere", "All your tokens are revoked on every node")
 async def end_all_sessions(caller: SignedIn, state: WithState) -> NoContent:
-    """The session that asks ends as well."""
+    """Includes the current session."""
     answer = NoContent(index=await state.services.sessions.end_all(caller))
     answer.headers.append(
         "Set-Cookie", session_cookie("", age_s_max=0, is_secure=state.settings.cookie_secure)
@@ -101,7 +101,9 @@ async def end_all_sessions(caller: SignedIn, state: WithState) -> NoContent:
     return answer
 
 
-@router.on("DELETE /sessions/{session_id}", "Sign out elsewhere", "Its token is dead on every node")
+@router.on(
+    "DELETE /sessions/{session_id}", "Revoke a session", "The token is revoked on every node"
+)
 async def end_session(
     session_id: SessionId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> NoContent:
@@ -110,12 +112,15 @@ async def end_session(
 
 
 @router.on(
-    "PUT /password", "Change your password", "Changed; all your other sessions are over", 429
+    "PUT /password",
+    "Change your password",
+    "Password changed; all your other sessions are revoked",
+    429,
 )
 async def change_password(
     body: PasswordChange, request: Request, caller: SignedIn, services: WithServices
 ) -> At[AccountAnswer]:
-    """403 `password_wrong` if the current one is not right."""
+    """403 `password_wrong` if the current password is incorrect."""
     changed = await services.sessions.change_password(
         caller, current=body.current_password, new=body.new_password, address=address_of(request)
     )
@@ -128,9 +133,9 @@ async def change_password(
 async def delete_account(
     body: PasswordConfirmation, request: Request, caller: SignedIn, state: WithState
 ) -> NoContent:
-    """Cannot be undone. Name, address and all that protects the account are gone on every node;
-    your orders stay with the bar, without a name. 409 `last_owner`: a bar has no other owner;
-    `too_many_bars`: leave some first."""
+    """Cannot be undone. Erases your name, e-mail address and credentials on every node; bars keep
+    your orders without your name. 409 `last_owner` if you are a bar's only owner; `too_many_bars`
+    if you must leave some bars first."""
     account = await state.services.sessions.confirm_password(
         caller, body.current_password, address=address_of(request)
     )
@@ -143,7 +148,7 @@ async def delete_account(
 
 @router.on(
     "POST /second-factor",
-    "Prepare one-time codes",
+    "Set up two-factor authentication",
     "A secret for your authenticator",
     409,
     429,
@@ -152,7 +157,7 @@ async def delete_account(
 async def offer_second_factor(
     body: PasswordConfirmation, request: Request, caller: SignedIn, services: WithServices
 ) -> At[SecondFactorAnswer]:
-    """Nothing changes until a code of the authenticator has been seen."""
+    """Nothing changes until you confirm with an authenticator code."""
     account = await services.sessions.confirm_password(
         caller, body.current_password, address=address_of(request)
     )
@@ -166,23 +171,28 @@ async def offer_second_factor(
     return At(answer, offered.index)
 
 
-@router.on("POST /second-factor/activation", "Switch one-time codes on", "Your recovery codes", 409)
+@router.on(
+    "POST /second-factor/activation", "Enable two-factor authentication", "Your recovery codes", 409
+)
 async def activate_second_factor(
     body: CodeRequest, caller: SignedIn, services: WithServices
 ) -> At[RecoveryCodesAnswer]:
-    """With a code of the authenticator. From now on signing in takes one."""
+    """Requires an authenticator code, as does every sign-in afterwards."""
     activated = await services.second_factors.activate(caller.account_id, body.code)
     answer = RecoveryCodesAnswer(recovery_codes=list(activated.value))
     return At(answer, activated.index)
 
 
 @router.on(
-    "POST /second-factor/deactivation", "Switch one-time codes off", "The password is enough", 429
+    "POST /second-factor/deactivation",
+    "Disable two-factor authentication",
+    "Two-factor authentication is disabled",
+    429,
 )
 async def end_second_factor(
     body: PasswordConfirmation, request: Request, caller: SignedIn, services: WithServices
 ) -> NoContent:
-    """Recovery codes are void, too."""
+    """Also invalidates your recovery codes."""
     account = await services.sessions.confirm_password(
         caller, body.current_password, address=address_of(request)
     )

@@ -20,12 +20,12 @@ from bitebyte.service.people.staff import Colleague
 router = Routes("staff")
 
 StaffRoleName = Literal["owner", "bartender"]
-AccountId = Annotated[Id, Path(description="Account id of somebody on the staff.")]
+AccountId = Annotated[Id, Path(description="Account id of a staff member.")]
 InvitationId = Annotated[Id, Path(description="Id of the invitation.")]
 
 
 class InvitationRequest(RequestModel):
-    """What whoever uses the invitation will be."""
+    """The role that the invitation grants."""
 
     role: Annotated[StaffRoleName, Field(examples=["bartender"])] = "bartender"
 
@@ -39,13 +39,13 @@ class JoinRequest(RequestModel):
 
 
 class StaffRoleRequest(RequestModel):
-    """The role from now on."""
+    """The new role."""
 
     role: Annotated[StaffRoleName, Field(examples=["owner"])]
 
 
 class ColleagueAnswer(TypedDict):
-    """Somebody on the staff. `email` is for owners."""
+    """A staff member. `email` is visible to owners only."""
 
     account_id: str
     display_name: str
@@ -61,7 +61,7 @@ class ColleaguePage(TypedDict):
 
 
 class InvitationAnswer(TypedDict):
-    """An open invitation. `code` is shown this once, to be passed on."""
+    """A pending invitation. `code` is returned only once."""
 
     id: str
     role: StaffRoleName
@@ -77,11 +77,11 @@ class InvitationPage(TypedDict):
     next_cursor: None
 
 
-@router.on("GET /bars/{bar}/staff", "Who works here", "The staff")
+@router.on("GET /bars/{bar}/staff", "List staff", "The staff")
 async def list_staff(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ColleaguePage]:
-    """For all of the staff; owners see e-mail addresses, too."""
+    """Staff only. Owners also see e-mail addresses."""
     found = await services.staff.colleagues(caller, bar, intent)
     is_owner = any(
         one.account.id == caller.account_id and one.role == StaffRole.OWNER for one in found.value
@@ -93,21 +93,24 @@ async def list_staff(
 @router.on(
     "POST /bars/{bar}/staff",
     "Accept an invitation",
-    "You, as one of the staff",
+    "Your staff membership",
     status=201,
     location="/bars/{bar}/staff",
 )
 async def join_staff(
     bar: BarRef, body: JoinRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[ColleagueAnswer]:
-    """With the code of an invitation, which works once. A customer's account becomes a merchant's
-    by it. 404 `invitation_not_found`."""
+    """Redeems a single-use invitation code. A customer account becomes a merchant account. 404
+    `invitation_not_found`."""
     joined = await services.staff.join(caller, bar, intent, code=body.code)
     return At(_colleague_answer(joined.value, has_email=True), joined.index)
 
 
 @router.on(
-    "PATCH /bars/{bar}/staff/{account_id}", "Change somebody's role", "With the new role", 409
+    "PATCH /bars/{bar}/staff/{account_id}",
+    "Change a staff member's role",
+    "The updated staff member",
+    409,
 )
 async def change_staff_role(
     bar: BarRef,
@@ -117,7 +120,7 @@ async def change_staff_role(
     intent: OwnRead,
     services: WithServices,
 ) -> At[ColleagueAnswer]:
-    """For owners. Takes effect on every node at once. 409 `last_owner`: a bar needs one."""
+    """Owners only. Takes effect on every node at once. 409 `last_owner`: a bar needs an owner."""
     changed = await services.staff.change(caller, bar, intent, account_id, role=body.role)
     answer = _colleague_answer(changed.value, has_email=True)
     return At(answer, changed.index)
@@ -125,25 +128,24 @@ async def change_staff_role(
 
 @router.on(
     "DELETE /bars/{bar}/staff/{account_id}",
-    "Take somebody off the staff",
-    "Without any rights here, on every node",
+    "Remove a staff member",
+    "Access is revoked on every node",
     409,
 )
 async def remove_staff(
     bar: BarRef, account_id: AccountId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> NoContent:
-    """For owners, and for whoever leaves. 409 `last_owner`: a bar needs one."""
+    """Owners can remove anyone; staff can remove themselves. 409 `last_owner`: a bar needs an
+    owner."""
     removed = await services.staff.change(caller, bar, intent, account_id, role="")
     return NoContent(index=removed.index)
 
 
-@router.on(
-    "GET /bars/{bar}/invitations", "Open invitations", "Invitations that nobody has used yet", 403
-)
+@router.on("GET /bars/{bar}/invitations", "List pending invitations", "Unused invitations", 403)
 async def list_invitations(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[InvitationPage]:
-    """For owners. Without their codes."""
+    """Owners only. Codes are not included."""
     found = await services.staff.invitations(caller, bar, intent)
     items = [_invitation_answer(one) for one in found.value]
     return At(InvitationPage(items=items, next_cursor=None), found.index)
@@ -151,7 +153,7 @@ async def list_invitations(
 
 @router.on(
     "POST /bars/{bar}/invitations",
-    "Invite somebody to the staff",
+    "Invite a staff member",
     "The invitation, with its code",
     409,
     status=201,
@@ -159,7 +161,7 @@ async def list_invitations(
 async def invite_staff(
     bar: BarRef, body: InvitationRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[InvitationAnswer]:
-    """For owners. Pass the code on: it lets one person in, within a week."""
+    """Owners only. The code is valid for one person and expires after a week."""
     invited = await services.staff.invite(caller, bar, intent, role=body.role)
     answer = _invitation_answer(invited.value.invitation)
     answer["code"] = invited.value.code
@@ -168,8 +170,8 @@ async def invite_staff(
 
 @router.on(
     "DELETE /bars/{bar}/invitations/{invitation_id}",
-    "Withdraw an invitation",
-    "The code opens nothing",
+    "Revoke an invitation",
+    "The code is no longer valid",
 )
 async def withdraw_invitation(
     bar: BarRef,
@@ -178,7 +180,7 @@ async def withdraw_invitation(
     intent: OwnRead,
     services: WithServices,
 ) -> NoContent:
-    """For owners. One that was used or has expired is withdrawn already."""
+    """Owners only. Has no effect on a used or expired invitation."""
     index = await services.staff.withdraw(caller, bar, intent, invitation_id)
     return NoContent(index=index)
 

@@ -28,7 +28,8 @@ TypedKind = Literal["receive", "waste", "adjust", "count"]
 
 
 class MovementRequest(RequestModel):
-    """receive and waste take a positive amount, adjust a signed one, count what is there now."""
+    """`receive` and `waste` take a positive amount, `adjust` a signed one, and `count` the amount
+    on hand."""
 
     ingredient_id: Id
     kind: TypedKind
@@ -38,8 +39,8 @@ class MovementRequest(RequestModel):
 
 
 class MovementAnswer(TypedDict):
-    """A line of the ledger. `delta_base` is the change of what is on hand, in `base_unit`;
-    `amount` and `unit` are as typed."""
+    """A stock ledger entry. `delta_base` is the change in stock on hand, in `base_unit`; `amount`
+    and `unit` are as entered."""
 
     id: str
     bar_id: str
@@ -56,8 +57,8 @@ class MovementAnswer(TypedDict):
 
 
 class LedgerLineAnswer(MovementAnswer):
-    """The same for people: the change in the unit of the ingredient, who did it (empty for somebody
-    who deleted the account), and for which order of the day."""
+    """A movement with display details: the change in the ingredient's unit, who made it (empty if
+    the account was deleted), and the order number."""
 
     delta: QuantityAnswer
     actor_name: str
@@ -73,7 +74,7 @@ class MovementPage(TypedDict):
 
 @router.on(
     "POST /bars/{bar}/stock-movements",
-    "Receive, waste, adjust or count",
+    "Record a stock movement",
     "The movement",
     409,
     status=201,
@@ -102,16 +103,18 @@ async def record_stock_movement(
     return recorded.to(lambda made: movement_answer(made.movement, made.base_unit))
 
 
-@router.on("GET /bars/{bar}/stock-movements", "The ledger", "A page of movements, newest first")
+@router.on(
+    "GET /bars/{bar}/stock-movements", "List stock movements", "A page of movements, newest first"
+)
 async def list_stock_movements(
     bar: BarRef,
     caller: SignedIn,
     intent: OwnRead,
     page: Paging,
     services: WithServices,
-    ingredient_id: Annotated[Id | None, Query(description="Only of this ingredient.")] = None,
+    ingredient_id: Annotated[Id | None, Query(description="Filter by ingredient.")] = None,
 ) -> At[MovementPage]:
-    """All that ever changed what is on hand."""
+    """The full history of changes to stock on hand."""
     found = await services.inventory.movements(
         caller, bar, intent, ingredient_id=ingredient_id, limit=page.limit, cursor=page.cursor
     )

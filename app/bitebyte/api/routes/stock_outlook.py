@@ -38,13 +38,13 @@ PastDays = Annotated[
     Query(
         ge=1,
         le=PAST_DAYS_MAX,
-        description="Business days to go by: the whole weeks in them, and one at least.",
+        description="Business days of history to use, rounded down to whole weeks (at least one).",
     ),
 ]
 
 
 class LastChangeAnswer(TypedDict):
-    """The last movement before the moment. `actor_name` is who did it."""
+    """The last movement before the requested time, made by `actor_name`."""
 
     movement_id: str
     kind: str
@@ -57,7 +57,7 @@ class LastChangeAnswer(TypedDict):
 
 
 class PastStockAnswer(TypedDict):
-    """What was on hand of one ingredient. `last_change` is null if it had never moved."""
+    """An ingredient's stock on hand. `last_change` is null if it had no movements yet."""
 
     ingredient_id: str
     name: str
@@ -66,15 +66,15 @@ class PastStockAnswer(TypedDict):
 
 
 class StockAtAnswer(TypedDict):
-    """Everything that the bar kept at that moment, by name."""
+    """All ingredients at the requested time, sorted by name."""
 
     at: str
     items: list[PastStockAnswer]
 
 
 class ForecastAnswer(TypedDict):
-    """`hours_to_empty` is null if nothing was used, if it is not counted, or if less than a week is
-    known of it."""
+    """`hours_to_empty` is null if the ingredient is unused, uncounted or has less than a week of
+    history."""
 
     ingredient_id: str
     name: str
@@ -84,8 +84,8 @@ class ForecastAnswer(TypedDict):
 
 
 class ForecastList(TypedDict):
-    """What runs out first comes first. It goes by `days_known` whole business days; before there
-    are `days_needed`, nobody can say how long anything lasts."""
+    """Ingredients, soonest to run out first. Based on `days_known` full business days; a forecast
+    requires `days_needed`."""
 
     items: list[ForecastAnswer]
     days_known: int
@@ -93,9 +93,9 @@ class ForecastList(TypedDict):
 
 
 class PurchaseAnswer(TypedDict):
-    """What to buy of one ingredient. `quantity` is rounded up to what people buy; it is null for
-    what is not counted, or if nothing says how much. `packs` and `pack_unit` are null until the
-    ingredient says in what it is bought."""
+    """A shopping list item. `quantity` is rounded up to a purchasable amount; null if the
+    ingredient is uncounted or there is no basis for an amount. `packs` and `pack_unit` are null
+    unless the ingredient has a pack size."""
 
     ingredient_id: str
     name: str
@@ -108,8 +108,8 @@ class PurchaseAnswer(TypedDict):
 
 
 class ShoppingList(TypedDict):
-    """What to buy, by name. `cost_minor` sums up what has a price. Before `days_needed` whole
-    business days are known, only what is out or low is on the list."""
+    """The shopping list, sorted by name. `cost_minor` totals the priced items. With fewer than
+    `days_needed` full business days of history, it lists only low or out-of-stock items."""
 
     items: list[PurchaseAnswer]
     cost_minor: int
@@ -119,7 +119,9 @@ class ShoppingList(TypedDict):
 
 
 @router.on(
-    "GET /bars/{bar}/stock", "Stock at any moment", "What was on hand, and who changed it last"
+    "GET /bars/{bar}/stock",
+    "Get stock at a point in time",
+    "Stock on hand, with the last change to each ingredient",
 )
 async def get_stock_at(
     bar: BarRef,
@@ -129,10 +131,10 @@ async def get_stock_at(
     at: Annotated[
         AwareDatetime | None,
         BeforeValidator(_rfc_3339),
-        Query(description="RFC 3339 with an offset; now, if left out."),
+        Query(description="RFC 3339 with an offset. Default: now."),
     ] = None,
 ) -> At[StockAtAnswer]:
-    """From the ledger: what did the shelf look like at 22:14, and who changed it?"""
+    """Reconstructs past stock levels from the ledger."""
     found = await services.stock_outlook.at(
         caller, bar, intent, None if at is None else _milliseconds(at)
     )
@@ -147,13 +149,13 @@ async def get_stock_at(
 
 @router.on(
     "GET /bars/{bar}/stock-forecast",
-    "How long stock lasts",
+    "Get the stock forecast",
     "Hours until each ingredient is used up",
 )
 async def get_stock_forecast(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices, past_days: PastDays = 14
 ) -> At[ForecastList]:
-    """If the next weeks are like the last ones, weekday by weekday."""
+    """Projects recent usage forward by day of the week."""
     found = await services.stock_outlook.prospects(caller, bar, intent, past_days=past_days, days=1)
     items = sorted(
         found.value.items, key=lambda item: (item.hours_to_empty is None, item.hours_to_empty or 0)
@@ -168,7 +170,11 @@ async def get_stock_forecast(
     )
 
 
-@router.on("GET /bars/{bar}/shopping-list", "What to buy", "What is out, low, or will run out")
+@router.on(
+    "GET /bars/{bar}/shopping-list",
+    "Get the shopping list",
+    "Ingredients that are out, low or forecast to run out",
+)
 async def get_shopping_list(
     bar: BarRef,
     caller: SignedIn,
@@ -177,7 +183,7 @@ async def get_shopping_list(
     past_days: PastDays = 14,
     days: Annotated[int, Query(ge=1, le=DAYS_MAX, description="Days to buy for.")] = 7,
 ) -> At[ShoppingList]:
-    """Enough to be below no threshold after so many days, in whole packs."""
+    """Whole packs needed to keep stock from falling below its thresholds over the given days."""
     found = await services.stock_outlook.prospects(
         caller, bar, intent, past_days=past_days, days=days
     )

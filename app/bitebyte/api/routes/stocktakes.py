@@ -28,7 +28,7 @@ StocktakeId = Annotated[Id, Path(description="Id of the stocktake.")]
 
 
 class CountRequest(RequestModel):
-    """What is there of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
+    """The count of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
     `unit`."""
 
     ingredient_id: Id
@@ -61,8 +61,8 @@ class CountRequest(RequestModel):
 
 
 class CountsRequest(RequestModel):
-    """Counts that take effect together. `reject_order_ids` are orders to reject first, so that
-    what they hold does not stand in the way."""
+    """Counts to apply atomically. Orders in `reject_order_ids` are rejected first, releasing their
+    reserved stock."""
 
     counts: Annotated[
         list[CountRequest],
@@ -80,7 +80,7 @@ class CountsRequest(RequestModel):
 
 
 class StocktakeLineAnswer(TypedDict):
-    """What was last counted of one ingredient, and by how much that corrected the books."""
+    """An ingredient's latest count and its variance."""
 
     ingredient_id: str
     name: str
@@ -94,7 +94,7 @@ class StocktakeLineAnswer(TypedDict):
 
 
 class StocktakeAnswer(TypedDict):
-    """A stocktake. Its counts are on hand already."""
+    """A stocktake. Its counts are already applied to stock."""
 
     id: str
     bar_id: str
@@ -115,23 +115,23 @@ class StocktakePage(TypedDict):
 @router.on(
     "POST /bars/{bar}/stocktakes",
     "Start a stocktake",
-    "The stocktake, without a count",
+    "The new, empty stocktake",
     status=201,
     has_etag=True,
 )
 async def start_stocktake(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[StocktakeAnswer]:
-    """The bar may go on serving meanwhile."""
+    """The bar can keep serving during a stocktake."""
     started = await services.stocktakes.start(caller, bar, intent)
     return started.to(stocktake_answer)
 
 
-@router.on("GET /bars/{bar}/stocktakes", "Stocktakes", "A page of stocktakes, newest first")
+@router.on("GET /bars/{bar}/stocktakes", "List stocktakes", "A page of stocktakes, newest first")
 async def list_stocktakes(
     bar: BarRef, caller: SignedIn, intent: OwnRead, page: Paging, services: WithServices
 ) -> At[StocktakePage]:
-    """What was counted, when, and how far the books were off."""
+    """Past and current stocktakes, with their variances."""
     found = await services.stocktakes.page(
         caller, bar, intent, limit=page.limit, cursor=page.cursor
     )
@@ -144,19 +144,19 @@ async def list_stocktakes(
     )
 
 
-@router.on("GET /stocktakes/{stocktake_id}", "One stocktake", "The stocktake", has_etag=True)
+@router.on("GET /stocktakes/{stocktake_id}", "Get a stocktake", "The stocktake", has_etag=True)
 async def get_stocktake(
     stocktake_id: StocktakeId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[StocktakeAnswer]:
-    """With all its lines."""
+    """Includes all lines."""
     found = await services.stocktakes.one(caller, stocktake_id, intent)
     return found.to(stocktake_answer)
 
 
 @router.on(
     "POST /stocktakes/{stocktake_id}/counts",
-    "Say what is there",
-    "The stocktake as it is now",
+    "Record stock counts",
+    "The updated stocktake",
     409,
     412,
     has_etag=True,
@@ -169,8 +169,8 @@ async def count_stock(
     services: WithServices,
     expected_version: ExpectedVersion,
 ) -> At[StocktakeAnswer]:
-    """On hand at once, all or nothing. 409 `stock_below_reserved` lists the `orders` that hold
-    more than was counted: name those to reject in `reject_order_ids`, or count again."""
+    """Updates stock immediately and atomically. 409 `stock_below_reserved` lists the `orders` that
+    reserve more than was counted: reject some with `reject_order_ids`, or recount."""
     counted = await services.stocktakes.count(
         caller,
         stocktake_id,
@@ -185,13 +185,13 @@ async def count_stock(
 @router.on(
     "POST /stocktakes/{stocktake_id}/finish",
     "Finish a stocktake",
-    "The stocktake, finished",
+    "The finished stocktake",
     has_etag=True,
 )
 async def finish_stocktake(
     stocktake_id: StocktakeId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[StocktakeAnswer]:
-    """Nothing more is counted in it. Finishing twice is finishing once."""
+    """Closes the stocktake to further counts. Idempotent."""
     finished = await services.stocktakes.finish(caller, stocktake_id, intent)
     return finished.to(stocktake_answer)
 

@@ -51,7 +51,7 @@ ProductIds = Annotated[list[Id], Field(default_factory=list, max_length=_NAMED_M
 
 def _api_url(text: str) -> str:
     if text != API_URL and not re.fullmatch(r"http://127\.0\.0\.1:[0-9]{1,5}", text):
-        raise ValueError(f"must be `{API_URL}`, or `http://127.0.0.1:PORT` for a double of it")
+        raise ValueError(f"must be `{API_URL}`, or `http://127.0.0.1:PORT` for a mock server")
     return text
 
 
@@ -63,7 +63,7 @@ class TaxRequest(RequestModel):
 
 
 class TaxClassRequest(RequestModel):
-    """The taxes of these products, else of these sections; the first class is that of all else."""
+    """A tax class, matched by product first and then by section. The first class is the default."""
 
     name: Name
     taxes: Annotated[list[TaxRequest], Field(max_length=TAXES_MAX)]
@@ -72,7 +72,8 @@ class TaxClassRequest(RequestModel):
 
 
 class DepositRequest(RequestModel):
-    """Charged with each serving of these, or by hand. Its price includes any tax."""
+    """A deposit, charged per serving of the listed items or manually. The price includes any
+    tax."""
 
     name: Name
     price_minor: Annotated[PriceMinor, Field(ge=1)]
@@ -82,8 +83,9 @@ class DepositRequest(RequestModel):
 
 
 class SellerRequest(RequestModel):
-    """Printed as typed, so `tax_id` with its label: `ABN 51 824 753 556`. `name` is the legal one,
-    and the payee of transfers; empty: the bar's. `country` is of ISO 3166-1."""
+    """Seller details, printed as entered, so include the label in `tax_id`: `ABN 51 824 753 556`.
+    `name` is the legal name and transfer payee; it defaults to the bar's name. `country` is an ISO
+    3166-1 code."""
 
     name: Annotated[Reason, Field(max_length=NAME_LENGTH_MAX)] = ""
     address: Description = ""
@@ -93,8 +95,9 @@ class SellerRequest(RequestModel):
 
 
 class TabSettingsRequest(RequestModel):
-    """All of them; what is left out is as at first. `shares_by_table`: guests at one table have one
-    tab. `cash_step_minor` is the smallest coin: 5 in Canada, Australia and Switzerland."""
+    """Replaces all tab settings; omitted fields revert to their defaults. `shares_by_table`: guests
+    at a table share one tab. `cash_step_minor` is the cash rounding increment: 5 in Canada,
+    Australia and Switzerland."""
 
     is_on: bool
     shares_by_table: bool = False
@@ -111,7 +114,7 @@ class TabSettingsRequest(RequestModel):
 
 
 class PaymentProviderRequest(RequestModel):
-    """`api_url` is `https://api.stripe.com`. `secret` is never told again."""
+    """`api_url` is `https://api.stripe.com`. `secret` is write-only."""
 
     provider: Literal["stripe"]
     api_url: Annotated[str, Field(max_length=100), AfterValidator(_api_url)]
@@ -126,7 +129,7 @@ class PaymentProviderRequest(RequestModel):
 
 
 class TaxClassAnswer(TypedDict):
-    """As it was set."""
+    """The configured values."""
 
     name: str
     taxes: list[TaxAnswer]
@@ -135,7 +138,7 @@ class TaxClassAnswer(TypedDict):
 
 
 class DepositAnswer(TypedDict):
-    """As it was set."""
+    """The configured values."""
 
     name: str
     price_minor: int
@@ -145,7 +148,7 @@ class DepositAnswer(TypedDict):
 
 
 class TabTermsAnswer(TypedDict):
-    """What guests may know before they order."""
+    """Billing terms that guests can see before ordering."""
 
     is_on: bool
     shares_by_table: bool
@@ -159,8 +162,8 @@ class TabTermsAnswer(TypedDict):
 
 
 class TabSettingsAnswer(TabTermsAnswer):
-    """`needs_certified_device`: the seller's country is known to ask for one, and BiteByte is none.
-    False does not say that it asks for none."""
+    """`needs_certified_device`: the seller's country is known to require a certified fiscal device,
+    which BiteByte is not. False does not mean that none is required."""
 
     seller: SellerAnswer
     iban: str
@@ -169,27 +172,33 @@ class TabSettingsAnswer(TabTermsAnswer):
     version: int
 
 
-@router.on("GET /bars/{bar}/tab-terms", "How a bar charges", "Its terms")
+@router.on("GET /bars/{bar}/tab-terms", "Get a bar's billing terms", "The billing terms")
 async def get_tab_terms(
     bar: BarRef, intent: PublicRead, services: WithServices
 ) -> At[TabTermsAnswer]:
-    """For anybody. The event `tab_settings.changed` says when to ask again."""
+    """Public. Refetch on `tab_settings.changed`."""
     return (await services.tabs.public_settings(bar, intent)).to(_terms_answer)
 
 
-@router.on("GET /bars/{bar}/tab-settings", "Settings of tabs", "The settings", 401, has_etag=True)
+@router.on("GET /bars/{bar}/tab-settings", "Get tab settings", "The settings", 401, has_etag=True)
 async def get_tab_settings(asking: AtBar, services: WithServices) -> At[TabSettingsAnswer]:
-    """For the staff."""
+    """Staff only."""
     return (await services.tabs.settings(asking)).to(_answer)
 
 
 @router.on(
-    "PUT /bars/{bar}/tab-settings", "Set tabs up", "The settings", 401, 403, 412, has_etag=True
+    "PUT /bars/{bar}/tab-settings",
+    "Update tab settings",
+    "The settings",
+    401,
+    403,
+    412,
+    has_etag=True,
 )
 async def set_tab_settings(
     asking: AtBar, body: TabSettingsRequest, version: ExpectedVersion, services: WithServices
 ) -> At[TabSettingsAnswer]:
-    """By an owner. What is on tabs already keeps its price and its tax."""
+    """Owners only. Existing charges keep their price and tax."""
     terms = Terms(
         is_on=body.is_on,
         shares_by_table=body.shares_by_table,
@@ -223,20 +232,22 @@ async def set_tab_settings(
     return (await services.tabs.book(asking, command)).to(lambda seen: _answer(seen.it))
 
 
-@router.on("PUT /bars/{bar}/payment-provider", "Take payment links", "The settings", 401, 403)
+@router.on("PUT /bars/{bar}/payment-provider", "Set the payment provider", "The settings", 401, 403)
 async def set_payment_provider(
     asking: AtBar, body: PaymentProviderRequest, services: WithServices
 ) -> At[TabSettingsAnswer]:
-    """By an owner. The provider is not asked before the first link."""
+    """Owners only. Credentials are not checked until the first payment link is created."""
     done = await services.tabs.set_provider(
         asking, provider=body.provider, url=body.api_url, secret=body.secret
     )
     return done.to(lambda seen: _answer(seen.it))
 
 
-@router.on("DELETE /bars/{bar}/payment-provider", "Take no payment links", "The settings", 401, 403)
+@router.on(
+    "DELETE /bars/{bar}/payment-provider", "Remove the payment provider", "The settings", 401, 403
+)
 async def remove_payment_provider(asking: AtBar, services: WithServices) -> At[TabSettingsAnswer]:
-    """Forgets the secret. Links that are still out are booked only if it is set again."""
+    """Deletes the secret. Payments on outstanding links are recorded only if it is set again."""
     return (await services.tabs.book(asking, SetPaymentProvider())).to(
         lambda seen: _answer(seen.it)
     )

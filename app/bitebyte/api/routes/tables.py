@@ -42,21 +42,22 @@ class TableRequest(RequestModel):
 
 
 class GuestLimitsRequest(RequestModel):
-    """How much somebody without an account may order: of one drink at once, and in an evening."""
+    """Order limits for guests without an account: per drink in one order, and per evening."""
 
     line_quantity_max: Annotated[int, Field(ge=1, le=ORDER_LINE_QUANTITY_MAX, examples=[6])]
     guest_quantity_max: Annotated[int, Field(ge=1, le=GUEST_QUANTITY_LIMIT_MAX, examples=[20])]
 
 
 class SeatRequest(RequestModel):
-    """The code that the table shows, in any case, and the name that the bar will call."""
+    """The table's code (case-insensitive) and the guest's name."""
 
     code: Annotated[str, Field(max_length=16, examples=["K7PX2M"])]
     display_name: Annotated[Name, Field(examples=["Ada"])]
 
 
 class TableAnswer(TypedDict):
-    """A table with its code of now. `guest_count`: who sat down since the code was changed."""
+    """A table with its current code. `guest_count`: guests who joined since the code last
+    changed."""
 
     id: str
     name: str
@@ -75,7 +76,7 @@ class TablePage(TypedDict):
 
 
 class GuestAnswer(TypedDict):
-    """Somebody at a table."""
+    """A guest at a table."""
 
     id: str
     display_name: str
@@ -87,56 +88,56 @@ class GuestAnswer(TypedDict):
 
 
 class GuestPage(TypedDict):
-    """Whoever came last first."""
+    """Guests, most recent first."""
 
     items: list[GuestAnswer]
     next_cursor: str | None
 
 
-@router.on("GET /bars/{bar}/tables", "Tables and their codes", "All tables")
+@router.on("GET /bars/{bar}/tables", "List tables and their codes", "All tables")
 async def list_tables(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TablePage]:
-    """For the staff."""
+    """Staff only."""
     found = await services.tables.floor(caller, bar, intent)
     return found.to(_floor_answer)
 
 
-@router.on("POST /bars/{bar}/tables", "Set up a table", "The table", 409, status=201)
+@router.on("POST /bars/{bar}/tables", "Add a table", "The table", 409, status=201)
 async def create_table(
     bar: BarRef, body: TableRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TableAnswer]:
-    """For owners. Guests sit down with its code, which changes every twelve hours."""
+    """Owners only. Guests join with the table's code, which rotates every 12 hours."""
     created = await services.tables.create(caller, bar, intent, name=body.name)
     answer = _table_answer(created.value)
     return At(answer, created.index)
 
 
-@router.on("DELETE /bars/{bar}/tables/{table_id}", "Take a table away", "Nobody can sit down there")
+@router.on("DELETE /bars/{bar}/tables/{table_id}", "Remove a table", "Table removed")
 async def remove_table(
     bar: BarRef, table_id: TableId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> NoContent:
-    """For owners. Guests who sit there stay."""
+    """Owners only. Seated guests stay signed in."""
     return NoContent(index=await services.tables.remove(caller, bar, intent, table_id))
 
 
 @router.on(
     "POST /bars/{bar}/tables/{table_id}/code",
-    "Change a table's code",
+    "Rotate a table's code",
     "The table with its new code",
 )
 async def change_table_code(
     bar: BarRef, table_id: TableId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TableAnswer]:
-    """For the staff. The codes so far open nothing more; guests who sit there stay."""
+    """Staff only. Invalidates earlier codes. Seated guests stay signed in."""
     changed = await services.tables.change_code(caller, bar, intent, table_id)
     return changed.to(_table_answer)
 
 
 @router.on(
     "GET /bars/{bar}/tables/{table_id}/qr",
-    "A table's code to scan",
-    "A picture to show or to print; good until the code expires",
+    "Get a table's QR code",
+    "An image to display or print, valid until the code expires",
     content={"image/svg+xml": {"schema": {"type": "string"}}},
 )
 async def get_table_qr(
@@ -147,8 +148,8 @@ async def get_table_qr(
     intent: OwnRead,
     state: WithState,
 ) -> Response:
-    """For the staff. Leads to this site's page of the table, with the code behind the `#`, where
-    no server sees it."""
+    """Staff only. Links to the table's page, with the code in the URL fragment so that it stays out
+    of server logs."""
     shown = await state.services.tables.table(caller, bar, intent, table_id)
     link = f"{site_url_of(request)}/bars/{bar}/tables/{table_id}#{shown.value.code}"
     return FileAnswer(qr_svg(link), "image/svg+xml", index=shown.index)
@@ -156,7 +157,7 @@ async def get_table_qr(
 
 @router.on(
     "POST /bars/{bar}/tables/{table_id}/guests",
-    "Sit down at a table",
+    "Join a table as a guest",
     "Signed in; sets the cookie",
     403,
     409,
@@ -171,8 +172,8 @@ async def sit_down(
     intent: PublicRead,
     state: WithState,
 ) -> JsonAnswer[SessionAnswer]:
-    """For everybody who has the table's code: a session for one evening, without an account.
-    403 `table_code_invalid`, 409 `table_full`."""
+    """Exchanges a table code for a one-evening session, without an account. 403
+    `table_code_invalid`, 409 `table_full`."""
     seated = await state.services.tables.seat(
         bar,
         intent,
@@ -184,13 +185,11 @@ async def sit_down(
     return await hand_over_session(request, seated)
 
 
-@router.on(
-    "PUT /bars/{bar}/guest-limits", "Limit what guests may order", "All tables, with the limits"
-)
+@router.on("PUT /bars/{bar}/guest-limits", "Set guest order limits", "All tables, with the limits")
 async def limit_guests(
     bar: BarRef, body: GuestLimitsRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TablePage]:
-    """For owners. Holds for those who have no account."""
+    """Owners only. Applies to guests without an account."""
     limited = await services.tables.limit(
         caller,
         bar,
@@ -201,22 +200,22 @@ async def limit_guests(
     return limited.to(_floor_answer)
 
 
-@router.on("GET /bars/{bar}/guests", "Guests at the tables", "A page of guests")
+@router.on("GET /bars/{bar}/guests", "List table guests", "A page of guests")
 async def list_guests(
     bar: BarRef, caller: SignedIn, intent: OwnRead, page: Paging, services: WithServices
 ) -> At[GuestPage]:
-    """For the staff."""
+    """Staff only."""
     found = await services.tables.guests(caller, bar, intent, limit=page.limit, cursor=page.cursor)
     items = [_guest_answer(guest) for guest in found.value.items]
     answer = GuestPage(items=items, next_cursor=found.value.next_cursor)
     return At(answer, found.index)
 
 
-@router.on("POST /guests/{guest_id}/block", "Send a guest away", "The guest, signed out")
+@router.on("POST /guests/{guest_id}/block", "Remove a guest", "The guest, signed out")
 async def block_guest(
     guest_id: GuestId, caller: SignedIn, services: WithServices
 ) -> At[GuestAnswer]:
-    """For the staff. Signs the guest out on every node and changes the table's code."""
+    """Staff only. Signs the guest out on every node and changes the table's code."""
     blocked = await services.tables.block(caller, guest_id)
     return blocked.to(_guest_answer)
 

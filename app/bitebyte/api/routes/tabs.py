@@ -41,12 +41,16 @@ Count = Annotated[int, Field(ge=0, le=2**31)]
 Why = Annotated[Reason, Field(min_length=1)]
 Lines = Annotated[
     list[Count],
-    Field(min_length=1, max_length=TAB_CHARGES_MAX, description="`number` of charges on the tab."),
+    Field(
+        min_length=1,
+        max_length=TAB_CHARGES_MAX,
+        description="The `number` of each charge on the tab.",
+    ),
 ]
 
 
 class NewTab(RequestModel):
-    """`takes_my_orders`: what the caller orders from now on goes on it."""
+    """`takes_my_orders`: charge the caller's future orders to this tab."""
 
     name: Name | None = None
     table_id: Id | None = None
@@ -54,7 +58,7 @@ class NewTab(RequestModel):
 
 
 class TabChange(RequestModel):
-    """What is left out stays; null takes the name or the table away."""
+    """Omitted fields are unchanged. Null clears the name or table."""
 
     name: Name | None = None
     table_id: Id | None = None
@@ -62,7 +66,8 @@ class TabChange(RequestModel):
 
 
 class TabCharge(RequestModel):
-    """An `extra` has a price, and a tax class if not the first. A deposit is known by its name."""
+    """An `extra` has a price and an optional tax class (default: the first). A deposit is
+    referenced by name."""
 
     kind: Literal["extra", "deposit", "deposit_return"]
     name: Name
@@ -72,8 +77,8 @@ class TabCharge(RequestModel):
 
 
 class TabCorrection(RequestModel):
-    """`void`: a mistake. `treat`: on the house. `write_off`: will not be paid. `discount`: less by
-    `amount_minor`, tax included. Without `lines`: of all that is due."""
+    """`void`: a mistake. `treat`: a comp. `write_off`: will not be paid. `discount`: reduce by
+    `amount_minor`, including tax. Without `lines`, applies to everything due."""
 
     kind: Literal["void", "treat", "discount", "write_off"]
     reason: Why
@@ -82,14 +87,15 @@ class TabCorrection(RequestModel):
 
 
 class TabMove(RequestModel):
-    """Without `lines` the two are merged; without `to_tab_id` the lines go on a new tab."""
+    """Without `lines`, the two tabs are merged. Without `to_tab_id`, the lines move to a new
+    tab."""
 
     to_tab_id: Id | None = None
     lines: Lines | None = None
 
 
 class TabSplit(RequestModel):
-    """`version` is that of the tab which was looked at."""
+    """`version` is the tab version that the split is based on."""
 
     by: Literal["even", "person"]
     parts: Annotated[int, Field(ge=2, le=SPLIT_PARTS_MAX)] | None = None
@@ -103,7 +109,7 @@ class TabSplit(RequestModel):
 
 
 class TabPage(TypedDict):
-    """Newest first. A page of very long tabs may have fewer than were asked for."""
+    """Tabs, newest first. A page of very long tabs may be shorter than requested."""
 
     items: list[TabAnswer]
     next_cursor: str | None
@@ -114,17 +120,17 @@ def _page(seen: Seen[Page[Tab]]) -> TabPage:
     return {"items": items, "next_cursor": seen.it.next_cursor}
 
 
-@router.on("GET /bars/{bar}/tabs", "The bar's tabs", "A page of tabs", 401)
+@router.on("GET /bars/{bar}/tabs", "List a bar's tabs", "A page of tabs", 401)
 async def list_tabs(
     asking: AtBar, page: Paging, services: WithServices, status: TabStatus = TabStatus.OPEN
 ) -> At[TabPage]:
-    """For the staff. The event `tab.changed` says when to ask again."""
+    """Staff only. The event `tab.changed` signals a change."""
     return (await services.tabs.page(asking, status.value, page.limit, page.cursor)).to(_page)
 
 
-@router.on("GET /bars/{bar}/my-tabs", "My tabs at a bar", "A page of tabs", 401)
+@router.on("GET /bars/{bar}/my-tabs", "List your tabs at a bar", "A page of tabs", 401)
 async def list_my_tabs(asking: AtBar, page: Paging, services: WithServices) -> At[TabPage]:
-    """All that anything which the caller ordered is or was on."""
+    """Tabs that hold, or once held, anything that the caller ordered."""
     return (await services.tabs.own(asking, page.limit, page.cursor)).to(_page)
 
 
@@ -132,7 +138,8 @@ async def list_my_tabs(asking: AtBar, page: Paging, services: WithServices) -> A
 async def open_tab(
     asking: AtBar, body: NewTab, key: RequiredKey, services: WithServices
 ) -> At[TabAnswer]:
-    """By the staff, for a name or a table. A guest's own is opened by their first order."""
+    """Staff only. Opens a tab for a name or table. A guest's own tab opens with their first
+    order."""
     command = OpenTab(
         display_name=body.name or "",
         table_id=body.table_id or "",
@@ -141,17 +148,19 @@ async def open_tab(
     return (await services.tabs.book(asking, command, key)).to(tab_answer)
 
 
-@router.on("GET /bars/{bar}/tabs/{tab_id}", "One tab", "The tab", 401)
+@router.on("GET /bars/{bar}/tabs/{tab_id}", "Get a tab", "The tab", 401)
 async def get_tab(asking: AtBar, tab_id: TabId, services: WithServices) -> At[TabAnswer]:
-    """For the staff, and for whoever ordered something on it."""
+    """Available to staff and to anyone who ordered on the tab."""
     return (await services.tabs.tab(asking, tab_id)).to(tab_answer)
 
 
-@router.on("PATCH /bars/{bar}/tabs/{tab_id}", "Name a tab, or seat it", "The tab", 401, 403, 409)
+@router.on(
+    "PATCH /bars/{bar}/tabs/{tab_id}", "Rename a tab or change its table", "The tab", 401, 403, 409
+)
 async def change_tab(
     asking: AtBar, tab_id: TabId, body: TabChange, services: WithServices
 ) -> At[TabAnswer]:
-    """At another table it still gets the orders of its guests."""
+    """A tab that moves to another table keeps receiving its guests' orders."""
     command = ChangeTab(
         tab_id=tab_id,
         display_name=(body.name or "") if "name" in body.model_fields_set else None,
@@ -161,20 +170,30 @@ async def change_tab(
     return (await services.tabs.book(asking, command)).to(tab_answer)
 
 
-@router.on("POST /bars/{bar}/tabs/{tab_id}/charges", "Add to a tab", "The tab", 401, 403, 409)
+@router.on(
+    "POST /bars/{bar}/tabs/{tab_id}/charges", "Add a charge to a tab", "The tab", 401, 403, 409
+)
 async def charge_tab(
     asking: AtBar, tab_id: TabId, body: TabCharge, key: RequiredKey, services: WithServices
 ) -> At[TabAnswer]:
-    """What is no order, and moves no stock. A tab that was settled opens again."""
+    """Adds a charge without an order or stock movement. Reopens a settled tab."""
     command = ChargeTab(tab_id=tab_id, **body.model_dump(exclude_none=True))
     return (await services.tabs.book(asking, command, key)).to(tab_answer)
 
 
-@router.on("POST /bars/{bar}/tabs/{tab_id}/corrections", "Take off a tab", "The tab", 401, 403, 409)
+@router.on(
+    "POST /bars/{bar}/tabs/{tab_id}/corrections",
+    "Comp, void, discount or write off charges",
+    "The tab",
+    401,
+    403,
+    409,
+)
 async def correct_tab(
     asking: AtBar, tab_id: TabId, body: TabCorrection, key: RequiredKey, services: WithServices
 ) -> At[TabAnswer]:
-    """Adds lines that say who and why, and erases none. What is paid, only an owner takes off."""
+    """Adds correction lines with the author and reason; nothing is deleted. Only owners can correct
+    paid charges."""
     command = CorrectTab(
         tab_id=tab_id,
         kind=body.kind,
@@ -186,12 +205,17 @@ async def correct_tab(
 
 
 @router.on(
-    "POST /bars/{bar}/tabs/{tab_id}/moves", "Move drinks, or merge", "The other tab", 401, 403, 409
+    "POST /bars/{bar}/tabs/{tab_id}/moves",
+    "Transfer items or merge tabs",
+    "The destination tab",
+    401,
+    403,
+    409,
 )
 async def move_tab_lines(
     asking: AtBar, tab_id: TabId, body: TabMove, key: RequiredKey, services: WithServices
 ) -> At[TabAnswer]:
-    """What is due of them goes; what was paid stays with its receipt."""
+    """Transfers the unpaid part. Paid amounts stay with their receipt."""
     lines = tuple(body.lines or ())
     command = MoveTabLines(tab_id=tab_id, to_tab_id=body.to_tab_id or "", lines=lines)
     return (await services.tabs.book(asking, command, key)).to(tab_answer)
@@ -201,6 +225,7 @@ async def move_tab_lines(
 async def split_tab(
     asking: AtBar, tab_id: TabId, body: TabSplit, key: RequiredKey, services: WithServices
 ) -> At[TabAnswer]:
-    """The other parts are new tabs, which its `moved` lines name. They add up to the cent."""
+    """The other parts become new tabs, referenced by `moved` lines. The parts sum exactly to the
+    original."""
     command = SplitTab(tab_id=tab_id, expected_version=body.version, parts=body.parts or 0)
     return (await services.tabs.book(asking, command, key)).to(tab_answer)

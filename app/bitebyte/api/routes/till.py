@@ -29,7 +29,7 @@ ReportId = Annotated[Id, Path(description="Id of the daily report.")]
 
 
 class TillOpening(RequestModel):
-    """The cash that was in the drawer before the first payment."""
+    """The opening float: cash in the drawer before the first payment."""
 
     float_minor: Minor
 
@@ -42,8 +42,8 @@ class NewCashMovement(RequestModel):
 
 
 class TillClosing(RequestModel):
-    """`number` is the till's. `left_minor` stays in the drawer; default: all. With `expected_minor`
-    it is refused if cash was booked since that was read."""
+    """`number` is the till's current number. `left_minor` stays in the drawer (default: all of it).
+    With `expected_minor`, the request is refused if the expected cash has changed."""
 
     number: Count
     counted_minor: Minor
@@ -53,7 +53,7 @@ class TillClosing(RequestModel):
 
 
 class TillSalesAnswer(TypedDict):
-    """Less refunds. `category`: `sales`, `deposits` or `overpayments`."""
+    """Net of refunds. `category` is `sales`, `deposits` or `overpayments`."""
 
     category: str
     taxes: list[TaxAnswer]
@@ -62,7 +62,7 @@ class TillSalesAnswer(TypedDict):
 
 
 class TillMethodAnswer(TypedDict):
-    """The total has tips, rounding and refunds (negative) in it."""
+    """The total includes tips, rounding and refunds (negative)."""
 
     method: PaymentMethod
     total_minor: int
@@ -72,7 +72,7 @@ class TillMethodAnswer(TypedDict):
 
 
 class CashMovementAnswer(TypedDict):
-    """Negative: paid out."""
+    """A cash movement, negative if paid out."""
 
     amount_minor: int
     reason: str
@@ -81,18 +81,18 @@ class CashMovementAnswer(TypedDict):
 
 
 class TabLinesSumAnswer(TypedDict):
-    """All lines of one kind that were written on tabs, with tax; corrections are negative."""
+    """Total of one kind of tab line, including tax. Corrections are negative."""
 
     kind: TabLineKind
     total_minor: int
 
 
 class TillAnswer(TypedDict):
-    """All since the last closing; `number` is that of its report.
+    """Activity since the till was last closed. `number` will be the number of its report.
 
-    The totals of `sales` are those of `methods` less tips and rounding. `expected_minor` is float,
-    cash and movements. `unpaid_before_minor` and `tab_lines`, less `sales`, are `unpaid_minor`.
-    Until `is_float_stated`, the float is `carried_minor`: what the last closing left.
+    `sales` totals equal `methods` totals minus tips and rounding. `expected_minor` is the float
+    plus cash payments and movements. `unpaid_minor` is `unpaid_before_minor` plus `tab_lines` minus
+    `sales`. Until `is_float_stated`, the float is `carried_minor`, the cash left at the last close.
     """
 
     number: int
@@ -117,7 +117,7 @@ class TillAnswer(TypedDict):
 
 
 class TillReportAnswer(TillAnswer):
-    """The till as it was closed. `difference_minor` is counted less expected."""
+    """The till at closing. `difference_minor` is counted minus expected cash."""
 
     id: str
     closed_at: str
@@ -135,25 +135,25 @@ class TillReportPage(TypedDict):
     next_cursor: str | None
 
 
-@router.on("GET /bars/{bar}/till", "The till", "All since the last closing", 401)
+@router.on("GET /bars/{bar}/till", "Get the till", "Activity since the last close", 401)
 async def get_till(asking: AtBar, services: WithServices) -> At[TillAnswer]:
-    """For the staff. The events `till.changed` and `tab.changed` say when to ask again."""
+    """Staff only. Refetch on `till.changed` and `tab.changed`."""
     return (await services.tabs.till(asking)).to(_till_answer)
 
 
-@router.on("POST /bars/{bar}/till/opening", "Open the till", "The till", 401, 403, 409)
+@router.on("POST /bars/{bar}/till/opening", "Open the till", "Get the till", 401, 403, 409)
 async def open_till(
     asking: AtBar, body: TillOpening, key: RequiredKey, services: WithServices
 ) -> At[TillAnswer]:
-    """Once between two closings; also after the first payments."""
+    """Records the opening float, once per shift. Allowed even after the first payments."""
     return (await services.tabs.book(asking, OpenTill(**body.model_dump()), key)).to(_till_answer)
 
 
-@router.on("POST /bars/{bar}/till/movements", "Pay cash in or out", "The till", 401, 403, 409)
+@router.on("POST /bars/{bar}/till/movements", "Pay cash in or out", "Get the till", 401, 403, 409)
 async def move_cash(
     asking: AtBar, body: NewCashMovement, key: RequiredKey, services: WithServices
 ) -> At[TillAnswer]:
-    """What is of no tab: change from the bank, ice from next door, tips for the staff."""
+    """For cash unrelated to a tab, such as change from the bank, petty cash or tip payouts."""
     return (await services.tabs.book(asking, MoveCash(**body.model_dump()), key)).to(_till_answer)
 
 
@@ -163,26 +163,28 @@ async def move_cash(
 async def close_till(
     asking: AtBar, body: TillClosing, key: RequiredKey, services: WithServices
 ) -> At[TillReportAnswer]:
-    """By an owner. Open tabs stay open, and are sales of the report in which they are paid."""
+    """Owners only. Open tabs stay open, and count as sales in the report in which they are paid."""
     closed = await services.tabs.book(asking, CloseTill(**body.model_dump()), key)
     return closed.to(lambda seen: _report_answer(seen, seen.it))
 
 
-@router.on("GET /bars/{bar}/till/reports", "Daily reports", "A page of them", 401, 403)
+@router.on(
+    "GET /bars/{bar}/till/reports", "List daily reports", "A page of daily reports", 401, 403
+)
 async def list_till_reports(
     asking: AtBar, page: Paging, services: WithServices
 ) -> At[TillReportPage]:
-    """For owners. Their numbers have no gaps."""
+    """Owners only. Reports are numbered without gaps."""
     found = await services.tabs.reports(asking, page.limit, page.cursor)
     items = [_report_answer(found.value, one) for one in found.value.it.items]
     return At(TillReportPage(items=items, next_cursor=found.value.it.next_cursor), found.index)
 
 
-@router.on("GET /bars/{bar}/till/reports/{report_id}", "One daily report", "The report", 401, 403)
+@router.on("GET /bars/{bar}/till/reports/{report_id}", "Get a daily report", "The report", 401, 403)
 async def get_till_report(
     asking: AtBar, report_id: ReportId, services: WithServices
 ) -> At[TillReportAnswer]:
-    """For owners. Its figures never change."""
+    """Owners only. Its figures never change."""
     found = await services.tabs.report(asking, report_id)
     return found.to(lambda seen: _report_answer(seen, seen.it))
 
@@ -197,7 +199,7 @@ async def _export_kind(
     ] = None,
     chart: Annotated[Literal["skr03", "skr04"], Query(description="DATEV.")] = "skr03",
     first_month: Annotated[
-        int, Query(ge=1, le=12, description="DATEV: of the financial year.")
+        int, Query(ge=1, le=12, description="DATEV only: start of the financial year.")
     ] = 1,
 ) -> str | DatevClient:
     if form != "datev":
@@ -209,7 +211,7 @@ async def _export_kind(
 
 @router.on(
     "GET /bars/{bar}/till/export",
-    "A file for the accountant",
+    "Export accounting data",
     "The file",
     401,
     403,
@@ -222,8 +224,8 @@ async def export_till(
     kind: Annotated[str | DatevClient, Depends(_export_kind)],
     services: WithServices,
 ) -> FileAnswer:
-    """For owners. `journal`: closed reports in double entry. `datev`: the same as a Buchungsstapel.
-    `receipts`: every item of every receipt."""
+    """Owners only. `journal`: closed reports as double-entry postings. `datev`: the same as a DATEV
+    Buchungsstapel. `receipts`: every item of every receipt."""
     found = await services.till_exports.file(asking, period, kind)
     name, content = found.value
     charset = "utf-8" if isinstance(kind, str) else "windows-1252"

@@ -23,20 +23,20 @@ class TranslationsAnswer(TypedDict):
 
 
 @router.on(
-    "GET /bars/{bar}/translations", "Sections and ingredients in other languages", "All of them"
+    "GET /bars/{bar}/translations", "Get section and ingredient translations", "The full list"
 )
 async def list_translations(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TranslationsAnswer]:
-    """For the staff; guests get them with the menu. Products have translations of their own."""
+    """Staff only; guests get translations with the menu. Products have their own translations."""
     found = await services.translations.all_of_bar(caller, bar, intent)
     return found.to(_answer)
 
 
 @router.on(
     "PUT /bars/{bar}/translations",
-    "Translate sections and ingredients",
-    "All translations as they are now",
+    "Set section and ingredient translations",
+    "The updated translations",
 )
 async def translate_menu(
     bar: BarRef,
@@ -45,8 +45,8 @@ async def translate_menu(
     intent: OwnRead,
     services: WithServices,
 ) -> At[TranslationsAnswer]:
-    """By owners. These take the place of all that there were. Texts that are not on the menu are
-    kept for when they are."""
+    """Owners only. Replaces all translations. Those for names not on the menu are kept for
+    later."""
     replaced = await services.translations.replace(caller, bar, intent, body.texts())
     return replaced.to(_answer)
 

@@ -21,12 +21,16 @@ router = Routes("webhooks")
 WebhookId = Annotated[Id, Path(description="Id of the webhook.")]
 Events = Annotated[
     list[Annotated[WebhookEvent, Field(strict=False)]],
-    Field(min_length=1, max_length=len(WebhookEvent), description="What it wants, each once."),
+    Field(
+        min_length=1,
+        max_length=len(WebhookEvent),
+        description="Event types to deliver, without duplicates.",
+    ),
 ]
 
 
 class NewWebhook(RequestModel):
-    """An address of the public Internet that takes POST requests."""
+    """A public URL that accepts POST requests."""
 
     url: Annotated[
         str,
@@ -41,15 +45,15 @@ class NewWebhook(RequestModel):
 
 
 class WebhookChange(RequestModel):
-    """What is left out stays."""
+    """Omitted fields are unchanged."""
 
     events: Events | None = None
     is_on: bool | None = None
 
 
 class WebhookDeliveryAnswer(TypedDict):
-    """An event and what came of its last attempt. `status` is null without an answer. `missed`: the
-    webhook was so long behind that what happened meanwhile was no longer kept."""
+    """An event and the result of its last delivery attempt. `status` is null if there was no
+    response. `missed`: the webhook fell so far behind that events were no longer retained."""
 
     event_id: str
     kind: str
@@ -60,8 +64,8 @@ class WebhookDeliveryAnswer(TypedDict):
 
 
 class WebhookAnswer(TypedDict):
-    """`state`: `on`; `failing`, which is tried again for a day; `off`; or `given_up`, which an
-    owner can switch on again. `secret` is there in the answer that makes it, and never again."""
+    """`state` is `on`, `failing` (retried for a day), `off` or `given_up` (an owner can re-enable
+    it). `secret` is returned only on creation."""
 
     id: str
     url: str
@@ -81,7 +85,7 @@ class WebhookList(TypedDict):
 
 
 class WebhookTestAnswer(TypedDict):
-    """What the receiver made of the test."""
+    """The result of a test delivery."""
 
     outcome: str
     status: int | None
@@ -91,21 +95,21 @@ class WebhookTestAnswer(TypedDict):
 
 @router.on(
     "GET /bars/{bar}/webhooks",
-    "Where events are sent to",
+    "List webhooks",
     "All webhooks of the bar, with their last deliveries",
     403,
 )
 async def list_webhooks(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[WebhookList]:
-    """With the newest deliveries of each; they are some seconds behind."""
+    """Includes each webhook's recent deliveries, which lag by a few seconds."""
     found = await services.webhooks.of_bar(caller, bar, intent)
     return At(WebhookList(items=list(map(_answer, found.value))), found.index)
 
 
 @router.on(
     "POST /bars/{bar}/webhooks",
-    "Have events sent somewhere",
+    "Create a webhook",
     "The webhook, with its secret",
     409,
     status=201,
@@ -113,10 +117,10 @@ async def list_webhooks(
 async def add_webhook(
     bar: BarRef, body: NewWebhook, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[WebhookAnswer]:
-    """Every event is POSTed as `{id, type, bar_id, index, data}`, signed as Standard Webhooks says:
-    `webhook-signature` is over `webhook-id`, `webhook-timestamp` and the body. It is accepted by
-    any 2xx within ten seconds, and tried again otherwise; the same event may come twice, under the
-    same id. 410 ends it."""
+    """Each event is POSTed as `{id, type, bar_id, index, data}` and signed per Standard Webhooks:
+    `webhook-signature` covers `webhook-id`, `webhook-timestamp` and the body. Delivery is retried
+    unless a 2xx arrives within ten seconds, so an event may arrive twice with the same id. A 410
+    response disables the webhook."""
     added = await services.webhooks.add(
         caller, bar, intent, url=body.url, events=tuple(event.value for event in body.events)
     )
@@ -125,9 +129,7 @@ async def add_webhook(
     return At(answer, added.index)
 
 
-@router.on(
-    "PATCH /bars/{bar}/webhooks/{webhook_id}", "Change a webhook", "The webhook as it is now"
-)
+@router.on("PATCH /bars/{bar}/webhooks/{webhook_id}", "Update a webhook", "The updated webhook")
 async def change_webhook(
     bar: BarRef,
     webhook_id: WebhookId,
@@ -136,7 +138,7 @@ async def change_webhook(
     intent: OwnRead,
     services: WithServices,
 ) -> At[WebhookAnswer]:
-    """One that is switched on again gets what it missed, as far as it is kept."""
+    """A re-enabled webhook receives the missed events that are still retained."""
     changed = await services.webhooks.change(
         caller,
         bar,
@@ -150,26 +152,26 @@ async def change_webhook(
 
 @router.on(
     "DELETE /bars/{bar}/webhooks/{webhook_id}",
-    "Send nothing there any more",
-    "It is gone, with its secret",
+    "Delete a webhook",
+    "The webhook and its secret are deleted",
 )
 async def remove_webhook(
     bar: BarRef, webhook_id: WebhookId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> NoContent:
-    """What is on its way may still arrive."""
+    """Deliveries in flight may still arrive."""
     return NoContent(index=await services.webhooks.remove(caller, bar, intent, webhook_id))
 
 
 @router.on(
     "POST /bars/{bar}/webhooks/{webhook_id}/test",
-    "Send a test",
-    "What the receiver made of it",
+    "Send a test event",
+    "The delivery result",
     is_read=True,
 )
 async def deliver_test_event(
     bar: BarRef, webhook_id: WebhookId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[WebhookTestAnswer]:
-    """An event of type `test`, sent once, at once, whether the webhook is on or off."""
+    """Sends one `test` event immediately, without retries, even if the webhook is disabled."""
     found = await services.webhooks.test(caller, bar, intent, webhook_id)
     answer = found.value
     return At(

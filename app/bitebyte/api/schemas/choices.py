@@ -14,7 +14,7 @@ from bitebyte.domain.orders.order import ChosenOption, OrderLine
 
 
 class ChoiceRequest(RequestModel):
-    """All that is wanted of one group, by the names on the menu; no options: none of them."""
+    """The selected options of one group, by their menu names. An empty list selects none."""
 
     group: Name
     options: Annotated[list[Name], Field(max_length=OPTIONS_MAX)]
@@ -22,7 +22,7 @@ class ChoiceRequest(RequestModel):
 
 Wanted = Annotated[
     list[ChoiceRequest],
-    Field(max_length=GROUPS_MAX, description="Groups that are left out get their defaults."),
+    Field(max_length=GROUPS_MAX, description="Omitted groups use their defaults."),
 ]
 
 
@@ -32,7 +32,7 @@ def parse_choices(wanted: Iterable[ChoiceRequest]) -> tuple[Choice, ...]:
 
 
 class OptionAnswer(TypedDict):
-    """`price_minor` comes on top of the drink's regular price, and may be below 0."""
+    """`price_minor` is added to the drink's regular price and may be negative."""
 
     name: str
     price_minor: int
@@ -46,7 +46,7 @@ class OfferedOptionAnswer(OptionAnswer):
 
 
 class OfferedGroupAnswer(TypedDict):
-    """Of these options a drink has `min` to `max`."""
+    """A group from which `min` to `max` options are selected."""
 
     name: str
     min: int
@@ -55,7 +55,7 @@ class OfferedGroupAnswer(TypedDict):
 
 
 class ChosenAnswer(TypedDict):
-    """What a line has of one group, as it was called then. `without`: defaults taken out."""
+    """A line's selections in one group, named as when ordered. `without` lists removed defaults."""
 
     group: str
     options: list[OptionAnswer]

@@ -42,7 +42,7 @@ MESSAGES: Final[dict[str, tuple[str, ...]]] = {
     "password_common": ("is one of the most common passwords: choose another",),
     "password_is_email": ("must not be your e-mail address",),
     "password_wrong": ("is not your password",),
-    "one_time_code_wrong": ("is not the code of this moment",),
+    "one_time_code_wrong": ("is not the current code",),
     "table_code_wrong": ("is not the table's code",),
     "price_invalid": (
         "must be a price such as `{example}`{}",
@@ -81,7 +81,7 @@ MESSAGES: Final[dict[str, tuple[str, ...]]] = {
     ),
     "barcode_taken": ("is that of {name}",),
     "url_invalid": (
-        "is no URL",
+        "is not a URL",
         "must begin with https://",
         "names no host",
         "names a port that does not exist",
@@ -90,7 +90,7 @@ MESSAGES: Final[dict[str, tuple[str, ...]]] = {
     "url_not_found": ("has a name that {}",),
     "url_not_public": ("leads to one that {}",),
     "picture_invalid": ("must be a JPEG, PNG or WebP file",),
-    "picture_damaged": ("is damaged: open it in a picture viewer and save it anew",),
+    "picture_damaged": ("is damaged: open it in an image viewer and save it again",),
     "picture_too_small": ("must be at least {min} pixels wide and high",),
     "picture_too_large": ("has {} pixels; {max} million are allowed",),
 }

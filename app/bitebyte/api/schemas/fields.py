@@ -99,7 +99,7 @@ def _timezone(text: str) -> str:
 
 def _day_begin(text: str) -> str:
     if not is_day_begin(text):
-        raise ValueError(f"must be {MIDNIGHT} to 11:59, by the bar's clock, for example `05:00`")
+        raise ValueError(f"must be {MIDNIGHT} to 11:59 in the bar's time zone, for example `05:00`")
     return text
 
 

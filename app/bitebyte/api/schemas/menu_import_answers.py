@@ -14,7 +14,7 @@ from bitebyte.service.menu_files.menu_imports import ImportOutcome
 
 
 class ImportErrorAnswer(TypedDict):
-    """What is wrong with one row. The header of a CSV is row 1."""
+    """An error in one row. The header of a CSV is row 1."""
 
     row: int
     column: str
@@ -22,7 +22,7 @@ class ImportErrorAnswer(TypedDict):
 
 
 class ImportSummaryAnswer(TypedDict):
-    """What the commit would do."""
+    """A summary of the changes that the commit would make."""
 
     sections: list[str]
     products: int
@@ -35,10 +35,10 @@ class ImportSummaryAnswer(TypedDict):
 
 
 class ImportLineAnswer(TypedDict):
-    """How a recipe line was read. `quantity` is null where it was refused, for `reason`.
+    """A parsed recipe line. If it was rejected, `quantity` is null and `reason` says why.
 
-    `row` and `typed` (amount and unit as they stand in the file) are null, and `notes` empty,
-    except in the answer to the upload.
+    `row`, `typed` (the amount and unit as written) and `notes` are populated only in the upload
+    response.
     """
 
     row: int | None
@@ -54,7 +54,7 @@ class ImportLineAnswer(TypedDict):
 
 
 class SuggestedSizeAnswer(TypedDict):
-    """What many bars take."""
+    """A commonly used size."""
 
     amount: str
     unit: str
@@ -70,7 +70,7 @@ class UnsizedMeasureAnswer(TypedDict):
 
 
 class FieldChangeAnswer(TypedDict):
-    """A field that the commit would change, as people read it."""
+    """A field that the commit would change, formatted for display."""
 
     field: str
     before: str
@@ -89,10 +89,9 @@ class ProductChangeAnswer(TypedDict):
 class ImportAnswer(TypedDict):
     """An uploaded menu.
 
-    `errors` are all reasons for which a commit would be refused, so one without a row may be among
-    them. `left_out` and `products_left_out` are what `faulty=leave_out` left out; `unsized` the
-    measures whose size is missing; `notes` say how the file was read. These are in the answer to
-    the upload only.
+    `errors` lists everything that blocks a commit, including errors without a row. Only the upload
+    response has `left_out` and `products_left_out` (skipped by `faulty=leave_out`), `unsized`
+    (measures that need a size) and `notes` (how the file was parsed).
     """
 
     id: str

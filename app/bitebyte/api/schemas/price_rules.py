@@ -25,8 +25,9 @@ from bitebyte.service.kernel.errors import Denied
 
 
 class PriceRuleRequest(RequestModel):
-    """`percent_off` needs `percent`; `amount_off` and `fixed_price` need a price. Without `hours`
-    it holds always, without `sections` and `product_ids` for the whole menu."""
+    """`percent_off` requires `percent`; `amount_off` and `fixed_price` require a price. Without
+    `hours` the rule always applies; without `sections` and `product_ids` it covers the whole
+    menu."""
 
     name: ShortName
     kind: RuleKind
@@ -64,7 +65,7 @@ class PriceRuleRequest(RequestModel):
 
 
 class PriceRulesRequest(RequestModel):
-    """These take the place of all that there were."""
+    """Replaces all price rules."""
 
     rules: Annotated[list[PriceRuleRequest], Field(max_length=RULES_MAX)]
 
@@ -74,8 +75,8 @@ class PriceRulesRequest(RequestModel):
 
 
 class ReductionAnswer(TypedDict):
-    """`percent` off the drink with its options, rounded down; `price_minor` off it; or
-    `price_minor` for the drink, with its options on top. Never below 0."""
+    """A discount: `percent` off the drink and its options (rounded down), `price_minor` off, or a
+    fixed `price_minor` plus options. The price never falls below 0."""
 
     name: str
     kind: RuleKind
@@ -84,7 +85,7 @@ class ReductionAnswer(TypedDict):
 
 
 class PriceRuleAnswer(ReductionAnswer):
-    """As it is sent."""
+    """A price rule."""
 
     audience: Audience
     hours: list[HoursAnswer]
@@ -93,7 +94,7 @@ class PriceRuleAnswer(ReductionAnswer):
 
 
 class PriceRulesAnswer(TypedDict):
-    """All of a bar. They never add up: the lowest price counts."""
+    """All of a bar's price rules. They do not stack: the lowest price applies."""
 
     rules: list[PriceRuleAnswer]
     version: int
@@ -125,5 +126,5 @@ def rules_answer(found: PriceRules) -> PriceRulesAnswer:
 
 def _unusable(pointer: str, allowed: str) -> Denied:
     return Denied(
-        "validation_failed", "A price rule cannot be read.", errors=(FieldError(pointer, allowed),)
+        "validation_failed", "A price rule is not valid.", errors=(FieldError(pointer, allowed),)
     )

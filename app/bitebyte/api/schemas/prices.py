@@ -13,7 +13,7 @@ Price = Annotated[
     str,
     Field(
         max_length=PRICE_LENGTH_MAX,
-        description="As people write it, in the currency of the bar; instead of `price_minor`.",
+        description="The price as text, in the bar's currency. An alternative to `price_minor`.",
         examples=["9.50"],
     ),
 ]
@@ -26,7 +26,7 @@ def price_of(
     if price is not None and price_minor is not None:
         raise Denied(
             "validation_failed",
-            "There are two prices.",
+            "Give either `price` or `price_minor`, not both.",
             errors=(FieldError(pointer, "must not be there beside `price_minor`"),),
         )
     return price_minor if price is None else price

@@ -39,7 +39,7 @@ Words = Annotated[str, Field(max_length=WORDS_LENGTH_MAX)]
 
 
 class HoursRequest(RequestModel):
-    """A span by the bar's clock. An end that is not after the beginning is on the next day."""
+    """A time range in the bar's time zone. An end at or before the start falls on the next day."""
 
     days: Annotated[list[DayName], Field(min_length=1, max_length=7)]
     start: Annotated[Clock, Field(alias="from")]
@@ -55,7 +55,7 @@ class TranslationRequest(RequestModel):
 
 
 class DetailsRequest(RequestModel):
-    """What is left out stays as it is."""
+    """Omitted fields are unchanged."""
 
     glass: Words | None = None
     method: Words | None = None
@@ -78,7 +78,7 @@ class DetailsRequest(RequestModel):
     hours: (
         Annotated[
             list[HoursRequest],
-            Field(max_length=HOURS_MAX, description="When it is served; empty: at any time."),
+            Field(max_length=HOURS_MAX, description="Serving hours; empty for all day."),
         ]
         | None
     ) = None
@@ -108,7 +108,7 @@ class DetailsRequest(RequestModel):
         except DetailsError as error:
             raise Denied(
                 "validation_failed",
-                "A detail of the product cannot be used.",
+                "A product detail is not valid.",
                 errors=(FieldError(f"/{error.field}", str(error)),),
             ) from None
         return None if change == DetailsChange() else change
@@ -127,7 +127,7 @@ class TranslationAnswer(TypedDict):
 
 
 class ImageAnswer(TypedDict):
-    """Where the picture is in its three sizes; `width` and `height` are those of the largest."""
+    """URLs of the image in three sizes. `width` and `height` refer to the largest."""
 
     small: str
     medium: str

@@ -16,7 +16,7 @@ TIMES_CACHED_MAX: Final = 1024
 
 
 class QuantityAnswer(TypedDict):
-    """`amount` of `unit` is for people; `base` of `base_unit` is exact: `ul`, `mg` or `mpc`
+    """`amount` and `unit` are for display. `base` is exact, in `base_unit`: `ul`, `mg` or `mpc`
     (thousandths of a piece)."""
 
     amount: str

@@ -48,20 +48,20 @@ class DrinksAnswer(TypedDict):
 
 
 class DaySalesAnswer(DrinksAnswer):
-    """A day with all orders that were placed on it."""
+    """Totals for the orders placed on one day."""
 
     business_day: str
     orders: int
 
 
 class SectionSalesAnswer(DrinksAnswer):
-    """A section of today's menu."""
+    """Sales for a section of the current menu."""
 
     section: str
 
 
 class ProductSalesAnswer(DrinksAnswer):
-    """A product by its name and section of today, archived ones too."""
+    """Sales for a product, under its current name and section. Includes archived products."""
 
     product_id: str
     name: str
@@ -69,14 +69,13 @@ class ProductSalesAnswer(DrinksAnswer):
 
 
 class TotalSalesAnswer(DrinksAnswer):
-    """Of the whole period."""
+    """Totals for the period."""
 
     orders: int
 
 
 class SalesReportAnswer(PeriodAnswer):
-    """The same drinks three times: by day, by section and by product. Days without an order are
-    left out."""
+    """Sales by day, by section and by product. Days without orders are omitted."""
 
     total: TotalSalesAnswer
     days: list[DaySalesAnswer]
@@ -96,7 +95,7 @@ class OptionSalesAnswer(TypedDict):
 
 
 class RuleSalesAnswer(TypedDict):
-    """Drinks sold by a price rule. `reduction_minor` is what they would have cost more."""
+    """Drinks sold under a price rule. `reduction_minor` is the total discount."""
 
     name: str
     sold: int
@@ -105,15 +104,15 @@ class RuleSalesAnswer(TypedDict):
 
 
 class ChoicesReportAnswer(PeriodAnswer):
-    """Options and rules by the names that they had then. A drink counts for each of its options."""
+    """Options and rules, named as at the time of sale. A drink is counted once per option."""
 
     options: list[OptionSalesAnswer]
     price_rules: list[RuleSalesAnswer]
 
 
 class HourSalesAnswer(TypedDict):
-    """Orders that were placed in an hour of the bar's clock, 0 to 23, and sold: made, and not left
-    behind. An hour after midnight belongs to the business day before."""
+    """Orders sold (made and not abandoned), by the hour they were placed: 0 to 23, bar time. Hours
+    after midnight belong to the previous business day."""
 
     business_day: str
     hour: int
@@ -123,7 +122,7 @@ class HourSalesAnswer(TypedDict):
 
 
 class HourlyReportAnswer(PeriodAnswer):
-    """In the order of the clock; hours in which nothing was ordered that was sold are left out."""
+    """Hours in chronological order. Hours without sales are omitted."""
 
     hours: list[HourSalesAnswer]
 
@@ -131,9 +130,9 @@ class HourlyReportAnswer(PeriodAnswer):
 class StockUseAnswer(TypedDict):
     """opening + received - expected_use - wasted + adjusted + variance = closing.
 
-    `expected_use` is what the recipes of made drinks say. `variance` is what stocktakes found
-    beside that, below 0 for what was missing; null if nobody counted. `variance_cost_minor` is what
-    the missing cost by the price of a pack.
+    `expected_use` is theoretical usage from the recipes of drinks made. `variance` is the
+    difference found by stocktakes: negative for shrinkage, null without a count.
+    `variance_cost_minor` values the shrinkage at the pack price.
     """
 
     ingredient_id: str
@@ -150,23 +149,22 @@ class StockUseAnswer(TypedDict):
 
 
 class StockUseReportAnswer(PeriodAnswer):
-    """Everything that is counted, by name. `variance_cost_minor` sums up what has a price."""
+    """All counted ingredients, by name. `variance_cost_minor` totals those with a price."""
 
     items: list[StockUseAnswer]
     variance_cost_minor: int
 
 
 class StockPointAnswer(TypedDict):
-    """So much was on hand from then on, until the next point."""
+    """Stock on hand from this time until the next point."""
 
     at: str
     on_hand: QuantityAnswer
 
 
 class StockLevelsAnswer(TypedDict):
-    """From the beginning of the period to its end, or to now. In between there is a point after
-    each movement, or at the end of each day on which there were any, if the period has fewer days
-    than movements: 368 at most."""
+    """Up to 368 points, from the start of the period to its end or now. There is one per movement
+    or, if there are more movements than days, one at the end of each day with movements."""
 
     ingredient_id: str
     name: str
@@ -175,8 +173,8 @@ class StockLevelsAnswer(TypedDict):
 
 
 class WasteAnswer(TypedDict):
-    """What was wasted of an ingredient for one reason; null stands for all reasons that are rare.
-    `cost_minor` is null if the price of a pack is not known."""
+    """Waste of one ingredient for one reason; rare reasons are grouped under null. `cost_minor` is
+    null without a pack price."""
 
     ingredient_id: str
     name: str
@@ -187,7 +185,7 @@ class WasteAnswer(TypedDict):
 
 
 class WasteReportAnswer(PeriodAnswer):
-    """By ingredient. `cost_minor` sums up what has a price; `unpriced` counts what has none."""
+    """Waste by ingredient. `cost_minor` totals the priced items; `unpriced` counts the rest."""
 
     items: list[WasteAnswer]
     cost_minor: int

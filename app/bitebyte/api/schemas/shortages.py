@@ -7,7 +7,7 @@ from bitebyte.domain.kernel.results import Shortage
 
 
 class ShortageAnswer(TypedDict):
-    """An ingredient that there is too little of."""
+    """An ingredient with insufficient stock."""
 
     ingredient_id: str
     name: str

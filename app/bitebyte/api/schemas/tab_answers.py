@@ -29,7 +29,7 @@ class TaxSumAnswer(TaxAnswer):
 
 
 class SellerAnswer(TypedDict):
-    """What receipts say of the bar."""
+    """Seller details printed on receipts."""
 
     name: str
     address: str
@@ -39,11 +39,11 @@ class SellerAnswer(TypedDict):
 
 
 class TabLineAnswer(TypedDict):
-    """One serving or other charge, or a correction of the charge that `corrects` names.
+    """A serving or other charge, or a correction to the charge referenced by `corrects`.
 
-    `price_minor` is as on the menu, `total_minor` always with tax. Of a charge, `standing_minor` is
-    what its corrections leave, and `due_minor` that less `paid_minor`. `is_share`: a part of a
-    serving. `other_tab_id`: where it was moved to or from.
+    `price_minor` is the menu price; `total_minor` always includes tax. For a charge,
+    `standing_minor` is the amount after corrections, and `due_minor` is that minus `paid_minor`.
+    `is_share`: part of a serving. `other_tab_id`: the tab it was moved to or from.
     """
 
     number: int
@@ -67,7 +67,7 @@ class TabLineAnswer(TypedDict):
 
 
 class TabPaymentAnswer(TypedDict):
-    """A payment; or, negative and with `refund_of`, a refund. `number` is its receipt's."""
+    """A payment, or a refund (negative, with `refund_of`). `number` is the receipt number."""
 
     receipt_id: str
     number: int
@@ -81,8 +81,8 @@ class TabPaymentAnswer(TypedDict):
 
 
 class TabAnswer(TypedDict):
-    """`balance_minor` is total less paid; negative: the bar owes it. `guest_names` are of those who
-    ordered what is on it now. `takes_my_orders`: the caller's next order goes here."""
+    """`balance_minor` is total minus paid, negative if the bar owes a refund. `guest_names` lists
+    who ordered the current items. `takes_my_orders`: the caller's next order goes on this tab."""
 
     id: str
     number: int
@@ -105,7 +105,7 @@ class TabAnswer(TypedDict):
 
 
 class ReceiptItemAnswer(TypedDict):
-    """Equal `lines` of the tab together. `price_minor` is their sum as the menu says prices."""
+    """Identical tab `lines`, grouped. `price_minor` is their total at menu prices."""
 
     kind: TabLineKind
     name: str
@@ -118,8 +118,8 @@ class ReceiptItemAnswer(TypedDict):
 
 
 class ReceiptAnswer(TypedDict):
-    """The prices of the items and `added_tax_minor` make `amount_minor`; with tip and rounding that
-    is `total_minor`, which changed hands. All are negative in a refund. `title` is English."""
+    """`amount_minor` is the item prices plus `added_tax_minor`. `total_minor`, the amount paid,
+    adds tip and rounding. All are negative in a refund. `title` is in English."""
 
     id: str
     number: int

@@ -24,15 +24,15 @@ class NameTranslationRequest(RequestModel):
 
 
 class TranslatedTextRequest(RequestModel):
-    """The name of a section or of an ingredient as it stands on the menu, whatever its case, and
-    what it is in other languages: one for each."""
+    """A section or ingredient name from the menu (case-insensitive), with one translation per
+    language."""
 
     text: Name
     translations: Annotated[list[NameTranslationRequest], Field(max_length=TRANSLATIONS_MAX)]
 
 
 class TranslationsRequest(RequestModel):
-    """All translations of a menu. Each text is there once."""
+    """All translations of a menu. Each text may appear only once."""
 
     items: Annotated[list[TranslatedTextRequest], Field(max_length=TRANSLATED_TEXTS_MAX)]
 
@@ -54,7 +54,7 @@ class NameTranslationAnswer(TypedDict):
 
 
 class TranslatedTextAnswer(TypedDict):
-    """The name of a section or of an ingredient, and what it is in other languages."""
+    """A section or ingredient name with its translations."""
 
     text: str
     translations: list[NameTranslationAnswer]

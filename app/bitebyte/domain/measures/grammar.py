@@ -90,7 +90,7 @@ class Grammar:
             if token.text in NO_AMOUNT or is_numeral(token.text):
                 raise MeasureRefused(f"`{token.text}` is not part of an amount. Write {EXAMPLES}.")
             if token.text in LENGTHS:
-                raise MeasureRefused(f"a length is no amount. Write {EXAMPLES}.")
+                raise MeasureRefused(f"a length is not an amount. Write {EXAMPLES}.")
         start = self._phrase.first_number()
         if start == 1 and self._phrase.text(0) == "-":
             raise MeasureRefused("an amount must not be negative")
@@ -285,9 +285,7 @@ class Grammar:
         ):
             raise MeasureRefused(_unknown(unread))
         if self._is_poured() and not any(map(self._is_ingredient, named)):
-            raise MeasureRefused(
-                f"{spell(number.value)} of what is not said. Write the unit: {EXAMPLES}."
-            )
+            raise MeasureRefused(f"{spell(number.value)} has no unit. Write the unit: {EXAMPLES}.")
         self._unread.extend(unread)
         self._has_no_unit = True
         self._say_once("no unit, so pieces are counted")
@@ -427,8 +425,8 @@ class Grammar:
         if unsized:
             return self._by_size(Fraction(1), unsized[0])
         if measures:
-            raise MeasureRefused(f"how many is not said. Write {EXAMPLES}.")
-        raise MeasureRefused(f"no amount is said. Write {EXAMPLES}.")
+            raise MeasureRefused(f"the number is missing. Write {EXAMPLES}.")
+        raise MeasureRefused(f"the amount is missing. Write {EXAMPLES}.")
 
 
 def _is_phrase(found: Measure | Unsized) -> bool:
@@ -455,4 +453,4 @@ def _unknown(unread: list[str]) -> str:
     ]
     near = difflib.get_close_matches(mistyped, candidates, n=1, cutoff=0.8)
     hint = f" Did you mean `{near[0]}`?" if near and near[0] not in unread else ""
-    return f"`{word}` is not a measure that is known.{hint} Write {EXAMPLES}."
+    return f"`{word}` is not a known measure.{hint} Write {EXAMPLES}."

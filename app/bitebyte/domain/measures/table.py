@@ -271,11 +271,11 @@ _UNSIZED: Final[tuple[tuple[Unsized, str], ...]] = (
      "vaso, vasos, copa, copas, verre, verres, 杯"),
     (Unsized("tasse", "a Tasse holds 125 to 250 ml", "250", "ml"),
      "tasse, tassen, tasses"),
-    (Unsized("schuss", "a Schuss is as much as the hand pours", "10", "ml"),
+    (Unsized("schuss", "a Schuss has no fixed size", "10", "ml"),
      "schuss, schüsse"),
     (Unsized("finger", "a finger depends on the glass", "30", "ml"),
      "finger, fingers"),
-    (Unsized("squeeze", "a squeeze depends on the hand", "5", "ml"),
+    (Unsized("squeeze", "a squeeze has no fixed size", "5", "ml"),
      "squeeze, squeezes, squirt, squirts, pump, pumps, spray, sprays, spritz, mist, drizzle, "
      "drizzles, swirl, trickle, rinse, wash, coat"),
     (Unsized("spoon", "it does not say which spoon: tsp, tbsp or barspoon", "5", "ml"),
@@ -286,28 +286,28 @@ _UNSIZED: Final[tuple[tuple[Unsized, str], ...]] = (
      "package, packages, packet, packets, pack, packs, pkg, pkgs, pkt, envelope, envelopes, "
      "sachet, sachets, packung, packungen, päckchen, pck, box, boxes, carton, cartons, container, "
      "containers, jar, jars, tub, tubs, tube, tubes, keg, kegs, case, cases, pouch, pouches"),
-    (Unsized("handful", "hands differ", ""),
+    (Unsized("handful", "a handful has no fixed size", ""),
      "handful, handfuls, handvoll, hand voll, bunch, bunches, bund, bouquet, fistful, cluster, "
      "puñado, "
      "puñados, poignée, poignées, 把"),
-    (Unsized("dollop", "a dollop is as much as stays on the spoon", "15", "ml"),
+    (Unsized("dollop", "a dollop has no fixed size", "15", "ml"),
      "dollop, dollops, klecks, blob, dab"),
     (Unsized("knob", "a knob has no fixed size", "10", "g"),
      "knob, knobs, thumb, thumbs"),
     (Unsized("dropper", "droppers differ", "1", "ml"),
      "dropper, droppers, eyedropper, eye dropper, pipette, pipettes"),
-    (Unsized("sprinkle", "a sprinkle is as much as falls", "1", "pinch"),
+    (Unsized("sprinkle", "a sprinkle has no fixed size", "1", "pinch"),
      "sprinkle, sprinkles, sprinkling, dusting, dust, grating, grind, grinds, crack, cracks, "
      "hint, touch, smidgen, smidge, tad, trace, hauch, kiss"),
-    (Unsized("top", "how much tops up the glass is not said", "100", "ml"),
+    (Unsized("top", "the amount to top up with is missing", "100", "ml"),
      "top, top up, top up with, top off, top off with, top with, to top, to top up, topped, "
      "topping, top it up, auffüllen, aufgiessen, auffüllen mit, aufgiessen mit, zum auffüllen, "
      "zum aufgiessen, "
      "completar con, rellenar con, compléter avec, allonger avec, 加满, 注满, 补满, 倒满"),
-    (Unsized("fill", "how much fills the glass is not said", "100", "ml"),
+    (Unsized("fill", "the amount to fill the glass is missing", "100", "ml"),
      "fill, fill with, fill up, fill up with, to fill, filling, filled, fill glass, fill to "
      "top, fill the glass, fill glass with, füllen, rest, remainder, balance, füllen mit"),
-    (Unsized("garnish", "how much of the garnish is not said", "1", "piece", is_garnish=True),
+    (Unsized("garnish", "the amount of garnish is missing", "1", "piece", is_garnish=True),
      "garnish, garnishes, for garnish, garnish with, to garnish, as garnish, garnishing, "
      "garnitur, garnierung, zum garnieren, deko, dekoration, zur deko, decoration, to "
      "decorate, rim glass, for rim, for rimming, around rim, rimmed, on rim, for the rim, to "
@@ -318,7 +318,7 @@ _UNSIZED: Final[tuple[tuple[Unsized, str], ...]] = (
      "preference, nach geschmack, nach belieben, nach bedarf, bei bedarf, wer mag, "
      "qs, q s, qb, q b, quanto basta, al gusto, au goût, a gosto, naar smaak, 适量, 適量, "
      "按口味"),
-    (Unsized("some", "how much is not said", ""),
+    (Unsized("some", "the amount is too vague", ""),
      "some, few, a few, several, bit, a bit, little, a little, lot, a lot, a lot of, lots, lots "
      "of, plenty, enough, much, many, etwas, ein paar, paar, einige, wenig, viel, ein wenig, "
      "ein bisschen, amount, small amount, "

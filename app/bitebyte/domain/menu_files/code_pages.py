@@ -226,12 +226,12 @@ def _unknown(data: bytes, readings: list[str]) -> UnknownCodePage:
     said = (
         f"`{examples[0]}` could also be `{examples[1]}`"
         if len(examples) > 1
-        else f"the letters beyond a to z cannot be told (`{where}`)"
+        else f"non-ASCII letters cannot be decoded (`{where}`)"
     )
     return UnknownCodePage(
         line,
-        f"{said}, because the file does not say its encoding. Save it as “CSV UTF-8” or as a"
-        " workbook (.xlsx), or state the `encoding`, such as windows-1250",
+        f"{said}, because the file does not declare its encoding. Save it as “CSV UTF-8” or as a "
+        "workbook (.xlsx), or state the `encoding`, such as windows-1250",
     )
 
 

@@ -48,11 +48,11 @@ LOCKED: Final = FileKind(
 ARCHIVE: Final = FileKind("an archive", "Unpack it, and choose the menu that is in it")
 DATABASE: Final = FileKind(
     "a backup or a database",
-    "Whoever runs the bar's nodes restores backups. A menu that can be taken in again is what"
-    " `Download your menu` gives",
+    "Ask your administrator to restore backups. To import a menu, use a file from `Export your "
+    "menu`",
 )
 WEB_ARCHIVE: Final = FileKind("a web archive", "In the browser: Save page as > Web page, HTML only")
-SOUND_OR_FILM: Final = FileKind("a sound or a film", _TYPE_IT)
+SOUND_OR_FILM: Final = FileKind("an audio or video file", _TYPE_IT)
 RICH_TEXT: Final = FileKind("a text document (RTF)", _SAVE_TABLE)
 STOCKTAKE: Final = FileKind(
     "a stocktake", "Count the shelf on the site, or run `bitebyte bar stocktake` with this file"
@@ -61,7 +61,7 @@ MENU: Final = FileKind(
     "a menu", "Upload it as the menu on the site, or run `bitebyte bar import` with this file"
 )
 PROGRAM: Final = FileKind("a program", f"A menu is {MENU_FILES}")
-UNKNOWN: Final = FileKind("nothing that is known here", f"A menu is {MENU_FILES}")
+UNKNOWN: Final = FileKind("an unrecognized file type", f"A menu is {MENU_FILES}")
 
 _MARKS: Final[tuple[tuple[bytes, FileKind], ...]] = (
     (b"%PDF", PDF),

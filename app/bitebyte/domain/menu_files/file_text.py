@@ -69,8 +69,8 @@ def _decode(data: bytes, encoding: CodePage | None, usual: str, declared: str) -
     if _is_mostly_utf8(data):
         raise NotText(
             line,
-            "the file is text in UTF-8, but not in this line: delete the letter beyond a to z there"
-            " and type it again",
+            "the file is UTF-8, but this line is not: delete and retype its accented or special "
+            "characters",
         )
     try:
         return read_code_page(data, usual)

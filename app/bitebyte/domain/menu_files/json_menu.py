@@ -107,8 +107,8 @@ def _describe(document: Any) -> str:
         return "must be an object, as the JSON export has it, or recipes"
     names = ", ".join(f"`{name[:30]}`" for name in list(cast("Object", document))[:_NAMED_MAX])
     return (
-        f"it is JSON of another program, with {names or 'nothing in it'}. Wanted are the JSON"
-        " export of a menu, or recipes of schema.org, Bar Assistant or TheCocktailDB"
+        f"it is JSON from another program, with {names or 'nothing in it'}. Supported formats are "
+        "a JSON menu export, and recipes from schema.org, Bar Assistant or TheCocktailDB"
     )
 
 

@@ -32,8 +32,5 @@ def note_on(before: str, after: str) -> tuple[str, ...]:
     """What a person should know if something was mended: one word of it."""
     for old, new in zip(before.split(), after.split(), strict=False):
         if old != new:
-            return (
-                f"letters that a program had taken apart were put together again: `{old[:40]}` is"
-                f" read as `{new[:40]}`",
-            )
+            return (f"garbled characters were repaired: `{old[:40]}` is read as `{new[:40]}`",)
     return ()

@@ -351,7 +351,7 @@ class MenuReader:
         self.path = ""
         if self._overlooked:
             names = ", ".join(f"`{name}`" for name in self._overlooked)
-            self.notes.append(f"not read, as nothing is known of such fields: {names}")
+            self.notes.append(f"unknown fields were ignored: {names}")
         if not products and not self._fault_count:
             self.fault(
                 "",

@@ -109,8 +109,8 @@ def parse_page(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMen
     if not recipes:
         reader.fault(
             "",
-            "it is a web page without a recipe that programs can read. Save the page of a single"
-            " recipe, or type the drink in",
+            "it is a web page without a machine-readable recipe. Save the page of a single "
+            "recipe, or type the drink in",
         )
         return reader.finish()
     take_recipes(reader, recipes, options)

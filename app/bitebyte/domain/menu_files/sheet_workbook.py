@@ -43,7 +43,7 @@ def read_cells(data: bytes) -> tuple[Sheet, ...]:
     try:
         sheets = msgspec.json.decode(data.removeprefix(MARK), type=tuple[_Sheet, ...])
     except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
-        raise SheetError(1, "the file is no workbook that can be read") from None
+        raise SheetError(1, "the file is not a readable workbook") from None
     return tuple(map(_sheet, sheets))
 
 

@@ -144,7 +144,7 @@ def find_table(sheets: tuple[Sheet, ...], columns: Columns) -> Table | None:
         notes.append(f"of the workbook's {len(sheets)} sheets, “{sheet.name}” was read")
     if header.unknown:
         titles = ", ".join(f"“{title}”" for title in header.unknown[:_NAMED_MAX])
-        notes.append(f"not read, as nothing is known of such columns: {titles}")
+        notes.append(f"unknown columns were ignored: {titles}")
     return Table(header, sheet, tuple(notes))
 
 

@@ -172,7 +172,7 @@ def _find_table(reader: MenuReader, data: bytes, options: ReadOptions) -> Table 
 
 
 def _no_header() -> str:
-    return f"no row names the columns; a menu has {', '.join(COLUMNS)}"
+    return f"there is no header row; a menu has {', '.join(COLUMNS)}"
 
 
 def _read_rows(reader: MenuReader, table: Table) -> list[tuple[SheetRow, Row]]:
@@ -203,7 +203,7 @@ def _read_rows(reader: MenuReader, table: Table) -> list[tuple[SheetRow, Row]]:
         reader.row = error.row
         reader.fault_of_file(str(error))
     if len(rows) > 1 and _adds_up(rows[-1][1]):
-        reader.notes.append(f"row {rows.pop()[0].number} is a total, and no drink")
+        reader.notes.append(f"row {rows.pop()[0].number} is a total, not a drink")
     if table.sheet.name:
         _read_shares([cells for _, cells in rows if cells.get("abv", "").strip(" 0")])
     if decimal_sign_of(cells["amount"] for _, cells in rows) == ",":
@@ -236,9 +236,8 @@ def _check_row(reader: MenuReader, row: SheetRow, columns: tuple[str, ...]) -> N
         if columns[column : column + 1] and columns[column] in _NAMES:
             reader.fault(
                 columns[column],
-                "is a date, which the spreadsheet made of what was typed: format the cell as text"
-                " and"
-                " write the name again",
+                "was converted to a date by the spreadsheet: format the cell as text and type "
+                "the name again",
             )
 
 

@@ -28,7 +28,7 @@ AMOUNT_MINOR_MAX: Final = 10**13
 
 
 class TabStatus(enum.StrEnum):
-    """Open while anything is owed, either way; so one that was settled can open again."""
+    """A tab is open while its balance is not zero, so a settled tab can reopen."""
 
     OPEN = "open"
     SETTLED = "settled"

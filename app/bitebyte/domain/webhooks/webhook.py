@@ -19,13 +19,14 @@ EVENT_NAMES: Final = (
 if TYPE_CHECKING:
 
     class WebhookEvent(enum.StrEnum):
-        """What a webhook can ask for."""
+        """Event types that a webhook can subscribe to."""
 else:
     WebhookEvent = enum.StrEnum(
         "WebhookEvent", {name.replace(".", "_").upper(): name for name in EVENT_NAMES}
     )
     WebhookEvent.__doc__ = (
-        "What a webhook can ask for. The stock's every change is not among it: that is each order."
+        "Event types that a webhook can subscribe to. Individual stock changes are excluded, "
+        "since every order causes them."
     )
 
 

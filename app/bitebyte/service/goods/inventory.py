@@ -352,8 +352,7 @@ def _conversions(
 def _threshold_mismatch(unit: str) -> Denied:
     return Denied(
         "unit_mismatch",
-        f"The threshold does not convert to {find_unit(unit).code}, which the ingredient is"
-        " kept in.",
+        f"The threshold does not convert to {find_unit(unit).code}, the ingredient's stock unit.",
     )
 
 

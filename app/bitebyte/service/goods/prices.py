@@ -14,6 +14,6 @@ def read_price(price: int | str, currency: str, pointer: str = "/price") -> int:
     except PriceError as error:
         raise Denied(
             "validation_failed",
-            "The price cannot be read.",
+            "The price is not valid.",
             errors=(FieldError(pointer, str(error)),),
         ) from None

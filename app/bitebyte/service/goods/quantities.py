@@ -81,6 +81,6 @@ def unusable(error: QuantityError, pointer: str = "") -> Denied:
     """The refusal of an amount or unit below `pointer`."""
     return Denied(
         "validation_failed",
-        "An amount cannot be used.",
+        "An amount is not valid.",
         errors=(FieldError(pointer=f"{pointer}/{error.field}", message=str(error)),),
     )

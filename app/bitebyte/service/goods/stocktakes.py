@@ -148,7 +148,7 @@ def _converted(
     if details is None or details.pack_unit is None or details.pack_base is None:
         raise Denied(
             "validation_failed",
-            f"Nobody has said yet in what {kept.ingredient.name} is bought.",
+            f"{kept.ingredient.name} has no pack size yet.",
             errors=(FieldError(f"{pointer}/full", "needs the ingredient's `pack`"),),
         )
     tenths = 10 * count.full_packs + count.tenths

@@ -31,8 +31,8 @@ class KeyMissing(Denied):
     def __init__(self) -> None:
         super().__init__(
             "sealing_key_missing",
-            "This node lacks the key to a secret that this needs. Nothing was written. Try another"
-            " node, or tell whoever runs them.",
+            "This node is missing a required encryption key. Nothing was written. Try another "
+            "node, or contact your administrator.",
         )
 
 
@@ -54,7 +54,9 @@ class Keyring:
         if self.keys.sealing is None:
             return secret
         if self._node.cluster.cluster_version < SEALING_LEVEL:
-            raise NotYetSupported(f"sealing needs level {SEALING_LEVEL}: upgrade all members first")
+            raise NotYetSupported(
+                f"encryption needs level {SEALING_LEVEL}: upgrade all members first"
+            )
         return self.keys.sealing.seal(secret, place)
 
     def open(self, stored: str, place: str) -> str:
@@ -67,9 +69,9 @@ class Keyring:
             self._told.add(key_id)
             is_here = any(key.id == key_id for key in self.keys.opening)
             reason = (
-                f"a secret ({place.partition(' ')[0]}) was changed in the database: set it anew"
+                f"a secret ({place.partition(' ')[0]}) was changed in the database: set it again"
                 if is_here
-                else "give this member the file that has this key, by --sealing-keys-file"
+                else "set --sealing-keys-file on this member to a file that contains this key"
             )
             log.error("sealing.not_opened", key_id=key_id, reason=reason)
         raise KeyMissing

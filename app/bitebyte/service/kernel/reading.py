@@ -27,7 +27,7 @@ E = TypeVar("E", bound=Entity)
 
 
 class Consistency(enum.StrEnum):
-    """What a read promises."""
+    """Consistency level of a read."""
 
     LINEARIZABLE = "linearizable"
     """Sees everything that was confirmed before it began, at any node."""

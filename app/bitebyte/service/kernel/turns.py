@@ -36,7 +36,7 @@ class Turns:
         line = self._lines.get(caller.account_id) or _Line()
         waiting = sum(one.length for one in self._lines.values())
         if line.length >= self._waiting_each_max or waiting >= SHARES * self._waiting_each_max:
-            raise Busy("Too much of this work is waiting. Try again in a few seconds.")
+            raise Busy("This node is busy with similar requests. Try again in a few seconds.")
         self._lines[caller.account_id] = line
         line.length += 1
         try:

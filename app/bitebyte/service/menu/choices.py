@@ -146,7 +146,7 @@ class Choices:
         except DetailsError as error:
             fault = FieldError(f"/{error.field}", str(error))
             raise Denied(
-                "invalid_choices", "These choices cannot be read.", errors=(fault,)
+                "invalid_choices", "These choices are not valid.", errors=(fault,)
             ) from None
         done = await self._backend.propose(
             caller,
@@ -178,7 +178,7 @@ class Choices:
         selection = select(drink.groups, wanted)
         if isinstance(selection, FieldError):
             fault = FieldError(f"/choices{selection.pointer}", selection.message)
-            raise Denied("choice_not_available", "This cannot be chosen.", errors=(fault,))
+            raise Denied("choice_not_available", "This choice is not available.", errors=(fault,))
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)
         rules = (await in_force(self._backend, bar.id, minute, identify)).rules
         extra_minor = extra_minor_of(drink.groups, selection)

@@ -101,7 +101,7 @@ class Images:
         intent: ReadIntent,
     ) -> At[bytes]:
         if image is None or not image.small or image.content_hash != content_hash:
-            raise Denied("image_not_found", "There is no such picture, or no more.")
+            raise Denied("image_not_found", "This image does not exist.")
         index = await self._backend.settle(intent)
         return At({"small": image.small, "medium": image.medium, "large": image.large}[size], index)
 

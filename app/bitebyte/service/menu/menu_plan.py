@@ -49,6 +49,6 @@ def plan_menu(
 def _not_arrangeable(number: int) -> Denied:
     return Denied(
         "validation_failed",
-        "Only what is on the menu can be arranged.",
+        "Only products on the menu can be reordered.",
         errors=(FieldError(f"/sections/{number}", "must have products of the menu, each once"),),
     )

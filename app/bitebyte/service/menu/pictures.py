@@ -94,7 +94,7 @@ def make_picture(content: bytes) -> Picture:
         RuntimeError,
     ):
         # Decoders raise all of these for damaged files.
-        raise PictureRefused("is damaged: open it in a picture viewer and save it anew") from None
+        raise PictureRefused("is damaged: open it in an image viewer and save it again") from None
     sizes = [_encode(drawn, side, bytes_max) for side, bytes_max in _SIZES]
     digest = sha256(b"".join(encoded for encoded, _ in sizes)).hexdigest()[:32]
     width, height = sizes[-1][1]

@@ -103,7 +103,7 @@ class Prices:
         if claim is None or not claim.holder_id:
             raise Denied(
                 "validation_failed",
-                "Nobody has an account with this address. Ask them to make one first.",
+                "No account has this e-mail address. Ask them to register first.",
                 errors=(FieldError("/email", "must be the address of an account"),),
             )
         added = await self._backend.propose(

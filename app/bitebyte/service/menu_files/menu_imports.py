@@ -323,8 +323,8 @@ def _fitting(command: CreateMenuImport) -> CreateMenuImport:
     """Raises Denied `validation_failed` if the members could not hand it to each other."""
     if len(encode_command(command)) > IMPORT_BYTES_MAX:
         raise _unusable(
-            f"its drinks and faults come to more than {IMPORT_BYTES_MAX // MIB} MiB once they are"
-            " read: upload them in several files"
+            f"its parsed drinks and errors exceed {IMPORT_BYTES_MAX // MIB} MiB: upload them in "
+            "several files"
         )
     return command
 

@@ -45,7 +45,7 @@ def plain_cells(data: bytes) -> bytes:
     if reader.returncode == workbook_reader.LOCKED:
         raise WorkbookRefused("it is locked with a password: save it without one")
     if reader.returncode == workbook_reader.NO_WORKBOOK:
-        raise WorkbookRefused(f"it is packed, but no workbook that can be read: {_SAVE_AGAIN}")
+        raise WorkbookRefused(f"it is an archive, not a readable workbook: {_SAVE_AGAIN}")
     if reader.returncode:
         raise _too_large()
     return MARK + reader.stdout

@@ -151,7 +151,7 @@ class Ordering:
                 if denied.code != "stale_version":
                     raise
             await self._backend.catch_up()
-        raise Busy("The order is being changed at this moment. Try again in a second.")
+        raise Busy("The order is being updated. Try again in a second.")
 
     async def _transition(
         self,
@@ -204,7 +204,8 @@ class Ordering:
         if names:
             raise Denied(
                 "stock_corrected",
-                f"Counted since the order was {order.status}: {', '.join(names)}. It stays so.",
+                f"Counted since the order was {order.status}: {', '.join(names)}. The order can "
+                "no longer be recalled.",
             )
 
     async def _seen_by_mover(self, caller: Caller, moved: At[Order]) -> At[SeenOrder]:

@@ -313,7 +313,7 @@ class Reports:
                 index, rows = await query(bar, span)
         except ReportTooLarge:
             raise Denied(
-                "report_too_large", "That is too much to sum up at once. Ask for fewer days."
+                "report_too_large", "The report is too large. Choose a shorter period."
             ) from None
         return bar, period, index, rows
 

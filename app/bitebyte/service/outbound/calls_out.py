@@ -26,9 +26,13 @@ class CallsOut:
         """Around one call. Raises Busy."""
         own = self._calls_out[caller.account_id]
         if own >= CALLS_OUT_EACH_MAX:
-            raise Busy("You wait for other receivers already. Try again when they have answered.")
+            raise Busy(
+                "You have too many outbound requests in progress. Try again when they finish."
+            )
         if self._calls_out.total() >= CALLS_OUT_MAX:
-            raise Busy("This node talks to as many receivers as it can. Try again in a moment.")
+            raise Busy(
+                "This node has reached its limit of outbound requests. Try again in a moment."
+            )
         self._calls_out[caller.account_id] += 1
         try:
             yield

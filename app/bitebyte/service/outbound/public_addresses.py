@@ -33,7 +33,7 @@ def refuse_address(text: str, *, allows_loopback: bool = False) -> str | None:
     try:
         address = ipaddress.ip_address(text)
     except ValueError:
-        return "is no address"
+        return "is not an IP address"
     if allows_loopback:
         return None if address.is_loopback else "is not this machine"
     return None if _is_public(address) else "is not an address of the public Internet"

@@ -79,7 +79,7 @@ class PublicClient:
             parsed = httpx.URL(url)
             host = parsed.host
         except (httpx.InvalidURL, UnicodeError):  # the latter: a name that IDNA cannot decode
-            raise AddressForbidden("is no URL") from None
+            raise AddressForbidden("is not a URL") from None
         if parsed.scheme not in _PORTS or (parsed.scheme == "http" and not self._allows_loopback):
             raise AddressForbidden("must begin with https://")
         if not host:
@@ -113,7 +113,7 @@ class PublicClient:
             async with asyncio.timeout(ATTEMPT_TIMEOUT_S):
                 await self._resolve(parsed)
         except (TimeoutError, socket.gaierror):
-            raise AddressForbidden("has a name that nobody resolves just now") from None
+            raise AddressForbidden("has a name that cannot be resolved right now") from None
 
     async def post(self, url: str, body: bytes, headers: Mapping[str, str]) -> Answer:
         """One attempt, of whose answer only the status is read. Never raises for what the other

@@ -103,7 +103,7 @@ class Accounts:
             else:
                 log.info("account.deleted", account_id=account.id)
                 return index
-        raise Busy("The account is being changed at this moment. Try again in a second.")
+        raise Busy("The account is being updated. Try again in a second.")
 
     async def _delete(self, account: Account) -> int:
         # In this order: a bar that is not among those found has changed the version.

@@ -91,8 +91,8 @@ class SecondFactors:
         if factor is None or not proof.step:
             raise Denied(
                 "validation_failed",
-                "The code does not match. Is the clock of your authenticator right?",
-                errors=(FieldError("/code", "is not the code of this moment"),),
+                "The code does not match. Check the time on your authenticator device.",
+                errors=(FieldError("/code", "is not the current code"),),
             )
         codes = tuple(_new_recovery_code() for _ in range(RECOVERY_CODES))
         command = ActivateSecondFactor(

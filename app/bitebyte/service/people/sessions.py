@@ -205,7 +205,7 @@ class Sessions:
         for session in (await self.all_live(caller, intent)).value:
             if session.id == session_id:
                 return await self.sign_out(_caller(session))
-        raise Denied("session_not_found", "You have no such session, or it is over.")
+        raise Denied("session_not_found", "This session does not exist or has ended.")
 
     async def end_all(self, caller: Caller) -> int:
         """Ends all of the caller's sessions on every node, this one as well."""

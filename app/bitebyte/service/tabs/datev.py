@@ -64,7 +64,10 @@ def datev_file(
     """In Windows-1252. Raises Denied `export_not_possible` for two years, or a foreign rate."""
     years = {day.year - (day.month < client.first_month) for day in (period.first, period.last)}
     if len(years) > 1:
-        raise Denied("export_not_possible", "A DATEV file is of one financial year. Make two.")
+        raise Denied(
+            "export_not_possible",
+            "A DATEV file covers one financial year. Export each year separately.",
+        )
     rows = [
         f'"EXTF";700;21;"Buchungsstapel";13;{now:%Y%m%d%H%M%S}000;;"RE";"BiteByte";"";'
         f"{client.adviser_number};{client.client_number};{min(years)}{client.first_month:02}01;4;"

@@ -47,7 +47,7 @@ class TillExports:
         period = period or Period(today - datetime.timedelta(days=6), today)
         name = f"{bar.slug}-{period.first}-{period.last}"
         if self._turns.locked():
-            raise Busy("This node makes other exports. Try again in a moment.")
+            raise Busy("This node is busy with other exports. Try again in a moment.")
         async with self._turns:
             if kind == "receipts":
                 receipts = await self._all(Receipt, bar, period)
@@ -76,6 +76,6 @@ class TillExports:
                 )
             if line_count > LINES_MAX:
                 raise Denied(
-                    "report_too_large", "That is too much for one file. Ask for fewer days."
+                    "report_too_large", "The export is too large. Choose a shorter period."
                 )
         return rows

@@ -20,7 +20,7 @@ def clean_iban(text: str) -> str:
         re.fullmatch(r"[A-Z]{2}[0-9]{2}[A-Z0-9]{11,30}", iban)
         and int("".join(str(int(one, 36)) for one in iban[4:] + iban[:4])) % 97 == 1
     ):
-        raise ValueError("must be an IBAN whose check digits fit, or empty")
+        raise ValueError("must be a valid IBAN, or empty")
     return iban
 
 

@@ -64,8 +64,8 @@ class Stripe:
         # A double, which only a node for development calls, has pages of its own.
         if self._url == API_URL and self._client.has_list and not self._is_trusted(made.url):
             raise ProviderError(
-                "Stripe's page for paying is not at stripe.com. A custom domain has to be named"
-                " by --outbound-host."
+                "Stripe's checkout page is not at stripe.com. Allow the custom domain with "
+                "--outbound-host."
             )
         return made
 
@@ -91,13 +91,13 @@ class Stripe:
         if answer.status in {401, 403}:
             raise ProviderError("Stripe does not accept the bar's key.")
         if answer.status == 400:
-            raise ProviderError("Stripe refuses this. The amount may be too small for it.")
+            raise ProviderError("Stripe rejected the request. The amount may be below its minimum.")
         if answer.outcome != "accepted":
-            raise ProviderError(f"Stripe gave no answer ({answer.status or answer.outcome}).")
+            raise ProviderError(f"Stripe did not respond ({answer.status or answer.outcome}).")
         try:
             session = msgspec.json.decode(answer.body, type=_Session)
         except (msgspec.DecodeError, UnicodeError):
-            raise ProviderError("Stripe's answer cannot be read.") from None
+            raise ProviderError("Stripe returned an invalid response.") from None
         unpaid = "expired" if session.status == "expired" else "pending"
         status = "paid" if session.payment_status == "paid" else unpaid
         return Checkout(session.id, session.url or "", status, session.payment_intent or "")

@@ -62,7 +62,8 @@ class WebhookEndpoints:
         if await self._backend.queries.webhook_count(caller.account_id) >= WEBHOOKS_OF_OWNER_MAX:
             raise Denied(
                 "webhook_limit_reached",
-                f"Your bars have {WEBHOOKS_OF_OWNER_MAX} webhooks together. Remove one first.",
+                f"Your bars have reached the limit of {WEBHOOKS_OF_OWNER_MAX} webhooks in total. "
+                "Remove one first.",
             )
         try:
             with self._calls_out.of(caller):
@@ -70,7 +71,7 @@ class WebhookEndpoints:
         except AddressForbidden as error:
             raise Denied(
                 "invalid_webhook",
-                f"Nothing can be sent there: the address {error}.",
+                f"Invalid webhook URL: the address {error}.",
                 errors=(FieldError("/url", str(error)),),
             ) from None
         secret = make_secret(self._new_token())

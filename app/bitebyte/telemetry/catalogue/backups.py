@@ -11,15 +11,14 @@ class BackupMetrics:
         registry.begin("Backups")
         self.last_verified = registry.gauge(
             "bitebyte_backup_last_verified_timestamp_seconds",
-            "When the newest backup was made that counts: it was restored, and was what it should"
-            " be. 0 if there is none.",
+            "Creation time of the newest verified backup; 0 if there is none.",
         )
         self.log_archived = registry.gauge(
             "bitebyte_backup_log_archived_timestamp_seconds",
-            "Everything that was confirmed until then is copied, too. Of the member that copied.",
+            "Time up to which all confirmed writes are archived. Reported by the archiving member.",
         )
         self.attempts = registry.counters(
             "bitebyte_backup_attempts_total",
-            "Backups of the whole state that this member made or failed to make.",
+            "Full backups attempted by this member, by outcome.",
             Label("outcome", ("done", "failed")),
         )

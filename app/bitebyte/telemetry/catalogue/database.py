@@ -14,21 +14,23 @@ class DatabaseMetrics:
 
     def __init__(self, registry: Registry) -> None:
         registry.begin("PostgreSQL")
-        self.up = registry.gauge("bitebyte_pg_up", "1 if PostgreSQL answered the last time.")
+        self.up = registry.gauge(
+            "bitebyte_pg_up", "1 if the last statistics collection from PostgreSQL succeeded."
+        )
         self.last_collection = registry.gauge(
             "bitebyte_pg_last_collection_timestamp_seconds",
-            "When PostgreSQL last answered. What it said is from then, here and in stock and"
-            " open orders.",
+            "Time of the last successful collection. PostgreSQL, stock and open order metrics "
+            "date from then.",
         )
         self.collection_duration = registry.gauge(
-            "bitebyte_pg_collection_duration_seconds", "How long that took."
+            "bitebyte_pg_collection_duration_seconds", "Duration of the last statistics collection."
         )
         self.collection_errors = registry.counter(
-            "bitebyte_pg_collection_errors_total", "Times that it did not answer, or refused."
+            "bitebyte_pg_collection_errors_total", "Failed statistics collections."
         )
         self.read_duration = registry.histogram(
             "bitebyte_pg_read_duration_seconds",
-            "Lists and searches of users, the wait for a free connection included.",
+            "Duration of list and search queries, including the wait for a connection.",
             buckets=STEP_BUCKETS_S,
         )
         self._define_activity(registry)
@@ -41,60 +43,65 @@ class DatabaseMetrics:
             Label("state", ("active", "idle", "idle_in_transaction")),
         )
         self.connections_max = registry.gauge(
-            "bitebyte_pg_max_connections", "Connections that the server allows."
+            "bitebyte_pg_max_connections", "Maximum connections allowed by the server."
         )
         self.lock_waits = registry.gauge(
-            "bitebyte_pg_backends_waiting", "Connections that wait for a lock."
+            "bitebyte_pg_backends_waiting", "Connections waiting for a lock."
         )
         self.longest_transaction = registry.gauge(
             "bitebyte_pg_longest_transaction_seconds",
-            "Age of the oldest transaction: it keeps old rows from being cleared away.",
+            "Age of the oldest open transaction, which holds back vacuum.",
         )
         self.transactions = registry.told_counter(
             "bitebyte_pg_transactions_total",
-            "Transactions that ended.",
+            "Completed transactions.",
             Label("outcome", ("committed", "rolled_back")),
         )
         self.deadlocks = registry.told_counter("bitebyte_pg_deadlocks_total", "Deadlocks.")
         self.temporary_bytes = registry.told_counter(
-            "bitebyte_pg_temp_bytes_total", "Written to temporary files by queries."
+            "bitebyte_pg_temp_bytes_total", "Bytes written to temporary files by queries."
         )
         self.blocks = registry.told_counter(
             "bitebyte_pg_blocks_total",
-            "Pages that queries needed, from the server's memory or from the system.",
+            "Blocks accessed by queries, from shared buffers or the operating system.",
             Label("source", ("hit", "read")),
         )
         self.start_time = registry.gauge(
-            "bitebyte_pg_postmaster_start_timestamp_seconds", "When the server was started."
+            "bitebyte_pg_postmaster_start_timestamp_seconds", "Start time of the PostgreSQL server."
         )
 
     def _define_storage(self, registry: Registry) -> None:
         self.volume_size = registry.gauge(
-            "bitebyte_pg_volume_size_bytes", "Of the file system that the database lies on."
+            "bitebyte_pg_volume_size_bytes", "Size of the database's file system."
         )
         self.volume_available = registry.gauge(
             "bitebyte_pg_volume_available_bytes",
-            "What is left there. Below 96 MiB the member takes no writes, until there are 128.",
+            "Free space on the database's file system. Writes stop below 96 MiB and resume at "
+            "128 MiB.",
         )
-        self.database_size = registry.gauge("bitebyte_pg_database_size_bytes", "Of the database.")
+        self.database_size = registry.gauge(
+            "bitebyte_pg_database_size_bytes", "Size of the database."
+        )
         self.table_size = registry.gauge(
-            "bitebyte_pg_table_size_bytes", "With indexes. raft_log is the log.", RELATION
+            "bitebyte_pg_table_size_bytes",
+            "Table size, including indexes. raft_log holds the Raft log.",
+            RELATION,
         )
         self.dead_rows = registry.gauge(
-            "bitebyte_pg_table_dead_rows", "Old versions that wait for a vacuum.", RELATION
+            "bitebyte_pg_table_dead_rows", "Dead rows awaiting vacuum.", RELATION
         )
         self.transaction_age = registry.gauge(
             "bitebyte_pg_transaction_id_age",
             "Age of the oldest transaction id. At 2 billion the server stops writing.",
         )
         self.wal_bytes = registry.told_counter(
-            "bitebyte_pg_wal_bytes_total", "Written to the write-ahead log."
+            "bitebyte_pg_wal_bytes_total", "Bytes written to the write-ahead log."
         )
         self.checkpoints = registry.told_counter(
             "bitebyte_pg_checkpoints_total",
-            "Checkpoints of the server, by what called for them.",
+            "PostgreSQL checkpoints, by trigger.",
             Label("kind", ("timed", "requested")),
         )
         self.schema_version = registry.gauge(
-            "bitebyte_pg_schema_version", "Newest migration that was applied."
+            "bitebyte_pg_schema_version", "Latest applied schema migration."
         )

@@ -29,66 +29,66 @@ class OrderMetrics:
         registry.begin("Orders")
         self.orders = registry.counters(
             "bitebyte_orders_total",
-            "Answers to attempts to order. `duplicate`: the same request had been answered or"
-            " applied before. `rejected_stock` and `rejected_invalid` are right answers. `failed`:"
-            " nothing was written. `unknown`: it may have been placed.",
+            "Order requests, by outcome. `duplicate`: a retry of a request already handled. "
+            "`rejected_stock` and `rejected_invalid` are normal rejections. `failed`: nothing "
+            "was written. `unknown`: the order may have been placed.",
             Label("outcome", ORDER_OUTCOMES),
         )
         self.order_duration = registry.histograms(
             "bitebyte_order_duration_seconds",
-            "From the request to the answer that stands.",
+            "Order latency, from request to definitive response.",
             Label("outcome", ORDER_OUTCOMES),
             buckets=REQUEST_BUCKETS_S,
             has_exemplars=True,
         )
         self.order_value = registry.counters(
             "bitebyte_order_value_minor_units_total",
-            "Worth of the accepted orders, in cents or what the currency has.",
+            "Value of accepted orders, in minor currency units such as cents.",
             Label("currency", values_max=CURRENCIES_MAX),
         )
         self.transitions = registry.counters(
             "bitebyte_order_transitions_total",
-            "Orders that were moved on, by where to.",
+            "Order status changes, by new status.",
             Label("to", STATUSES[1:]),
         )
         self.recalls = registry.counters(
             "bitebyte_order_recalls_total",
-            "Steps with an order that the bar took back, by which.",
+            "Order status changes undone by staff, by step.",
             Label("of", RECALLED_STATUSES),
         )
         self.status_duration = registry.histograms(
             "bitebyte_order_status_duration_seconds",
-            "How long an order had been in a status when it was moved on.",
+            "Time an order spent in a status before leaving it.",
             Label("status", OPEN_STATUSES),
             buckets=KITCHEN_BUCKETS_S,
         )
         self.open_orders = registry.gauge(
             "bitebyte_open_orders",
-            "Orders that are not finished.",
+            "Open orders.",
             Label("status", OPEN_STATUSES),
             scope=Scope.REPLICATED,
         )
         self.oldest_order_age = registry.gauge(
             "bitebyte_oldest_open_order_age_seconds",
-            "Since the oldest order in that status was placed; 0 if there is none.",
+            "Age of the oldest order in each status, since it was placed; 0 if there is none.",
             Label("status", OPEN_STATUSES),
             scope=Scope.REPLICATED,
         )
         self.stored_orders = registry.gauge(
             "bitebyte_stored_orders",
-            "All orders that PostgreSQL holds here.",
+            "Orders stored in this member's database.",
             scope=Scope.REPLICATED,
         )
         self.acknowledged_checked = registry.counter(
             "bitebyte_acknowledged_orders_checked_total",
-            "Orders confirmed by this member that were looked for in PostgreSQL afterwards.",
+            "Orders confirmed by this member and later checked against PostgreSQL.",
         )
         self.acknowledged_missing = registry.counter(
             "bitebyte_acknowledged_orders_missing_total",
-            "Those that were not there: must never happen.",
+            "Confirmed orders found missing from PostgreSQL. Must be 0.",
         )
         self.event_streams = registry.gauge(
-            "bitebyte_event_streams", "Browsers that follow what happens, at this member."
+            "bitebyte_event_streams", "Open event streams on this member."
         )
         self.event_delivery = _event_delivery(registry)
 
@@ -96,8 +96,8 @@ class OrderMetrics:
 def _event_delivery(registry: Registry) -> Family[Histogram]:
     return registry.histograms(
         "bitebyte_event_delivery_seconds",
-        "From when something was applied here until a browser that follows was sent it."
-        " `notification` is what tells the staff of low stock.",
+        "Time from applying an event to sending it on a stream. `notification` covers low-stock "
+        "alerts to staff.",
         Label("kind", EVENT_KINDS),
         buckets=REQUEST_BUCKETS_S,
         has_exemplars=True,

@@ -13,36 +13,36 @@ class PeerMetrics:
     """One series for each other member, by name."""
 
     def __init__(self, registry: Registry) -> None:
-        registry.begin("Other members")
+        registry.begin("Peers")
         self.connected = registry.gauge(
-            "bitebyte_peer_connected", "1 while the connection to the other one is up.", PEER
+            "bitebyte_peer_connected", "1 while the connection to the peer is up.", PEER
         )
         self.healthy = registry.gauge(
-            "bitebyte_peer_healthy", "1 while the other one was heard in the last 2 s.", PEER
+            "bitebyte_peer_healthy", "1 if the peer was heard from in the last 2 s.", PEER
         )
         self.match_index = registry.gauge(
             "bitebyte_peer_match_index",
-            "Newest entry that the leader knows to be on the other one's disk.",
+            "Highest log index that the leader knows is durable on the peer.",
             PEER,
             scope=Scope.LEADER,
         )
         self.lag_entries = registry.gauge(
             "bitebyte_peer_lag_entries",
-            "Entries of the leader's log that are not on the other one's disk.",
+            "Replication lag: entries in the leader's log that are not yet durable on the peer.",
             PEER,
             scope=Scope.LEADER,
         )
         self.state = registry.gauge(
             "bitebyte_peer_state",
-            "1 for how the leader sends to the other one: `probe` looks for where the logs part,"
-            " `replicate` is the normal way, `snapshot` brings a new or late one up to date.",
+            "1 for the peer's replication state: `probe` finds where the logs diverge, "
+            "`replicate` is normal operation, `snapshot` catches up a new or lagging peer.",
             PEER,
             Label("state", ("probe", "replicate", "snapshot")),
             scope=Scope.LEADER,
         )
         self.round_trip = registry.histograms(
             "bitebyte_peer_round_trip_seconds",
-            "From a heartbeat of this leader to its answer.",
+            "Heartbeat round-trip time from this leader to the peer.",
             PEER,
             buckets=STEP_BUCKETS_S,
         )
@@ -50,11 +50,14 @@ class PeerMetrics:
             "bitebyte_peer_messages_total", "Raft messages.", PEER, DIRECTION
         )
         self.bytes = registry.counters(
-            "bitebyte_peer_bytes_total", "Bytes on the links, snapshots left out.", PEER, DIRECTION
+            "bitebyte_peer_bytes_total",
+            "Bytes of peer traffic, excluding snapshots.",
+            PEER,
+            DIRECTION,
         )
         self.messages_dropped = registry.counters(
             "bitebyte_peer_messages_dropped_total",
-            "Raft messages that were not sent; Raft sends again what matters.",
+            "Raft messages dropped before sending. Raft retransmits as needed.",
             PEER,
             Label("reason", ("not_connected", "buffer_full")),
         )

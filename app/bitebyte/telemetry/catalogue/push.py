@@ -12,11 +12,11 @@ class PushMetrics:
     """Of the leader, who alone sends."""
 
     def __init__(self, registry: Registry) -> None:
-        registry.begin("Push messages")
+        registry.begin("Push notifications")
         self.attempts = registry.counters(
             "bitebyte_push_attempts_total",
-            "Attempts to hand news of an order to the push service of a browser. `refused`: it"
-            " answered something else than 2xx, also that the browser is gone;"
-            " `forbidden_address`: its name led to an address that is not public.",
+            "Attempts to deliver an order notification to a push service. `refused`: a non-2xx "
+            "response, including an expired subscription. `forbidden_address`: the host resolved "
+            "to a non-public address.",
             Label("outcome", PUSH_OUTCOMES),
         )

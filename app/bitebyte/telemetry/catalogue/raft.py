@@ -48,21 +48,22 @@ class RaftMetrics:
     def __init__(self, registry: Registry) -> None:
         registry.begin("Consensus")
         self.has_leader = registry.gauge(
-            "bitebyte_raft_has_leader", "1 while this member knows who leads, itself included."
+            "bitebyte_raft_has_leader", "1 while this member knows the leader, which may be itself."
         )
         self.is_leader = registry.gauge(
-            "bitebyte_raft_is_leader", "1 while this member leads. In one term at most one does."
+            "bitebyte_raft_is_leader",
+            "1 while this member is the leader. Each term has at most one.",
         )
         self.role = registry.gauge(
             "bitebyte_raft_role",
             "1 for the role that this member has, 0 for the others.",
             Label("role", ROLES),
         )
-        self.term = registry.gauge("bitebyte_raft_term", "Newest term that this member knows.")
+        self.term = registry.gauge("bitebyte_raft_term", "This member's current term.")
         self.leader_contact_age = registry.gauge(
             "bitebyte_raft_leader_contact_age_seconds",
-            "Since this member heard from its leader or, as leader, from a majority. None without"
-            " a leader.",
+            "Time since last contact with the leader or, on the leader, with a quorum. Absent "
+            "without a leader.",
         )
         self._define_positions(registry)
         self._define_elections(registry)
@@ -73,21 +74,21 @@ class RaftMetrics:
 
     def _define_positions(self, registry: Registry) -> None:
         self.first_log_index = registry.gauge(
-            "bitebyte_raft_first_log_index", "Oldest entry that the log here still holds."
+            "bitebyte_raft_first_log_index", "First index retained in this member's log."
         )
         self.last_log_index = registry.gauge(
             "bitebyte_raft_last_log_index",
-            "Newest entry of the log here. Falls when a new leader replaces what was never"
-            " committed.",
+            "Last index in this member's log. Decreases when a new leader overwrites uncommitted "
+            "entries.",
         )
         self.commit_index = registry.gauge(
-            "bitebyte_raft_commit_index", "Newest entry that this member knows to be committed."
+            "bitebyte_raft_commit_index", "Highest index that this member knows is committed."
         )
         self.applied_index = registry.gauge(
-            "bitebyte_raft_applied_index", "Newest entry that the state in memory reflects."
+            "bitebyte_raft_applied_index", "Highest index applied to the in-memory state."
         )
         self.flushed_index = registry.gauge(
-            "bitebyte_raft_flushed_index", "Newest entry that the state in PostgreSQL reflects."
+            "bitebyte_raft_flushed_index", "Highest index flushed to the state in PostgreSQL."
         )
         self.members = registry.gauge(
             "bitebyte_raft_members",
@@ -97,62 +98,62 @@ class RaftMetrics:
         )
         self.quorum_members = registry.gauge(
             "bitebyte_raft_quorum_members",
-            "Voters that it takes to confirm an order.",
+            "Quorum size: voters needed to confirm an order.",
             scope=Scope.REPLICATED,
         )
 
     def _define_elections(self, registry: Registry) -> None:
         self.leader_changes = registry.counter(
-            "bitebyte_raft_leader_changes_total", "Times that this member learnt of another leader."
+            "bitebyte_raft_leader_changes_total", "Leader changes seen by this member."
         )
         self.leaderless_seconds = registry.counter(
             "bitebyte_raft_leaderless_seconds_total", "Time without a known leader."
         )
         self.elections = registry.counters(
             "bitebyte_raft_elections_total",
-            "Campaigns of this member that ended: it leads, or somebody else does.",
+            "Completed elections in which this member was a candidate, by outcome.",
             Label("outcome", ("won", "lost")),
         )
         self.election_duration = registry.histogram(
             "bitebyte_raft_election_duration_seconds",
-            "From the beginning of a campaign of this member to its end.",
+            "Duration of elections in which this member was a candidate.",
             buckets=ELECTION_BUCKETS_S,
         )
         self.leadership_transfers = registry.counters(
             "bitebyte_raft_leadership_transfers_total",
-            "Requests at this member to move leadership.",
+            "Leadership transfers requested on this member.",
             Label("outcome", ("moved", "refused", "no_leader", "unknown")),
         )
         self.tick_delay = registry.histogram(
             "bitebyte_raft_tick_delay_seconds",
-            "How late the clock of the Raft core ticked, every 50 ms.",
+            "Delay of the Raft tick, which is due every 50 ms.",
             buckets=LATENESS_BUCKETS_S,
         )
 
     def _define_proposals(self, registry: Registry) -> None:
         self.proposals = registry.counters(
             "bitebyte_raft_proposals_total",
-            "Commands proposed at this member, once each, by how it ended for the caller."
-            " `refused` is an answer of the bar's rules, not a fault; `unknown` may have happened.",
+            "Commands proposed on this member, counted once each, by outcome. `refused` is a "
+            "business rule rejection, not a failure; `unknown` may have been applied.",
             Label("kind", PROPOSAL_KINDS),
             Label("outcome", PROPOSAL_OUTCOMES),
         )
         self.proposals_pending = registry.gauge(
-            "bitebyte_raft_proposals_pending", "Callers at this member that wait for an outcome."
+            "bitebyte_raft_proposals_pending",
+            "Proposals on this member that are awaiting an outcome.",
         )
         self.proposal_duration = registry.histogram(
             "bitebyte_raft_proposal_duration_seconds",
-            "From the proposal of a command at this member to the answer, if it was applied.",
+            "Latency from proposal to response, for applied commands.",
             buckets=STEP_BUCKETS_S,
             has_exemplars=True,
         )
         self.proposal_stage_duration = registry.histograms(
             "bitebyte_raft_proposal_stage_duration_seconds",
-            "The same time in parts that add up to it. `queue`: until it was handed to the core for"
-            " the last time, lost attempts included. `forward`: until it was in the log of this"
-            " member, by way of the leader. `append`: until it was on disk here. `commit`: until it"
-            " was known to be on a majority of disks. `apply`: until the state had it. `respond`:"
-            " until the caller went on.",
+            "Proposal latency by stage; the stages sum to the total. `queue`: until the final "
+            "submission to Raft, including lost attempts. `forward`: until it reaches this "
+            "member's log via the leader. `append`: until durable locally. `commit`: until known "
+            "durable on a quorum. `apply`: until applied. `respond`: until the caller resumes.",
             Label("stage", PROPOSAL_STAGES),
             buckets=STEP_BUCKETS_S,
         )
@@ -160,69 +161,69 @@ class RaftMetrics:
     def _define_storage(self, registry: Registry) -> None:
         self.append_duration = registry.histogram(
             "bitebyte_raft_append_duration_seconds",
-            "One write of the log to PostgreSQL, with its flush to disk.",
+            "Duration of a log write to PostgreSQL, including fsync.",
             buckets=STEP_BUCKETS_S,
         )
         self.append_entries = registry.histogram(
             "bitebyte_raft_append_entries",
-            "Entries that one such write made durable.",
+            "Entries per log write.",
             buckets=ENTRIES_BUCKETS,
         )
         self.applied_entries = registry.counter(
             "bitebyte_raft_applied_entries_total",
-            "Entries applied since the start, those repeated after a restart included.",
+            "Entries applied since startup, including those replayed after a restart.",
         )
         self.apply_duration = registry.histogram(
             "bitebyte_raft_apply_duration_seconds",
-            "One go at applying committed entries, during which the event loop stands still.",
+            "Time to apply one batch of committed entries, which blocks the event loop.",
             buckets=STEP_BUCKETS_S,
         )
         self.flush_duration = registry.histogram(
             "bitebyte_raft_flush_duration_seconds",
-            "One flush of the state to PostgreSQL.",
+            "Duration of a state flush to PostgreSQL.",
             buckets=STEP_BUCKETS_S,
         )
         self.unflushed_rows = registry.gauge(
             "bitebyte_raft_unflushed_rows",
-            "Rows that wait for the next flush. Applying pauses at 20000.",
+            "Rows awaiting the next flush. Applying pauses at 20000.",
         )
         self.rows_in_memory = registry.gauge(
-            "bitebyte_raft_rows_in_memory", "Rows of the state that need no look into PostgreSQL."
+            "bitebyte_raft_rows_in_memory", "State rows cached in memory."
         )
         self.row_loads = registry.counter(
             "bitebyte_raft_row_loads_total",
-            "Reads of PostgreSQL because rows were not in memory. Applying waits for them.",
+            "PostgreSQL reads caused by cache misses. Applying waits for them.",
         )
         self.compactions = registry.counter(
-            "bitebyte_raft_log_compactions_total", "Times that the log was shortened."
+            "bitebyte_raft_log_compactions_total", "Log compactions."
         )
 
     def _define_reads_and_snapshots(self, registry: Registry) -> None:
         self.reads = registry.counters(
             "bitebyte_raft_reads_total",
-            "Linearizable reads at this member: each asks a majority who leads. `left`: the caller"
-            " did not wait.",
+            "Linearizable reads on this member, each confirming the leader with a quorum. "
+            "`left`: the caller stopped waiting.",
             Label("outcome", ("confirmed", "no_leader", "behind", "stopped", "left")),
         )
         self.read_duration = registry.histogram(
             "bitebyte_raft_read_duration_seconds",
-            "Until such a read may look at the state, if it was confirmed.",
+            "Wait before a confirmed linearizable read can proceed.",
             buckets=STEP_BUCKETS_S,
         )
         self.snapshots = registry.counters(
             "bitebyte_raft_snapshots_total",
-            "Snapshots of the state to or from other members.",
+            "Snapshots sent to or received from peers.",
             Label("direction", ("sent", "received")),
             Label("outcome", ("completed", "failed")),
         )
         self.snapshot_bytes = registry.counters(
             "bitebyte_raft_snapshot_bytes_total",
-            "Bytes of snapshots that travelled.",
+            "Snapshot bytes transferred.",
             Label("direction", ("sent", "received")),
         )
         self.snapshots_in_progress = registry.gauge(
             "bitebyte_raft_snapshots_in_progress",
-            "Snapshots that travel now or wait for their turn.",
+            "Snapshot transfers in progress or queued.",
             Label("direction", ("sent", "received")),
         )
 
@@ -234,16 +235,15 @@ class RaftMetrics:
         )
         self.state_checksum_index = registry.gauge(
             "bitebyte_raft_state_checksum_index",
-            "Where the checksum was taken: the newest applied multiple of 256.",
+            "Index of the state checksum: the highest applied multiple of 256.",
         )
         self.state_comparisons = registry.counters(
             "bitebyte_raft_state_comparisons_total",
-            "Comparisons of this member's state hash with that of another one at the same index,"
-            " about two a second for each.",
+            "State hash comparisons with peers at the same index, about two per second per peer.",
             Label("result", ("equal", "different")),
         )
         self.state_diverged = registry.gauge(
             "bitebyte_raft_state_diverged",
-            "1 while the state here differs from that of the other member: must never happen.",
+            "1 while this member's state differs from the peer's. Must be 0.",
             PEER,
         )

@@ -27,8 +27,8 @@ class RequestMetrics:
         registry.begin("HTTP")
         self.duration = registry.histograms(
             "http_server_request_duration_seconds",
-            "From the head of a request to the end of its answer; event streams are left out. The"
-            " status is its class, `5xx`, which matches as `5..`: there are many routes.",
+            "Time from request headers to the end of the response, excluding event streams. To "
+            "limit cardinality, the status is a class such as `5xx`, which matches `5..`.",
             Label("http_request_method", values_max=METHODS_MAX),
             Label("http_route", values_max=ROUTES_MAX),
             Label("http_response_status_code", values_max=len(STATUS_CLASSES)),
@@ -36,23 +36,23 @@ class RequestMetrics:
             has_exemplars=True,
         )
         self.active = registry.gauge(
-            "http_server_active_requests", "Requests that are being answered, streams left out."
+            "http_server_active_requests", "Requests in flight, excluding event streams."
         )
         self.responses = registry.counters(
             "bitebyte_http_responses_total",
-            "Answers by their exact status, health left out: `read` and `write` are the API, `site`"
-            " is all else.",
+            "Responses by exact status, excluding health checks. `read` and `write` are API "
+            "requests; `site` is everything else.",
             Label("kind", ("read", "write", "site")),
             Label("http_response_status_code", STATUS_CODES),
         )
         self.sign_ins = registry.counters(
             "bitebyte_sign_ins_total",
-            "Attempts to sign in. `code_needed`: the password was right, and a one-time code was"
-            " asked for. `throttled`: too many wrong passwords before.",
+            "Sign-in attempts. `code_needed`: correct password, one-time code required. "
+            "`throttled`: too many earlier failures.",
             Label("outcome", ("signed_in", "refused", "code_needed", "throttled", "failed")),
         )
         self.sessions = registry.gauge(
             "bitebyte_sessions",
-            "Sessions that are not over, counted every minute; from 300,000 stored ones on less"
-            " often, and every ten minutes at least.",
+            "Active sessions. Counted every minute, slowing to every ten minutes at most once "
+            "300,000 or more are stored.",
         )

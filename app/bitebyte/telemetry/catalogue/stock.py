@@ -23,37 +23,37 @@ class StockMetrics:
         registry.begin("Stock")
         self.available = registry.gauge(
             "bitebyte_stock_available",
-            "What can still be ordered of an ingredient: on hand, less what is reserved.",
+            "Available stock of an ingredient: on hand minus reserved.",
             *_INGREDIENT,
             scope=Scope.REPLICATED,
         )
         self.threshold = registry.gauge(
             "bitebyte_stock_threshold",
-            "At or below this the staff is told.",
+            "Low-stock threshold. Staff are alerted at or below it.",
             *_INGREDIENT,
             scope=Scope.REPLICATED,
         )
         self.ingredients = registry.gauge(
             "bitebyte_stock_ingredients",
-            "Ingredients of all bars: `out` has nothing left, `low` is at or below its threshold,"
-            " `uncounted` is not kept count of and not marked as out.",
+            "Ingredients across all bars. `out`: none left. `low`: at or below the threshold. "
+            "`uncounted`: not tracked and not marked as out.",
             Label("state", ("enough", "low", "out", "uncounted")),
             scope=Scope.REPLICATED,
         )
         self.oversold = registry.gauge(
             "bitebyte_stock_oversold_ingredients",
-            "Ingredients of which more is promised than there is: must be 0.",
+            "Ingredients with more reserved than on hand. Must be 0.",
             scope=Scope.REPLICATED,
         )
         self.alerts = registry.gauge(
             "bitebyte_stock_alerts",
-            "Alerts about ingredients that are not over.",
+            "Unresolved stock alerts.",
             Label("state", ("open", "acknowledged")),
             scope=Scope.REPLICATED,
         )
         self.oldest_alert_age = registry.gauge(
             "bitebyte_stock_oldest_open_alert_age_seconds",
-            "Since the oldest alert that nobody has acknowledged; 0 if there is none.",
+            "Age of the oldest unacknowledged stock alert; 0 if there is none.",
             scope=Scope.REPLICATED,
         )
         self.movements = registry.counters(

@@ -16,12 +16,12 @@ class WebhookMetrics:
         registry.begin("Webhooks")
         self.attempts = registry.counters(
             "bitebyte_webhook_attempts_total",
-            "Attempts to deliver an event. `refused`: the receiver answered something else than"
-            " 2xx; `forbidden_address`: its name led to an address that is not public.",
+            "Webhook delivery attempts. `refused`: a non-2xx response. `forbidden_address`: the "
+            "host resolved to a non-public address.",
             Label("outcome", ("accepted", "refused", "unreachable", "forbidden_address")),
         )
         self.delay = registry.histogram(
             "bitebyte_webhook_delay_seconds",
-            "From when an event was applied until its receiver had accepted it.",
+            "Time from applying an event to its successful delivery.",
             buckets=WEBHOOK_BUCKETS_S,
         )
