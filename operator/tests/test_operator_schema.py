@@ -8,7 +8,9 @@ from typing import Any
 import msgspec
 import pytest
 import yaml
+from source_version import LENGTH_MAX
 
+from bitebyte_operator.decide.report import version_range
 from bitebyte_operator.model import BarClusterSpec, StatusRecord
 
 CHARTS = Path(__file__).resolve().parents[2] / "charts"
@@ -89,3 +91,11 @@ def test_defaults_are_the_same_on_both_sides(schema: Schema) -> None:
 def test_every_field_of_the_status_is_written_and_no_other_exists(schema: Schema) -> None:
     """What the schema does not know, the API server drops without a word."""
     assert set(fields_of(StatusRecord)) == set(properties_of(schema["status"]))
+
+
+def test_the_status_has_room_for_the_versions_of_interrupted_upgrades(schema: Schema) -> None:
+    oldest, middle, newest = (f"0.2.{patch}+".ljust(LENGTH_MAX, "g") for patch in (1, 2, 3))
+    assert version_range({oldest}) == oldest
+    reported = version_range({oldest, middle, newest})
+    assert reported == f"{oldest}, {newest}"
+    assert len(reported) <= schema["status"]["properties"]["version"]["maxLength"]

@@ -1,0 +1,134 @@
+"""An installed release 2 is upgraded by the documented commands and keeps its data."""
+
+import re
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from packaging.version import Version
+
+from bitebyte_e2e.bar import PASSWORD, open_bar
+from bitebyte_e2e.client import Client
+from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.project_files import project_files
+from bitebyte_e2e.reader import of_page, type_line
+from bitebyte_e2e.released_program import unpack_release
+from bitebyte_e2e.scratch_git import commit_all, git
+from bitebyte_e2e.served_bar import ServedBar
+from bitebyte_e2e.walkthrough import REPOSITORY
+
+UPGRADES = REPOSITORY / "docs" / "operating" / "upgrades.md"
+RELEASING = REPOSITORY / "docs" / "internals" / "releasing.md"
+UV = Path(sys.executable).with_name("uv")
+BUILD_WHEEL = f"{UV} build --wheel --no-build-isolation --python {sys.executable}"
+COMMANDS = {
+    "wheel": '~/bitebyte/bin/pip install --upgrade "$WHEEL"',
+    "git": '~/bitebyte/bin/pip install --upgrade "git+$URL"',
+}
+
+
+def version_of(folder: Path) -> str:
+    return type_line("make -s version", folder=folder).splitlines()[-1]
+
+
+@pytest.fixture(scope="module")
+def dist(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    folder = tmp_path_factory.mktemp("dist")
+    type_line(of_page(RELEASING, "make wheels"), DIST=str(folder))
+    return folder
+
+
+@pytest.fixture(scope="module")
+def released_wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """Release 2's code and metadata. Its site is not recorded, so today's stands in."""
+    folder = tmp_path_factory.mktemp("release")
+    shutil.copytree(unpack_release(2) / "app", folder / "app")
+    shutil.copytree(REPOSITORY / "web" / "dist", folder / "app" / "bitebyte" / "site")
+    shutil.copy(Path(__file__).with_name("release-2.toml"), folder / "pyproject.toml")
+    type_line(BUILD_WHEEL, folder=folder)
+    [wheel] = folder.glob("dist/*.whl")
+    return wheel
+
+
+@pytest.fixture
+def home(released_wheel: Path, tmp_path: Path) -> Path:
+    """With release 2 in ~/bitebyte. uv installs it, because pip takes ten times as long."""
+    pins = re.findall(r"^\S+==[^\s\\]+", (REPOSITORY / "requirements.lock").read_text(), re.M)
+    (tmp_path / "pins.txt").write_text("\n".join(pins))
+    type_line(f"{sys.executable} -m venv bitebyte", folder=tmp_path)
+    install = f"{UV} pip install --python bitebyte/bin/python --constraints pins.txt"
+    type_line(f"{install} {released_wheel}", folder=tmp_path)
+    return tmp_path
+
+
+@pytest.fixture
+def bar(home: Path) -> Iterator[ServedBar]:
+    (home / "counter").mkdir()
+    served = ServedBar(home / "bitebyte" / "bin" / "bitebyte", home / "counter")
+    yield served
+    served.end()
+
+
+def commit_working_tree(folder: Path) -> Path:
+    """A repository of its own: this tree may have uncommitted changes, or no history."""
+    for name in project_files(REPOSITORY):
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(REPOSITORY / name, folder / name)
+    git(folder, "init")
+    commit_all(folder)
+    return folder
+
+
+def running_version(client: Client) -> str:
+    [member] = client.expect(200, "GET", "/cluster")["members"]
+    return member["version"]
+
+
+@pytest.mark.timeout(900)  # From a git URL, pip builds the site.
+@pytest.mark.parametrize("source", COMMANDS)
+def test_release_2_is_upgraded_with_its_orders(
+    source: str, home: Path, bar: ServedBar, dist: Path
+) -> None:
+    variables = {"HOME": str(home), "PIP_CONSTRAINT": str(home / "pins.txt")}
+    if source == "git":
+        origin = commit_working_tree(home / "origin")
+        version = version_of(origin)
+        variables["URL"] = origin.as_uri()
+    else:
+        version = version_of(REPOSITORY)
+        variables["WHEEL"] = str(dist / f"bitebyte-{version}-py3-none-any.whl")
+
+    bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
+    with Client(bar.url) as guest:
+        stocked = open_bar(guest, slug="stocked")
+        assert Version("0.1.0") == Version(running_version(guest)) < Version(version)
+        body = {"lines": [{"product_id": next(iter(stocked.products.values())), "quantity": 1}]}
+        placed = guest.place_order(stocked.id, body, key="before")
+        assert placed.status == 201
+        assert bar.end() == 0
+
+        upgrade = ["bash", "-euc", of_page(UPGRADES, COMMANDS[source])]
+        subprocess.run(upgrade, cwd=home, env=child_environment() | variables, check=True)
+        printed = type_line(f"{home}/bitebyte/bin/{of_page(UPGRADES, 'bitebyte --version')}")
+        assert version in printed.split()
+
+        bar.start()
+        assert running_version(guest) == version
+        again = guest.place_order(stocked.id, body, key="before")
+        assert again.is_replay
+        assert again.body["id"] == placed.body["id"]
+        assert guest.place_order(stocked.id, body, key="after").status == 201
+
+
+@pytest.mark.parametrize("package", ["bitebyte", "bitebyte_operator"])
+def test_an_sdist_builds_a_wheel_of_its_version(package: str, dist: Path, tmp_path: Path) -> None:
+    name = f"{package}-{version_of(REPOSITORY)}"
+    type_line(f"tar --extract --strip-components=1 --file {dist / name}.tar.gz", folder=tmp_path)
+    # With a built site: the upgrade from a git URL covers building it.
+    shutil.copytree(REPOSITORY / "web/dist", tmp_path / "web/dist", copy_function=shutil.copy)
+    type_line(BUILD_WHEEL, folder=tmp_path)
+    for folder in (dist, tmp_path / "dist"):
+        assert (folder / f"{name}-py3-none-any.whl").is_file()
