@@ -37,7 +37,11 @@ class FieldError(msgspec.Struct, frozen=True, gc=False):
 class Refused(
     msgspec.Struct, frozen=True, gc=False, tag="refused", tag_field="r", omit_defaults=True
 ):
-    """Not done, and why. `code` is stable snake_case and ends up in the HTTP answer."""
+    """Not done, and why. `code` is stable snake_case and ends up in the HTTP answer.
+
+    All fields are part of the state hash, so never edit a released `detail` or field message.
+    Reword a detail in `api/http/refusal_details.py` instead.
+    """
 
     code: str
     detail: str
