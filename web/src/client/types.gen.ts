@@ -848,7 +848,7 @@ export type DaySalesAnswer = {
 /**
  * DepositAnswer
  *
- * The configured values.
+ * A configured deposit.
  */
 export type DepositAnswer = {
     /**
@@ -5660,7 +5660,7 @@ export type TaxAnswer = {
 /**
  * TaxClassAnswer
  *
- * The configured values.
+ * A configured tax class.
  */
 export type TaxClassAnswer = {
     /**
@@ -14001,13 +14001,13 @@ export type ExportTillData = {
         /**
          * Chart
          *
-         * DATEV.
+         * DATEV only: chart of accounts.
          */
         chart?: 'skr03' | 'skr04';
         /**
          * First Month
          *
-         * DATEV only: start of the financial year.
+         * DATEV only: first month of the financial year.
          */
         first_month?: number;
     };

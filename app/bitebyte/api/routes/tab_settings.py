@@ -129,7 +129,7 @@ class PaymentProviderRequest(RequestModel):
 
 
 class TaxClassAnswer(TypedDict):
-    """The configured values."""
+    """A configured tax class."""
 
     name: str
     taxes: list[TaxAnswer]
@@ -138,7 +138,7 @@ class TaxClassAnswer(TypedDict):
 
 
 class DepositAnswer(TypedDict):
-    """The configured values."""
+    """A configured deposit."""
 
     name: str
     price_minor: int

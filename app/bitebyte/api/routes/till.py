@@ -197,9 +197,11 @@ async def _export_kind(
     client_number: Annotated[
         int | None, Query(ge=1, le=99_999, description="DATEV: Mandantennummer.")
     ] = None,
-    chart: Annotated[Literal["skr03", "skr04"], Query(description="DATEV.")] = "skr03",
+    chart: Annotated[
+        Literal["skr03", "skr04"], Query(description="DATEV only: chart of accounts.")
+    ] = "skr03",
     first_month: Annotated[
-        int, Query(ge=1, le=12, description="DATEV only: start of the financial year.")
+        int, Query(ge=1, le=12, description="DATEV only: first month of the financial year.")
     ] = 1,
 ) -> str | DatevClient:
     if form != "datev":
