@@ -58,11 +58,6 @@ RUN /opt/uv/bin/uv build --quiet --wheel --build-constraints requirements.lock -
     && /opt/uv/bin/uv pip install --quiet --python /opt/venv --no-deps /tmp/wheel/*.whl \
     && python3 -m compileall -q --invalidation-mode unchecked-hash \
     /opt/venv/lib/python3.13/site-packages/bitebyte
-# The compiled way of plain orders, if `make images` has built it: a node works without.
-COPY app/native app/native
-RUN for wheel in app/native/dist/*.whl; do \
-    [ ! -f "$wheel" ] || /opt/uv/bin/uv pip install --quiet --python /opt/venv --no-deps "$wheel"; \
-    done
 
 # The Raft core, compiled for this Python.
 FROM installer AS app-compiled

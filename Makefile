@@ -21,7 +21,7 @@ help: ## Show this help
 
 .PHONY: setup
 setup: .venv/.installed installed-version ## Install everything and build the site, start nothing
-	@$(MAKE) --no-print-directory --silent --jobs 2 .venv/.compiled .venv/.native web/dist/index.html
+	@$(MAKE) --no-print-directory --silent --jobs 2 .venv/.compiled web/dist/index.html
 
 .PHONY: demo
 demo: setup ## Start three nodes and a stocked demo bar on ports 8080-8082 (MONITORING=1: and Prometheus)
@@ -89,7 +89,7 @@ bench: setup ## Compare orders per second and latency with the obvious alternati
 	$(BIN)/python -m bench
 
 .PHONY: profile
-profile: .venv/.native .venv/.compiled ## Say where the microseconds of one order go
+profile: .venv/.compiled ## Say where the microseconds of one order go
 	$(BIN)/python -m bench.waterfall
 
 .PHONY: e2e
@@ -115,7 +115,7 @@ e2e-monitoring: setup ## Cause every fault, and see what boards and alerts say o
 typed = $(if $(filter command line,$(origin $(1))),$(2) $($(1)))
 
 .PHONY: nemesis
-nemesis: .venv/.native .venv/.compiled ## Random faults on real processes, judged (root; SECONDS=300 SEED= ONLY= EPISODES=)
+nemesis: .venv/.compiled ## Random faults on real processes, judged (root; SECONDS=300 SEED= ONLY= EPISODES=)
 	@$(BIN)/python -m bitebyte_nemesis $(call typed,SECONDS,--seconds) $(call typed,SEED,--seed) \
 		$(call typed,ONLY,--only) $(call typed,WITHOUT,--without) $(call typed,EPISODES,--episodes) \
 		$(call typed,MIXED,--mixed) $(call typed,PLANT,--plant)
@@ -126,7 +126,7 @@ simulate: .venv/.installed ## Search random seeds with the simulator, on all cor
 		$(call typed,FIRST,--first) $(call typed,SECONDS,--seconds)
 
 .PHONY: soak
-soak: .venv/.native .venv/.compiled ## A busy bar at a steady load: what stays flat, what grows (HOURS=24 SPEED=1)
+soak: .venv/.compiled ## A busy bar at a steady load: what stays flat, what grows (HOURS=24 SPEED=1)
 	@$(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed)
 
 # Which Debian the images stand on. That of a registry: `make images BASE_IMAGE=debian:trixie-slim`.
@@ -149,7 +149,7 @@ base-image: .venv/.installed
 	@[ "$(BASE_IMAGE)" != localhost/debian:trixie-slim ] || $(BIN)/python -m bitebyte_cluster base-image
 
 .PHONY: images
-images: .venv/.native web/dist/index.html base-image ## Build the images of app, postgres and operator with buildah (root)
+images: .venv/.installed web/dist/index.html base-image ## Build the images of app, postgres and operator with buildah (root)
 	@for target in $(IMAGES); do \
 		buildah bud --quiet --isolation chroot --layers --timestamp 0 --build-arg BASE_IMAGE=$(BASE_IMAGE) \
 			--build-arg BITEBYTE_BUILD_VERSION=$(VERSION) \
@@ -213,11 +213,11 @@ images-twice: base-image ## Build them twice from nothing, and name the files th
 	@$(BIN)/python -m bitebyte_supply images-twice --base-image $(BASE_IMAGE)
 
 .PHONY: sbom
-sbom: .venv/.native ## Write bills of materials into build/sbom (IMAGE_TAG=dev: of the images, too)
+sbom: .venv/.installed ## Write bills of materials into build/sbom (IMAGE_TAG=dev: of the images, too)
 	@$(BIN)/python -m bitebyte_supply sbom $(call typed,IMAGE_TAG,--tag)
 
 .PHONY: audit
-audit: .venv/.native $(BIN)/osv-scanner ## Look for known vulnerabilities (ADVISORIES=folder ECOSYSTEMS= AGE_DAYS=)
+audit: .venv/.installed $(BIN)/osv-scanner ## Look for known vulnerabilities (ADVISORIES=folder ECOSYSTEMS= AGE_DAYS=)
 	@$(BIN)/python -m bitebyte_supply audit --scanner $(BIN)/osv-scanner --tag $(IMAGE_TAG) \
 		--advisories "$(or $(ADVISORIES),$(error Say where the OSV database is: make audit ADVISORIES=folder))" \
 		$(call typed,ECOSYSTEMS,--ecosystems) $(call typed,AGE_DAYS,--age-days)
@@ -237,7 +237,7 @@ lock: .venv/.installed ## Write requirements.lock anew from the pyproject files
 
 .PHONY: clean
 clean: ## Remove what was installed and built; the demo's data stays
-	rm -rf .venv web/node_modules web/dist build app/native/target app/native/dist app/compiled/build app/compiled/dist
+	rm -rf .venv web/node_modules web/dist build app/compiled/build app/compiled/dist
 
 .venv/.installed: requirements.lock pyproject.toml operator/pyproject.toml e2e/pyproject.toml
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' \
@@ -257,18 +257,7 @@ installed-version: .venv/.installed
 		|| $(BIN)/uv pip install --quiet --no-deps --no-build-isolation --reinstall --python $(BIN)/python -e . -e operator
 
 # Without it a node is slower, and nothing else: so a machine that cannot build it goes on.
-# The fixed date keeps the time and a random number out of the wheel's bill of materials.
-.venv/.native: .venv/.installed $(wildcard app/native/*.toml app/native/Cargo.lock app/native/NOTICE app/native/src/*.rs)
-	@rm -rf app/native/dist && $(BIN)/uv pip uninstall --quiet --python $(BIN)/python bitebyte-native
-	@if command -v cargo > /dev/null && echo "Compiling the way of plain orders ..." \
-		&& (cd app/native && mkdir -p target && PATH="$(CURDIR)/$(BIN):$$PATH" SOURCE_DATE_EPOCH=315532800 maturin build --quiet --release --out dist 2> target/build.log \
-			|| { cat target/build.log >&2; false; }); then \
-		$(BIN)/uv pip install --quiet --no-deps --python $(BIN)/python app/native/dist/*.whl && touch $@; \
-	else \
-		echo "Going on without compiled code, which needs Rust 1.85 or newer: orders take more CPU." >&2; \
-	fi
-
-# The same for the core. A wheel of other sources is never used, so an old one does no harm.
+# A wheel of other sources is never used, so an old one does no harm.
 .venv/.compiled: .venv/.installed $(wildcard app/compiled/*.py app/compiled/*.toml) $(shell find app/bitebyte -name '*.py')
 	@if [ -z "$(filter app/compiled/%,$?)" ] && $(COMPILED) $(BIN)/python -c '' 2> /dev/null; then touch $@; exit; fi; \
 	rm -rf app/compiled/dist && mkdir -p app/compiled/build && echo "Compiling the Raft core ..."; \

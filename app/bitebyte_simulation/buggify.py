@@ -38,9 +38,6 @@ ROWS_KEPT = "ROWS_KEPT_MAX"
 FILTER_IS_FULL = "FILTER_IS_FULL"
 """1: the filter of idempotency keys never says that a key is new, so each is looked up."""
 
-IS_COMPILED = "IS_COMPILED"
-"""1: members place plain orders by compiled code; the oracle goes by the rules in Python."""
-
 IS_RUSH = "IS_RUSH"
 """1: a single entry makes a rush, and orders are proposed in groups."""
 
@@ -84,13 +81,11 @@ class ExactSeenKeys(SeenKeys):
         self._keys: set[tuple[str, ...]] = set()
         self._is_full = is_full
 
-    def add(self, parts: tuple[str, ...]) -> bool:
-        was_held = self.may_hold(parts)
+    def add(self, parts: tuple[str, ...]) -> None:
         self._keys.add(parts)
-        return was_held
 
     def may_hold(self, parts: tuple[str, ...]) -> bool:
         return self._is_full or parts in self._keys
 
-    def note_log_time(self, log_time_ms: int) -> bool:
-        return False  # no run has keys enough to forget any
+    def note_log_time(self, log_time_ms: int) -> None:
+        """No run has keys enough to forget any."""

@@ -86,9 +86,9 @@ class Disk:
 
     def write_state(self, batch: FlushBatch) -> None:
         """Rows, applied entries and the applied index."""
-        for row in batch.all_rows():
+        for row in batch.rows:
             self.rows[row.key] = row
-        self.applied.extend(batch.unpacked_entries())
+        self.applied.extend(batch.applied)
         if batch.conf_state is not None:
             self.conf_state = batch.conf_state
         self.applied_index = batch.applied_index

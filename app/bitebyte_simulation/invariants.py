@@ -415,7 +415,7 @@ class Invariants:
         if len(batch.applied) != index - disk.applied_index:
             self.report("events are those of the log", f"{member_id} leaves some out at {index}")
         events = self._oracle.events
-        for kept in batch.unpacked_entries():
+        for kept in batch.applied:
             if kept.index < len(events) and kept.events != events[kept.index]:
                 self.report("events are those of the log", f"{member_id} at {kept.index}")
         if index <= len(self.committed):

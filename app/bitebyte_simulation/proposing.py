@@ -31,7 +31,7 @@ class Proposing:
         outcome = (await placing)[position]
         if isinstance(outcome, NodeError):
             raise outcome
-        return Proposed.of(outcome)
+        return outcome
 
     async def _place(self, node: Node, timeout_s: float) -> list[Outcome]:
         await asyncio.sleep(GATHERING_S)

@@ -16,7 +16,6 @@ from bitebyte.node.loop import NodeLoop
 from bitebyte.node.membership import MembershipView
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
-from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.types import NodeOptions
 from bitebyte.raft.config import RaftConfig
 from bitebyte.raft.messages import PeerMessage, StorageAppend
@@ -30,7 +29,6 @@ from bitebyte.transport import PeerAddress
 from bitebyte.transport.frames import SnapshotBegin, StatusReport
 from bitebyte_simulation.buggify import (
     FILTER_IS_FULL,
-    IS_COMPILED,
     KEPT_ENTRIES,
     ROWS_KEPT,
     UPKEEP_TICKS,
@@ -294,9 +292,6 @@ class World:
         node = Node(loop)
         if ROWS_KEPT in bounds:
             keep_few_rows(loop.applier.rows, bounds[ROWS_KEPT])
-        if bounds.get(IS_COMPILED):
-            loop.applier.plain_orders = PlainOrders.load()
-            assert loop.applier.plain_orders, "`make setup` builds app/native, with Rust 1.85"
         life.node = life.process.node = node
         life.driver = loop
         node.failed.add_done_callback(lambda f: self.on_failed(member, life, f.result()))

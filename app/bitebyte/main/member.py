@@ -28,7 +28,6 @@ from bitebyte.node.loop import NodeLoop
 from bitebyte.node.membership import MembershipView
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
-from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.stored_keys import read_stored_keys
 from bitebyte.node.types import NodeOptions
@@ -368,7 +367,6 @@ async def build_node(
         meter=meter,
     )
     loop.keeper.clocks.own_ms = SystemClock().now_ms
-    loop.applier.plain_orders = PlainOrders.load()
     if reason := prefer_compiled():
         log.info("node.not_compiled", reason=reason)
     return Node(loop)

@@ -8,7 +8,6 @@ log, which is durable, is applied again from the flushed index on.
 """
 
 import asyncio
-import math
 from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from itertools import islice
@@ -30,12 +29,10 @@ from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.index_waiters import IndexWaiters
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.pace import Pace
-from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.read_ahead import rows_to_read
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.types import NodeStopped, PositionedEvents
 from bitebyte.raft.types import ConfState, Entry, EntryKind
-from bitebyte.repository.packed import CopyRows, PackedEntry
 from bitebyte.repository.types import AppliedEntry, FlushBatch, SnapshotMeta
 
 FLUSH_INTERVAL_S = 0.1
@@ -51,9 +48,6 @@ FLUSH_ENTRIES_MAX = 160
 """So many are flushed without waiting: half a megabyte. Larger flushes hold the loop, and their
 buffers stay in the process's memory."""
 
-FLUSH_PACKED_ENTRIES_MAX = 2048
-"""These are bytes already and hardly hold the loop, so more share a flush: six megabytes."""
-
 DIRTY_ROWS_MAX = 20_000
 """Rows that may wait for a flush. Above it applying pauses until the database catches up."""
 
@@ -63,9 +57,6 @@ FLUSH_TIMEOUT_S = 30.0
 ENTRIES_PER_TURN_MAX = 32
 """Entries applied before the loop may turn: with their answers some ten milliseconds, so that
 heartbeats and refusals stay on time under any load."""
-
-PLAIN_ORDERS_PER_ENTRY = 2
-"""So many count as one of those. Longer runs cost less an order, but make refusals wait."""
 
 SHORT_QUEUE_TURNS_MAX = 3
 """A queue of so many turns is no backlog, and is applied in one."""
@@ -79,9 +70,6 @@ NO_EFFECT = Applied(Accepted(None))
 
 NO_MEMBERS = ConfState(voters=())
 """The configuration of a member that was not told anything yet."""
-
-
-_Events = list[PositionedEvents | PackedEntry]
 
 
 class StateStorage(Protocol):
@@ -100,15 +88,11 @@ class Applier:
     """The state machine of one member. All methods are for the event loop of the node.
 
     `on_applied(entry, envelope_origin, sequence, result)` is called for every entry, in
-    order, right after it was applied; origin and sequence are 0 for a no-op. For a run of plain
-    orders `on_placed(packed, term_of_the_last)` is called instead. `on_progress()`
+    order, right after it was applied; origin and sequence are 0 for a no-op. `on_progress()`
     is called when the applied index moved; `on_fatal(error)` when the member cannot go on.
     `on_checkpoint(index)` is awaited when the database shows exactly `index`, where a checkpoint
     stands in the log; nothing is applied until it returns.
     """
-
-    plain_orders: PlainOrders | None = None
-    """Set before the start. None: the rules in Python apply everything."""
 
     def __init__(
         self,
@@ -119,9 +103,8 @@ class Applier:
         log_time_ms: int,
         hash_history: Sequence[tuple[int, bytes]],
         on_applied: Callable[[Entry, int, int, Result], None],
-        on_placed: Callable[[Sequence[PackedEntry], int], None],
         on_progress: Callable[[], None],
-        on_events: Callable[[_Events], None],
+        on_events: Callable[[list[PositionedEvents]], None],
         on_fatal: Callable[[BaseException], None],
         seen_keys: SeenKeys,
         conf_state: ConfState = NO_MEMBERS,
@@ -143,7 +126,6 @@ class Applier:
         self._flushed_conf_state = conf_state
         self._storage = storage
         self._on_applied = on_applied
-        self._on_placed = on_placed
         self._on_progress = on_progress
         self._on_events = on_events
         self._on_fatal = on_fatal
@@ -154,8 +136,7 @@ class Applier:
         self._queue: deque[Entry] = deque()
         self._decoded: dict[int, tuple[int, int, int, AnyCommand]] = {}
         self._hashes = HashHistory(hash_history, applied_index=applied_index)
-        self._unflushed: list[AppliedEntry | PackedEntry] = []
-        self._copy_rows: list[CopyRows] = []
+        self._unflushed: list[AppliedEntry] = []
         self._pump_waits = False
         self._pump_task: asyncio.Task[None] | None = None
         self._flush_wanted = asyncio.Event()
@@ -222,21 +203,6 @@ class Applier:
         self._queue.extend(entries)
         self._pump()
 
-    def expect(self, entries: Sequence[Entry]) -> None:
-        """These are on their way to the disks. If they are the next to apply, their plain orders
-        are computed meanwhile; nothing of that shows before they are submitted."""
-        if self.plain_orders and entries:
-            # Behind the write, which the loop has yet to begin.
-            self._loop.call_soon(self._compute_ahead, self.plain_orders, entries)
-
-    def _compute_ahead(self, plain: PlainOrders, entries: Sequence[Entry]) -> None:
-        if entries[0].index == self.applied_index + 1 and not self._queue:
-            run = entries[: ENTRIES_PER_TURN_MAX * PLAIN_ORDERS_PER_ENTRY]
-            try:
-                plain.compute_ahead(run, self.rows, self.state_hash, self.log_time_ms)
-            except Exception as error:  # noqa: BLE001  it would end the member when they are applied
-                self._fail(error)
-
     def want_flush(self) -> None:
         """Somebody waits for the database to show what is applied."""
         self._flush_wanted.set()
@@ -263,7 +229,7 @@ class Applier:
         """Applies from the queue until it is empty or something has to be waited for."""
         if self._pump_waits or self._has_failed or self._is_quiesced:
             return
-        events: _Events = []
+        events: list[PositionedEvents] = []
         wanted: frozenset[Key] = frozenset()
         before = self.applied_index
         self._pumped_s = self._meter.now_s()
@@ -271,20 +237,21 @@ class Applier:
         budget = len(self._queue) if is_short else ENTRIES_PER_TURN_MAX
         while self._queue and budget and self.rows.dirty_count < DIRTY_ROWS_MAX:
             try:
-                budget -= self._place_plain(budget, events) or self._apply_one(events)
+                self._apply_one(events)
             except NotLoaded as missing:
                 wanted = missing.keys
                 break
             except Exception as error:  # noqa: BLE001  an entry that cannot be applied ends the member
                 self._fail(error)
                 return
+            budget -= 1
             if self._is_at_checkpoint:
                 break
         if self.applied_index != before:
             self.pace.note_applied(self.applied_index - before)
             self._on_events(events)
             self._flush_needed.set()
-            if self._is_flush_due():
+            if len(self._unflushed) >= FLUSH_ENTRIES_MAX:
                 self.want_flush()
             self.applied.advance(self.applied_index)
             self._on_progress()
@@ -298,11 +265,6 @@ class Applier:
                 self._pump_task = self._loop.create_task(self._pump_after(wanted))
             else:
                 self._loop.call_soon(self._resume)
-
-    def _is_flush_due(self) -> bool:
-        packed_count = self.rows.packed_count
-        other_count = len(self._unflushed) - packed_count
-        return other_count >= FLUSH_ENTRIES_MAX or packed_count >= FLUSH_PACKED_ENTRIES_MAX
 
     def _resume(self) -> None:
         self._pump_waits = False
@@ -351,35 +313,8 @@ class Applier:
             self._has_failed = True
             self._on_fatal(error)
 
-    def _place_plain(self, budget: int, events: _Events) -> int:
-        """Applies the plain orders that the queue begins with; returns what they count as."""
-        plain, queue, count_max = self.plain_orders, self._queue, budget * PLAIN_ORDERS_PER_ENTRY
-        placed = plain and plain.place(
-            [*islice(queue, count_max)],
-            self.rows,
-            self.state_hash,
-            self.log_time_ms,
-            self._pumped_s,
-        )
-        if not placed:
-            return 0
-        packed, copy_rows = placed
-        self._unflushed += packed
-        self._copy_rows.append(copy_rows)
-        last, term = packed[-1], queue[len(packed) - 1].term
-        for index in range(self.applied_index + 1, self.applied_index + 1 + len(packed)):
-            entry = queue.popleft()
-            assert entry.index == index, "entries are applied in order, once"
-            self._decoded.pop(index, None)
-        self._hashes.extend([one.state_hash for one in packed])
-        events += packed
-        self.applied_index, self.state_hash = last.index, last.state_hash
-        self.log_time_ms = last.at_ms
-        self._on_placed(packed, term)
-        return math.ceil(len(packed) / PLAIN_ORDERS_PER_ENTRY)
-
-    def _apply_one(self, events: _Events) -> int:
-        """Applies the first of the queue by the rules in Python. Raises NotLoaded."""
+    def _apply_one(self, events: list[PositionedEvents]) -> None:
+        """Applies the first of the queue. Raises NotLoaded."""
         entry = self._queue[0]
         assert entry.index == self.applied_index + 1, "entries are applied in order, once"
         decoded = self._decode(entry)
@@ -408,7 +343,6 @@ class Applier:
         if applied.events:
             events.append(PositionedEvents(entry.index, applied.events, self._pumped_s, at_ms))
         self._on_applied(self._queue.popleft(), origin, sequence, applied.result)
-        return 1
 
     # Snapshots ------------------------------------------------------------------------------
 
@@ -428,7 +362,7 @@ class Applier:
         hold every idempotency key of the snapshot, each is looked up."""
         assert self._is_quiesced, "a snapshot replaces the state while nobody uses it"
         self.rows = IdentityMap(seen_keys=seen_keys)
-        self._unflushed, self._copy_rows = [], []
+        self._unflushed = []
         self._hashes = HashHistory((), applied_index=meta.index)
         self.state_hash = meta.state_hash
         self.log_time_ms = meta.log_time_ms
@@ -472,7 +406,6 @@ class Applier:
         if self.flushed.index == self.applied_index:
             return  # a snapshot has come in between
         applied, self._unflushed = tuple(self._unflushed), []
-        copy_rows, self._copy_rows = tuple(self._copy_rows), []
         conf_state = self.conf_state
         batch = FlushBatch(
             rows=self.rows.begin_flush(),
@@ -481,7 +414,6 @@ class Applier:
             state_hash=self.state_hash,
             log_time_ms=self.log_time_ms,
             conf_state=None if conf_state == self._flushed_conf_state else conf_state,
-            copy_rows=copy_rows,
         )
         began_s = self._meter.now_s()
         await self._storage.flush(batch)

@@ -34,7 +34,7 @@ class SingleCaller:
         if isinstance(outcome, NodeError):
             self.future.set_exception(outcome)
         else:
-            self.future.set_result(Proposed.of(outcome))
+            self.future.set_result(outcome)
         return True
 
 

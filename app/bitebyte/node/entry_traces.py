@@ -33,7 +33,6 @@ from bitebyte.raft.messages import LocalMessage, MsgApp, MsgAppResp, PeerMessage
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.ready import Ready
 from bitebyte.raft.types import Entry, Role
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.telemetry.tracing import Attributes, Kind, Span, SpanContext, Tracer
 
 ENTRIES_TRACED_MAX: Final = 1024
@@ -346,13 +345,13 @@ class EntryTraces:
 
     # What people are told -----------------------------------------------------------------------
 
-    def note_events(self, entries: Sequence[PositionedEvents | PackedEntry]) -> None:
+    def note_events(self, entries: Sequence[PositionedEvents]) -> None:
         """These events were just applied."""
         if not self._applied or self._raw.role != Role.LEADER:
             return
         for entry in entries:
             applied = self._applied.get(entry.index)
-            if applied is None or isinstance(entry, PackedEntry):  # A plain order opens no alert.
+            if applied is None:
                 continue
             for event in entry.events:
                 if event.kind == LOW_STOCK:

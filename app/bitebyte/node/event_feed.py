@@ -6,8 +6,6 @@ from collections.abc import AsyncIterator, Sequence
 from typing import Protocol
 
 from bitebyte.node.types import EventsExpired, PositionedEvents
-from bitebyte.repository.packed import PackedEntry
-from bitebyte.repository.stored_events import decode_events
 from bitebyte.repository.types import AppliedEntry
 
 ENTRIES_IN_MEMORY_MAX = 4096
@@ -37,7 +35,7 @@ class EventFeed:
 
     def __init__(self, archive: EventArchive, *, last_index: int) -> None:
         self._archive = archive
-        self._ring: list[PositionedEvents | PackedEntry] = []
+        self._ring: list[PositionedEvents] = []
         self._indexes: list[int] = []
         self._complete_after = last_index
         """Everything after this index is in the ring."""
@@ -57,9 +55,7 @@ class EventFeed:
         self._complete_after = self._lost_until = index
         self._wake_followers()
 
-    def publish(
-        self, entries: Sequence[PositionedEvents | PackedEntry], *, flushed_index: int
-    ) -> None:
+    def publish(self, entries: Sequence[PositionedEvents], *, flushed_index: int) -> None:
         """Adds what was applied, in order. Up to `flushed_index` the archive has the events."""
         if not entries:
             return
@@ -108,20 +104,9 @@ class EventFeed:
             start = bisect_right(self._indexes, position)
             for entry in self._ring[start : start + PAGE_ENTRIES]:
                 position = entry.index
-                yield self._unpack(entry) if isinstance(entry, PackedEntry) else entry
+                yield entry
             if position < self._complete_after or bisect_right(self._indexes, position) < len(
                 self._indexes
             ):
                 continue
             await self._changed.wait()
-
-    def _unpack(self, packed: PackedEntry) -> PositionedEvents:
-        """Once for all streams, as long as the ring has it."""
-        at = bisect_right(self._indexes, packed.index) - 1
-        kept = self._ring[at] if at >= 0 else packed
-        if isinstance(kept, PackedEntry):
-            events = decode_events(packed.events)
-            kept = PositionedEvents(packed.index, events, packed.applied_s, packed.at_ms)
-            if at >= 0:
-                self._ring[at] = kept
-        return kept

@@ -6,23 +6,17 @@ flushed. That makes every answer from here equal to what a query after the flush
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping
 from itertools import filterfalse, islice
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.kernel.view import NotLoaded
-from bitebyte.domain.orders.order import Order
-from bitebyte.domain.people.accounts import Account
-from bitebyte.domain.people.sessions import Session
 from bitebyte.node.seen_keys import SeenKeys
-from bitebyte.repository.packed import PackedEntry
 
 IDEMPOTENCY = IdempotencyRecord.KIND
-ORDER = Order.KIND
-_PEOPLE = (Account.KIND, Session.KIND)
 
-_Rows = dict[tuple[str, ...], Entity | PackedEntry | None]
+_Rows = dict[tuple[str, ...], Entity | None]
 
 ROWS_PER_KIND_MAX: Mapping[str, int] = {
     "order": 4096,
@@ -80,19 +74,14 @@ class IdentityMap:
         self._rows_per_kind_max = rows_per_kind_max
         self._rows_per_other_kind_max = rows_per_other_kind_max
         self._rows = defaultdict[str, _Rows](dict)
-        self._packed: list[PackedEntry] = []
-        """Since the last flush began: their rows are dirty, too."""
         self._dirty: dict[Key, Entity] = {}
         self._flushing: dict[Key, Entity] = {}
         self._loads: list[LoadTicket] = []
-        self._has_news = True
 
     def get(self, key: Key) -> Entity | None:
         """The row, or None where it is known not to exist. Raises NotLoaded."""
         rows = self._rows[key.kind]
         row = rows.get(key.parts)
-        if isinstance(row, PackedEntry):
-            return self._unpack(key, row)
         if row is not None or key.parts in rows:
             return row
         if self._is_certainly_new(key):
@@ -114,16 +103,10 @@ class IdentityMap:
             key.kind == IDEMPOTENCY and seen_keys is not None and not seen_keys.may_hold(key.parts)
         )
 
-    @property
-    def use_key(self) -> Callable[[tuple[str, ...]], bool]:
-        """Counts the key parts of an idempotency record as used; False: they certainly were not
-        before. One that is not used after all is only looked up in vain."""
-        return (lambda _: True) if self._seen_keys is None else self._seen_keys.add
-
     def forget_expired_keys(self, log_time_ms: int) -> None:
         """Call now and then, with the time of the newest applied entry."""
-        if self._seen_keys is not None and self._seen_keys.note_log_time(log_time_ms):
-            self.note_news()  # orders that were computed ahead are newer, and add their keys again
+        if self._seen_keys is not None:
+            self._seen_keys.note_log_time(log_time_ms)
 
     async def let_go_of_database(self) -> None:
         """Ends the reading of idempotency keys, which would hold up whoever replaces or closes
@@ -131,36 +114,14 @@ class IdentityMap:
         if self._seen_keys is not None:
             await self._seen_keys.stop_filling()
 
-    @property
-    def by_kind(self) -> Mapping[str, Mapping[tuple[str, ...], object]]:
-        """All that is here, by kind and parts, for compiled code to read. Has every kind."""
-        return self._rows
-
-    def take_news(self) -> bool:
-        """Whether, since the last call, the rules in Python have changed a row, or one has left
-        memory that is no order, idempotency record, account or session: compiled code keeps none of
-        those. If not, it believes what it has read here."""
-        has_news, self._has_news = self._has_news, False
-        return has_news
-
-    def note_news(self) -> None:
-        """Compiled code shall compare all that it knows with what is here."""
-        self._has_news = True
-
-    def _unpack(self, key: Key, entry: PackedEntry) -> Entity:
-        row = entry.order() if key.kind == ORDER else entry.record()
-        self._rows[key.kind][key.parts] = row
-        return row
-
     def peek(self, key: Key) -> Entity | None:
         """The row if it is here; None says nothing."""
         rows = self._rows.get(key.kind)
-        row = None if rows is None else rows.get(key.parts)
-        return self._unpack(key, row) if isinstance(row, PackedEntry) else row
+        return None if rows is None else rows.get(key.parts)
 
     def put_changes(self, changes: Iterable[Entity]) -> None:
         """Takes over what an entry changed."""
-        dirty, self._has_news = self._dirty, True
+        dirty = self._dirty
         for row in changes:
             key = row.key
             rows = self._rows[key.kind]
@@ -170,23 +131,6 @@ class IdentityMap:
             dirty[key] = row
             if key.kind == IDEMPOTENCY and self._seen_keys is not None:
                 self._seen_keys.add(key.parts)
-
-    def put_renewed(self, renewed: Mapping[Key, Entity]) -> None:
-        """Takes over new versions of rows that are here."""
-        by_kind = self._rows
-        for key, row in renewed.items():
-            rows, parts = by_kind[key.kind], key.parts
-            del rows[parts]
-            rows[parts] = row
-        self._dirty.update(renewed)
-
-    def put_packed(self, entries: Sequence[PackedEntry]) -> None:
-        """Takes over the orders and idempotency records that these entries made, whose keys
-        `use_key` has had."""
-        orders, records = self._rows[ORDER], self._rows[IDEMPOTENCY]
-        for entry in entries:
-            orders[entry.order_parts] = records[entry.record_parts] = entry
-        self._packed += entries
 
     def begin_load(self, keys: frozenset[Key]) -> LoadTicket:
         """Call before reading `keys` from the database, and `end_load` afterwards."""
@@ -210,7 +154,7 @@ class IdentityMap:
     @property
     def has_dirty(self) -> bool:
         """Whether anything waits for the next flush."""
-        return bool(self._dirty or self._packed)
+        return bool(self._dirty)
 
     @property
     def count(self) -> int:
@@ -220,18 +164,12 @@ class IdentityMap:
     @property
     def dirty_count(self) -> int:
         """Rows that wait for the next flush."""
-        return len(self._dirty) + 2 * len(self._packed)
-
-    @property
-    def packed_count(self) -> int:
-        """Packed entries that wait for the next flush."""
-        return len(self._packed)
+        return len(self._dirty)
 
     def begin_flush(self) -> tuple[Entity, ...]:
-        """The rows to flush now, beside those of packed entries. One flush at a time."""
+        """The rows to flush now. One flush at a time."""
         assert not self._flushing, "one flush at a time"
         self._flushing, self._dirty = self._dirty, {}
-        self._packed = []
         return tuple(self._flushing.values())
 
     def end_flush(self) -> None:
@@ -249,12 +187,6 @@ class IdentityMap:
 
     def _evict(self, kind: str, rows: _Rows, excess: int) -> None:
         unflushed = {key.parts for key in self._dirty if key.kind == kind}
-        if kind == ORDER:
-            unflushed.update(entry.order_parts for entry in self._packed)
-        elif kind == IDEMPOTENCY:
-            unflushed.update(entry.record_parts for entry in self._packed)
-        elif kind not in _PEOPLE:
-            self._has_news = True
         victims = list(islice(filterfalse(unflushed.__contains__, rows), excess))
         for parts in victims:
             del rows[parts]

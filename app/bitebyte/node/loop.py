@@ -57,7 +57,6 @@ from bitebyte.raft.types import (
     Snapshot,
     SoftState,
 )
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.types import Identity, SnapshotMeta, StoredLog
 from bitebyte.transport.frames import StatusReport
 
@@ -131,7 +130,6 @@ class NodeLoop:
             log_time_ms=stored.log_time_ms,
             hash_history=hash_history,
             on_applied=self._on_applied,
-            on_placed=self._on_placed,
             on_progress=self._on_progress,
             on_events=self._on_events,
             on_fatal=self._on_fatal,
@@ -362,8 +360,6 @@ class NodeLoop:
                     self.traffic.receiver.note_install_begins()
                 self.meter.note_logged(ready.append)
                 self._log_writer.submit(ready.append)
-                if raw.role == Role.LEADER:
-                    self.applier.expect(ready.append.entries)
             for fetch in ready.fetches:
                 self._fetches.start(fetch)
             for request in ready.snapshots:
@@ -429,16 +425,7 @@ class NodeLoop:
             is_change = entry.kind == EntryKind.CONF_CHANGE
             waiting = self.keeper.changes if is_change else self.proposals
             waiting.resolve(sequence, entry.index, result)
-        self._note_applied_term(entry.term)
-
-    def _on_placed(self, entries: Sequence[PackedEntry], last_term: int) -> None:
-        if self.traces is not None:
-            for entry in entries:
-                self.traces.note_applied(entry.index)
-        self.proposals.resolve_placed(entries)
-        self._note_applied_term(last_term)
-
-    def _note_applied_term(self, term: int) -> None:
+        term = entry.term
         if term > self._applied_term:
             self._applied_term = term
             self.proposals.requeue_lost(term)
@@ -448,7 +435,7 @@ class NodeLoop:
     def _hash_at(self, index: int) -> str | None:
         return self.progress.hash_at(index)
 
-    def _on_events(self, entries: Sequence[PositionedEvents | PackedEntry]) -> None:
+    def _on_events(self, entries: Sequence[PositionedEvents]) -> None:
         self.feed.publish(entries, flushed_index=self.progress.flushed_index)
         if self.traces is not None:
             self.traces.note_events(entries)

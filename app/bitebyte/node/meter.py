@@ -21,7 +21,6 @@ from bitebyte.node.types import (
 )
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import NONE_ID, Entry, Role, SoftState
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.telemetry.catalogue.peers import PeerMetrics
 from bitebyte.telemetry.catalogue.raft import PROPOSAL_STAGES, RaftMetrics
 from bitebyte.telemetry.registry import Registry
@@ -49,8 +48,6 @@ _READ_OUTCOMES: Final[dict[type[BaseException], str]] = {
 
 
 def _outcome_of(ended: Outcome | BaseException) -> str:
-    if isinstance(ended, PackedEntry):
-        return "accepted"
     if isinstance(ended, Proposed):
         return "accepted" if isinstance(ended.result, Accepted) else "refused"
     return _ERROR_OUTCOMES.get(type(ended), "unknown")

@@ -24,7 +24,6 @@ from bitebyte.node.types import (
     Overloaded,
     Proposed,
 )
-from bitebyte.repository.packed import PackedEntry
 
 PROPOSALS_OPEN_MAX = 8192
 """Commands waiting at one node. At 10,000 commands a second that is under a second of work;
@@ -162,19 +161,9 @@ class Proposals:
 
     def resolve(self, sequence: int, index: int, result: Result) -> None:
         """The entry of that sequence was applied."""
-        self._resolve(sequence, Proposed(index, result))
-
-    def resolve_placed(self, entries: Sequence[PackedEntry]) -> None:
-        """These plain orders were placed, whichever member proposed them."""
-        if self._open:
-            for entry in entries:
-                if entry.origin == self._member_id:
-                    self._resolve(entry.sequence, entry)
-
-    def _resolve(self, sequence: int, applied: Proposed | PackedEntry) -> None:
         proposal = self._open.pop(sequence, None)
-        if proposal is not None and proposal.caller.settle(sequence, applied):
-            self._meter.note_applied(proposal.caller.times, applied.index)
+        if proposal is not None and proposal.caller.settle(sequence, Proposed(index, result)):
+            self._meter.note_applied(proposal.caller.times, index)
 
     def requeue_lost(self, applied_term: int) -> None:
         """An entry of `applied_term` was applied: open ones of earlier terms are lost."""

@@ -42,38 +42,34 @@ class SeenKeys:
     async def stop_filling(self) -> None:
         """If it is still being filled from the database, lets go of that and stays incomplete."""
 
-    def add(self, parts: tuple[str, ...]) -> bool:
-        """From now on `may_hold` says yes to these key parts. Returns what it said until now."""
+    def add(self, parts: tuple[str, ...]) -> None:
+        """From now on `may_hold` says yes to these key parts."""
         if self._keys_count >= FILTER_KEYS_MAX and len(self._full) + 1 < FILTERS_MAX:
             self._full.append(self._words)
             self._words, self._keys_count = _new_filter(), 0
         word, bits = _place_of(parts)
         before = self._words[word]
-        if before & bits == bits:
-            return True
-        self._words[word] = before | bits
-        self._keys_count += 1
-        return self._may_hold_elsewhere(word, bits)
+        if before & bits != bits:
+            self._words[word] = before | bits
+            self._keys_count += 1
 
     def may_hold(self, parts: tuple[str, ...]) -> bool:
         """False: certainly never added, or so long ago that its record may be deleted."""
         word, bits = _place_of(parts)
-        return self._words[word] & bits == bits or self._may_hold_elsewhere(word, bits)
-
-    def _may_hold_elsewhere(self, word: int, bits: int) -> bool:
+        if self._words[word] & bits == bits:
+            return True
         for words in self._full:
             if words[word] & bits == bits:
                 return True
         return not self._is_complete
 
-    def note_log_time(self, log_time_ms: int) -> bool:
-        """Forgets filters whose records may all be deleted by now. True: one has become full, and
-        its keys count as no newer than this. Any that is used later has to be added again."""
+    def note_log_time(self, log_time_ms: int) -> None:
+        """Forgets filters whose records may all be deleted by now. The keys of a filter that has
+        just become full count as no newer than this."""
         newly_full_count = len(self._full) - len(self._full_at_ms)
         self._full_at_ms += [log_time_ms] * newly_full_count
         while self._full and log_time_ms - self._full_at_ms[0] > IDEMPOTENCY_DELETE_AFTER_MS:
             del self._full[0], self._full_at_ms[0]
-        return newly_full_count > 0
 
 
 def _new_filter() -> "array[int]":

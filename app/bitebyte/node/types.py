@@ -16,9 +16,8 @@ NodeError
 import msgspec
 
 from bitebyte.domain.cluster.roster import LEVEL_NEWEST
-from bitebyte.domain.kernel.results import Accepted, Event, Result
+from bitebyte.domain.kernel.results import Event, Result
 from bitebyte.raft.config import RaftConfig
-from bitebyte.repository.packed import PackedEntry
 
 
 class NodeError(Exception):
@@ -71,16 +70,9 @@ class Proposed(msgspec.Struct, frozen=True, gc=False):
     index: int
     result: Result
 
-    @classmethod
-    def of(cls, applied: "Proposed | PackedEntry") -> "Proposed":
-        """Unpacked, if it is a plain order."""
-        if isinstance(applied, Proposed):
-            return applied
-        return cls(applied.index, Accepted(applied.order()))
 
-
-Outcome = Proposed | PackedEntry | NodeError
-"""What became of a command. A plain order that was placed is still packed (decision 0045)."""
+Outcome = Proposed | NodeError
+"""What became of a command."""
 
 
 class MemberStatus(msgspec.Struct, frozen=True):

@@ -10,7 +10,6 @@ from typing import Final, NamedTuple
 import asyncpg
 import msgspec
 
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.runs import RUN_ENTRIES_MAX, pack_run, unpack_run
 from bitebyte.repository.stored_events import decode_events, encode_events, time_of_events_ms
 from bitebyte.repository.types import AppliedEntry
@@ -53,13 +52,10 @@ class Kept(NamedTuple):
     events: bytes | None
 
 
-def to_columns(entries: Sequence[AppliedEntry | PackedEntry]) -> tuple[object, ...]:
+def to_columns(entries: Sequence[AppliedEntry]) -> tuple[object, ...]:
     """The arguments of INSERT, for entries that follow each other."""
     hashes = [entry.state_hash for entry in entries]
-    events = [
-        one.events if isinstance(one, PackedEntry) else encode_events(one.events, one.at_ms)
-        for one in entries
-    ]
+    events = [encode_events(one.events, one.at_ms) for one in entries]
     if len(entries) < RUN_ENTRIES_MIN:
         indexes = [entry.index for entry in entries]
         return _json(indexes), hashes, events, _json([1] * len(indexes)), []

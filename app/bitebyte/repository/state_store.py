@@ -12,17 +12,15 @@ from collections.abc import (
 from typing import Final
 
 import asyncpg
-import msgspec
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.repository import applied_entries
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import DamagedDatabase
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.state_digest import StateDigest
 from bitebyte.repository.stored_configuration import encode_conf_state
-from bitebyte.repository.tables import IDEMPOTENCY_RECORDS, ORDERS, TABLES
+from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import AppliedEntry, FlushBatch
 from bitebyte.repository.write_guard import WriteGuard
 
@@ -35,18 +33,6 @@ PRUNE_ROWS_MAX: Final = 4000
 """Rows deleted of each kind at one pruning: more than can arrive in an interval (at most one
 idempotency record and one applied entry per log entry), so that pruning catches up, and few
 enough for some milliseconds."""
-
-COPY_ENTRIES_MIN: Final = 48
-"""COPY takes half as long for a row, but six more round trips: fewer packed entries are unpacked
-and go with the one statement."""
-
-_COPIED_TABLES: Final = (
-    (ORDERS.name, tuple(ORDERS.columns)),
-    (IDEMPOTENCY_RECORDS.name, tuple(IDEMPOTENCY_RECORDS.columns)),
-)
-"""In the order of `CopyRows`."""
-_COPY_HEADER: Final = b"PGCOPY\n\xff\r\n\0" + bytes(8)
-_COPY_TRAILER: Final = b"\xff\xff"
 
 _READ_POSITION: Final = f"SELECT applied_index, ({applied_entries.OLDEST_INDEX}) FROM applied_state"
 _MOVE_APPLIED_STATE: Final = """
@@ -168,35 +154,14 @@ class StateStore:
             assert entry.index == index, "applied entries follow each other"
         assert batch.applied[-1].index == batch.applied_index, "the index is the last entry's"
         with self.guard:
-            if not await self._copy(batch):
-                await self._write(batch, batch.all_rows())
+            await self._write(batch)
             self._applied_index = batch.applied_index
             await self._prune(batch.log_time_ms)
 
-    async def _copy(self, batch: FlushBatch) -> bool:
-        """Writes a batch with many packed entries; False where nothing was written."""
-        if sum(isinstance(entry, PackedEntry) for entry in batch.applied) < COPY_ENTRIES_MIN:
-            return False
-        tables = zip(*map(msgspec.structs.astuple, batch.copy_rows), strict=True)
-        try:
-            async with self._connection.transaction():
-                for (name, columns), rows in zip(_COPIED_TABLES, tables, strict=True):
-                    source = memoryview(b"".join((_COPY_HEADER, *rows, _COPY_TRAILER)))
-                    await self._connection.copy_to_table(
-                        name, source=source, columns=columns, format="binary"
-                    )
-                # Afterwards: an order may have moved on since it was packed.
-                await self._write(batch, batch.rows)
-        except asyncpg.UniqueViolationError:
-            # The id of an order came twice, or a key whose record has expired and is still here. By
-            # the rules the later one counts.
-            return False
-        return True
-
-    async def _write(self, batch: FlushBatch, rows: Sequence[Entity]) -> None:
-        """These rows, the batch's entries and where it leads to, in one statement."""
+    async def _write(self, batch: FlushBatch) -> None:
+        """The batch's rows, its entries and where it leads to, in one statement."""
         by_kind: dict[str, list[Entity]] = {}
-        for row in rows:
+        for row in batch.rows:
             by_kind.setdefault(row.KIND, []).append(row)
         forgotten = _take_forgotten(by_kind)
         kinds = tuple(kind for kind in TABLES if kind in by_kind)

@@ -9,8 +9,6 @@ from bitebyte.domain.goods.ledger import StockMovement
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.results import Event
 from bitebyte.raft.types import ConfState, Entry, HardState, TermRun
-from bitebyte.repository.packed import CopyRows, PackedEntry
-from bitebyte.repository.stored_events import decode_events
 
 T = TypeVar("T")
 
@@ -69,34 +67,14 @@ class FlushBatch(msgspec.Struct, frozen=True):
     """Everything since the last flush, written in one transaction."""
 
     rows: tuple[Entity, ...]
-    """The newest version of each changed row, each key once. Those that packed entries have made
-    are here only if they have changed since."""
-    applied: tuple[AppliedEntry | PackedEntry, ...]
+    """The newest version of each changed row, each key once."""
+    applied: tuple[AppliedEntry, ...]
     """In order, without gaps from the last flush on."""
     applied_index: int
     state_hash: bytes
     log_time_ms: int
     conf_state: ConfState | None = None
     """The configuration as of `applied_index`, where it changed since the last flush."""
-    copy_rows: tuple[CopyRows, ...] = ()
-    """Of all packed entries."""
-
-    def all_rows(self) -> tuple[Entity, ...]:
-        """`rows`, and those of the packed entries."""
-        if not self.copy_rows:
-            return self.rows
-        packed = (entry for entry in self.applied if isinstance(entry, PackedEntry))
-        made = (row for entry in packed for row in (entry.order(), entry.record()))
-        return tuple({row.key: row for row in (*made, *self.rows)}.values())
-
-    def unpacked_entries(self) -> list[AppliedEntry]:
-        """`applied`, all with their events as objects."""
-        return [
-            AppliedEntry(one.index, one.state_hash, decode_events(one.events), one.at_ms)
-            if isinstance(one, PackedEntry)
-            else one
-            for one in self.applied
-        ]
 
 
 class Page(msgspec.Struct, Generic[T], frozen=True):

@@ -104,7 +104,7 @@ async def forget(member: OpenMember, *kinds: str) -> None:
     applier = member.node._loop.applier
     await applier.flushed.wait(applier.applied_index, timeout_s=10)
     for kind in kinds:
-        applier.rows.by_kind[kind].clear()
+        applier.rows._rows[kind].clear()
 
 
 async def test_guests_who_are_not_in_memory_are_a_group_behind_the_others(

@@ -1,18 +1,16 @@
-"""A bar in memory, and a log applied to it by the rules in Python or by their compiled twin."""
+"""A bar in memory, and a log applied to it."""
 
-import asyncio
 from collections.abc import Collection, Sequence
 from uuid import UUID
 
 from msgspec.structs import replace
 
-from bitebyte.api.placed_answers import PlacedAnswers
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.menu.product import Product, RecipeLine
-from bitebyte.domain.orders.order import Order, OrderLineInput
+from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.domain.people.accounts import Account
 from bitebyte.domain.people.bar import Bar
@@ -20,13 +18,9 @@ from bitebyte.node.applier import Applier
 from bitebyte.node.envelope import seal
 from bitebyte.node.event_feed import EventFeed
 from bitebyte.node.meter import NodeMeter
-from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.seen_keys import SeenKeys
-from bitebyte.node.types import Proposed
 from bitebyte.raft.types import Entry
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.types import FlushBatch
-from bitebyte.service.kernel.backend import Done
 
 OWN_ID = 7
 AT_MS = 1_800_000_000_000
@@ -69,21 +63,14 @@ def order(number: int, **changes: object) -> PlaceOrder:
     return replace(command, **changes)
 
 
-def told(placed: PackedEntry | Done[Order], counted: PackedEntry | Order) -> object:
-    """To the guest, byte by byte, and to the metrics."""
-    answer = PlacedAnswers(cluster_id=1, is_secure=False).of(placed, has_cookie=False)
-    return answer, counted.total_minor, counted.currency
-
-
 class Member:
     """An applier on rows in a dictionary. Remembers all that it told anybody."""
 
-    def __init__(
-        self, rows: Sequence[Entity], *, is_compiled: bool, has_filter: bool = True
-    ) -> None:
+    def __init__(self, rows: Sequence[Entity], *, has_filter: bool = True) -> None:
         self.stored = {row.key: row for row in rows}
         self.batches = list[FlushBatch]()
-        self.results, self.failures = {}, []
+        self.accepted_indexes, self.failures = [], []
+        self.seen_keys = SeenKeys() if has_filter else None
         self.feed = EventFeed(None, last_index=0)
         self.applier = Applier(
             self,
@@ -92,29 +79,17 @@ class Member:
             log_time_ms=0,
             hash_history=(),
             on_applied=self._note_result,
-            on_placed=self._note_placed,
             on_progress=lambda: None,
             on_events=lambda events: self.feed.publish(events, flushed_index=0),
             on_fatal=self._note_failure,
-            seen_keys=SeenKeys() if has_filter else None,
+            seen_keys=self.seen_keys,
             meter=NodeMeter(),
         )
-        if is_compiled:
-            self.applier.plain_orders = PlainOrders.load()
-            assert self.applier.plain_orders, "`make setup` builds app/native, with Rust 1.85"
         self.applier.start()
 
     def _note_result(self, entry: Entry, origin: int, sequence: int, result: object) -> None:
-        if origin == OWN_ID:
-            is_order = isinstance(result, Accepted) and isinstance(result.answer, Order)
-            done = Done(result.answer, entry.index, result.is_replay) if is_order else None
-            self.results[entry.index] = (sequence, result, done and told(done, done.value))
-
-    def _note_placed(self, entries: Sequence[PackedEntry], _: int) -> None:
-        for entry in entries:
-            if entry.origin == OWN_ID:
-                result = Proposed.of(entry).result
-                self.results[entry.index] = (entry.sequence, result, told(entry, entry))
+        if isinstance(result, Accepted) and not result.is_replay:
+            self.accepted_indexes.append(entry.index)
 
     def _note_failure(self, error: BaseException) -> None:
         self.failures.append(error)
@@ -125,7 +100,7 @@ class Member:
 
     async def flush(self, batch: FlushBatch) -> None:
         self.batches.append(batch)
-        self.stored.update((row.key, row) for row in batch.all_rows())
+        self.stored.update((row.key, row) for row in batch.rows)
 
     def _next_entries(self, commands: Sequence[AnyCommand]) -> list[Entry]:
         numbered = enumerate(commands, self.applier.applied_index + 1)
@@ -137,36 +112,14 @@ class Member:
         self.applier.submit(entries)
         await self.applier.applied.wait(entries[-1].index, timeout_s=60)
 
-    async def expect(self, commands: Sequence[AnyCommand]) -> None:
-        """As a leader that writes such a batch, for one turn of the loop."""
-        self.applier.expect(self._next_entries(commands))
-        turned = asyncio.Event()
-        asyncio.get_running_loop().call_soon(turned.set)
-        await turned.wait()
-
     async def flush_now(self) -> None:
         self.applier.want_flush()
         await self.applier.flushed.wait(self.applier.applied_index, timeout_s=60)
 
-    @property
-    def packed_indexes(self) -> list[int]:
-        """Of the flushed entries that the compiled code has applied."""
-        applied = (entry for batch in self.batches for entry in batch.applied)
-        return [entry.index for entry in applied if isinstance(entry, PackedEntry)]
-
     async def all_that_is_known(self) -> dict[str, object]:
         """Ends it."""
         await self.applier.stop()
-        streamed, stream = [], self.feed.follow(0)
-        async with asyncio.timeout(60):
-            while (streamed[-1][0] if streamed else 0) < self.feed.newest_index:
-                entry = await anext(stream)
-                streamed.append((entry.index, entry.at_ms, entry.events))
-        await stream.aclose()
         return {
-            "entries": [entry for batch in self.batches for entry in batch.unpacked_entries()],
-            "results": self.results,
+            "entries": [entry for batch in self.batches for entry in batch.applied],
             "stored": self.stored,
-            "in memory": await self.applier.load_rows(self.stored.keys()),
-            "streamed": streamed,
         }

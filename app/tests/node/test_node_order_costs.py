@@ -119,6 +119,6 @@ def _count_at(member: OpenMember, monkeypatch: pytest.MonkeyPatch) -> Counter[st
         watch(asyncpg.Connection, method, lambda at, *_: {"statements": int(at in writers)})
     watch(PreparedStatement, "fetch", lambda at, *_: {"statements": int(at._connection in writers)})
     watch(database.state, "load", lambda keys: {"statements": len({key.kind for key in keys})})
-    watch(database.state, "flush", lambda batch: {"rows": len(batch.all_rows())})
+    watch(database.state, "flush", lambda batch: {"rows": len(batch.rows)})
     watch(member.links, "send", sent)
     return counts

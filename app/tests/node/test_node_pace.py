@@ -53,7 +53,7 @@ def flush_sizes(*entries_per_s: int) -> list[int]:
     clock = Scheduler()
 
     async def apply() -> list[int]:
-        member = Member((), is_compiled=False)
+        member = Member(())
         for rate in entries_per_s:
             for _ in range(5 * rate):
                 member.applier.submit([Entry(1, member.applier.applied_index + 1, b"")])

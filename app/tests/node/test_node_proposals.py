@@ -21,7 +21,6 @@ from bitebyte.node.types import (
 )
 from bitebyte.raft.messages import MsgVoteResp
 from bitebyte.raft.types import ChangeKind, SingleChange
-from bitebyte.repository.packed import PackedEntry
 
 COMMAND = EndSession(id="018f0000-0000-7000-8000-000000000001", at_ms=1, token_hash="00")
 
@@ -197,19 +196,5 @@ def test_a_group_that_does_not_fit_is_not_queued_in_part() -> None:
         with pytest.raises(Overloaded):
             p.begin_group([COMMAND] * 2, deadline_s=10)
         assert p.open_count == p.queued_count == PROPOSALS_OPEN_MAX - 1
-
-    asyncio.run(scenario())
-
-
-def test_a_plain_order_of_another_member_answers_nobody_here() -> None:
-    async def scenario() -> None:
-        p = proposals()
-        group = p.begin_group([COMMAND], deadline_s=10)
-        foreign, own = (
-            PackedEntry(20, b"", b"", 1, origin, 100, ("",), ("", ""), "", b"", 0, "EUR")
-            for origin in (8, 7)
-        )
-        p.resolve_placed([foreign, own])
-        assert await group.future == [own]
 
     asyncio.run(scenario())

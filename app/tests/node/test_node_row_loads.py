@@ -16,7 +16,7 @@ pytestmark = pytest.mark.anyio
 @pytest.fixture
 async def forgetful():
     """Keeps no clean account, bar, product or ingredient."""
-    member = Member(ROWS, is_compiled=True)
+    member = Member(ROWS)
     member.applier.rows = IdentityMap(rows_per_other_kind_max=0)
     yield member
     await member.applier.stop()
@@ -80,7 +80,7 @@ async def test_reads_take_no_rows_from_an_order_that_waits_for_more(forgetful) -
 async def test_new_customers_are_read_together_and_what_else_one_needs_afterwards() -> None:
     customers = [replace(ANNA, id=id_of(number)) for number in range(100, 120)]
     new_drink = replace(NEAT, id=id_of(77))
-    member = Member([*ROWS, *customers, new_drink], is_compiled=True)
+    member = Member([*ROWS, *customers, new_drink])
     await member.apply([order(0)])
     load, reads = member.load, []
 
@@ -95,4 +95,4 @@ async def test_new_customers_are_read_together_and_what_else_one_needs_afterward
     first, second = reads
     assert first == {one.key for one in customers}
     assert new_drink.key in second
-    assert member.packed_indexes == list(range(1, 23))
+    assert member.accepted_indexes == list(range(1, 23))

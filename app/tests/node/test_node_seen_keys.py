@@ -45,41 +45,40 @@ def test_few_new_keys_are_taken_for_used_ones_after_millions() -> None:
 @pytest.mark.usefixtures("filters_of_two")
 def test_full_filters_go_when_their_records_may_and_the_last_takes_all_that_are_too_many() -> None:
     seen_keys = SeenKeys()
-    assert not any(map(seen_keys.add, KEYS))
+    for key in KEYS:
+        assert not seen_keys.may_hold(key)
+        seen_keys.add(key)
     seen_keys.note_log_time(AT_MS)
     seen_keys.note_log_time(AT_MS + IDEMPOTENCY_DELETE_AFTER_MS)
     assert all(map(seen_keys.may_hold, KEYS))
-    assert seen_keys.add(KEYS[0])
+    seen_keys.add(KEYS[0])
     seen_keys.note_log_time(AT_MS + IDEMPOTENCY_DELETE_AFTER_MS + 1)
     assert list(filter(seen_keys.may_hold, KEYS)) == [KEYS[0], *KEYS[2 * (FILTERS_MAX - 1) :]]
 
 
 @pytest.mark.anyio
 @pytest.mark.usefixtures("filters_of_two")
-@pytest.mark.parametrize("is_computed_ahead", [False, True])
-async def test_days_later_an_old_key_is_new_and_a_new_one_is_known(is_computed_ahead: bool) -> None:
+async def test_days_later_an_old_key_is_new_and_a_new_one_is_known() -> None:
     later_ms = AT_MS + 2 * IDEMPOTENCY_DELETE_AFTER_MS
     late = [order(number, at_ms=later_ms) for number in (3, 4, 5)]
     again = [order(number, at_ms=later_ms, id=id_of(70 + number)) for number in (0, 3, 4, 5)]
-    member = Member(ROWS, is_compiled=True)
+    member = Member(ROWS)
     member.applier.rows._rows_per_kind_max = {"idempotency": 0}
-    reference = Member(ROWS, is_compiled=False, has_filter=False)
+    reference = Member(ROWS, has_filter=False)
     for one in (member, reference):
         await one.apply([order(0), order(1), order(2)])
-        if is_computed_ahead:
-            await one.expect(late)
         await one.flush_now()
         await one.apply(late)
         await one.flush_now()
         await one.apply(again)
-    assert not member.applier.rows.use_key((order(1).actor_id, order(1).idempotency_key))
+    assert not member.seen_keys.may_hold((order(1).actor_id, order(1).idempotency_key))
     known, expected = await member.all_that_is_known(), await reference.all_that_is_known()
     assert (known["entries"], known["stored"]) == (expected["entries"], expected["stored"])
 
 
 @pytest.mark.anyio
 async def test_keys_in_doubt_share_a_read() -> None:
-    member = Member(ROWS, is_compiled=True, has_filter=False)
+    member = Member(ROWS, has_filter=False)
     await member.apply([order(0)])
     member.load = load = AsyncMock(wraps=member.load)
     await member.apply([order(number) for number in range(1, 21)])

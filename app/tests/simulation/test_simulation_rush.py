@@ -4,9 +4,8 @@ import pytest
 from msgspec.structs import replace
 
 from bitebyte.node.gathering import Gathering
-from bitebyte.node.plain_orders import PlainOrders
 from bitebyte.node.proposals import Proposals
-from bitebyte_simulation.buggify import IS_COMPILED, IS_RUSH
+from bitebyte_simulation.buggify import IS_RUSH
 from bitebyte_simulation.expansion import RunOptions, expand
 from bitebyte_simulation.run import run_plan
 
@@ -22,20 +21,11 @@ def test_a_rush_breaks_no_invariant_and_stops_no_progress(monkeypatch: pytest.Mo
         sizes.append(len(commands))
         return begin_group(proposals, commands, **more)
 
-    taken, take_ahead = [], PlainOrders._take_ahead
-
-    def noting_taken(plain: PlainOrders, *more: object) -> object:
-        was_ahead, run = plain._ahead is not None, take_ahead(plain, *more)
-        taken.extend([run is not None] if was_ahead else [])
-        return run
-
-    monkeypatch.setattr(PlainOrders, "_take_ahead", noting_taken)
     monkeypatch.setattr(Gathering, "holds_back", noting_held)
     monkeypatch.setattr(Proposals, "begin_group", noting_size)
-    for seed in (*range(12), 17, 29):  # in the last two, leaders often compute in vain
+    for seed in (*range(12), 17, 29):
         plan = expand(seed, RunOptions(voter_count=3, operation_count=150))
-        bounds = {**plan.bounds, IS_RUSH: 1, IS_COMPILED: seed % 2}
+        bounds = {**plan.bounds, IS_RUSH: 1}
         assert run_plan(replace(plan, bounds=bounds)).violation is None, seed
-    assert set(taken) == {True, False}, "of what was computed ahead"
     assert sum(held) > 20
     assert sum(size > 1 for size in sizes) > 20

@@ -8,7 +8,6 @@ import os
 import zipfile
 from collections.abc import Callable
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 from typing import Any, Final
 from unittest.mock import Mock
@@ -26,7 +25,7 @@ from bitebyte.api.http.strict_json import parse_json
 from bitebyte.api.routes.orders import OrderRequest
 from bitebyte.api.schemas.fields import INPUT_CHARACTERS_MAX
 from bitebyte.api.wire.http_protocol import HEAD_BYTES_MAX
-from bitebyte.api.wire.readers import Readers, load_readers, python_readers
+from bitebyte.api.wire.whole_request import read_whole
 from bitebyte.backup import formats
 from bitebyte.backup.errors import BackupDamaged, BackupTooNew
 from bitebyte.cli.stocktake_sheet import Measured, Shelved, Stock, read_sheet
@@ -116,9 +115,9 @@ def read_menu(data: bytes) -> ParsedMenu:
     return parsed
 
 
-def _read_order_both_ways(readers: Readers, body: bytes) -> None:
+def _read_order_both_ways(body: bytes) -> None:
     """What the short way takes, the long way takes, and reads the same."""
-    lines = readers.decode_lines(body)
+    lines = order_request.decode_lines(body)
     if lines is not None:
         asked = OrderRequest.model_validate(parse_json(body)).lines
         assert [(one.product_id, one.quantity, one.note) for one in asked] == [
@@ -126,9 +125,9 @@ def _read_order_both_ways(readers: Readers, body: bytes) -> None:
         ]
 
 
-def _read_request_both_ways(readers: Readers, data: bytes) -> None:
+def _read_request_both_ways(data: bytes) -> None:
     """What is taken whole, the parser reads the same, and nothing before or after it."""
-    whole = readers.read_whole(data)
+    whole = read_whole(data)
     if whole is None:
         return
     calls = Mock()
@@ -146,17 +145,6 @@ def _read_request_both_ways(readers: Readers, data: bytes) -> None:
     ]
     headers = [one.args for one in calls.on_header.mock_calls]
     assert [(name.lower(), value) for name, value in headers] == whole.headers
-
-
-def _of_short_way(suffix: str, readers: Readers) -> dict[str, Parser]:
-    read_order = partial(_read_order_both_ways, readers)
-    read_request = partial(_read_request_both_ways, readers)
-    return {
-        f"short_way{suffix}": Parser(
-            read_order, _encoded(_ORDER), (), order_request.BODY_BYTES_MAX
-        ),
-        f"whole_request{suffix}": Parser(read_request, REQUESTS, (), HEAD_BYTES_MAX),
-    }
 
 
 def _read_cookies(header: str) -> None:
@@ -258,8 +246,8 @@ PARSERS: Final[dict[str, Parser]] = {
     ),
     # HTTP
     "strict_json": Parser(parse_json, _encoded(_ORDER), (Denied,), BODY_BYTES_MAX),
-    **_of_short_way("", python_readers()),
-    **_of_short_way("_compiled", load_readers()),
+    "short_way": Parser(_read_order_both_ways, _encoded(_ORDER), (), order_request.BODY_BYTES_MAX),
+    "whole_request": Parser(_read_request_both_ways, REQUESTS, (), HEAD_BYTES_MAX),
     "if_match": _of_header(parse_if_match, '"3"', 'W/"3-gzip" , "4"'),
     "if_none_match": _of_header(lambda text: entity_tags.is_known(text, '"a"'), '"a", W/"b"'),
     "accept_encoding": _of_header(lambda text: codings.takes(text, "gzip"), "br, gzip;q=0.0"),

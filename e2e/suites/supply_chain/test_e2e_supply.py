@@ -77,7 +77,6 @@ def test_every_dependency_is_pinned_by_a_hash(locks):
     [
         ("requirements.lock", r"(\nsegno==\S+)(?: \\\n +--hash=\S+)+", "segno"),
         ("web/package-lock.json", r'("node_modules/react": \{[^}]*?)"integrity": "\S+",', "react"),
-        ("app/native/Cargo.lock", r'(name = "rmp"\n.*\n.*\n)checksum.*', "rmp"),
         (
             "e2e/tools/porcupine/go.sum",
             r"(^)\S+ v[\d.]+ h1:.*",
@@ -87,8 +86,8 @@ def test_every_dependency_is_pinned_by_a_hash(locks):
 )
 def test_a_dependency_without_its_hash_is_named(tmp_path, file, hash_of_one, name):
     for one in (
-        *("requirements.lock", "web/package-lock.json", "app/native/Cargo.lock"),
-        *("app/native/Cargo.toml", "e2e/tools/porcupine/go.mod", "e2e/tools/porcupine/go.sum"),
+        *("requirements.lock", "web/package-lock.json"),
+        *("e2e/tools/porcupine/go.mod", "e2e/tools/porcupine/go.sum"),
     ):
         write(tmp_path / one, (REPOSITORY / one).read_text())
     write(tmp_path / file, re.sub(hash_of_one, r"\1", (tmp_path / file).read_text()))
@@ -99,7 +98,7 @@ def test_what_is_shipped_and_what_builds_it_is_in_the_lock(parts, locks):
     locked = {one.package.name: one.package.version for one in locks["requirements.lock"]}
     for one in parts["app"] | parts["operator"]:
         assert one.ecosystem != "PyPI" or locked.get(one.name) == one.version, one
-    for project in (".", "app/native", "app/compiled", "operator"):
+    for project in (".", "app/compiled", "operator"):
         settings = tomllib.loads((REPOSITORY / project / "pyproject.toml").read_text())
         for wanted in map(Requirement, settings["build-system"]["requires"]):
             assert locked[canonicalize_name(wanted.name)] in wanted.specifier
@@ -107,7 +106,7 @@ def test_what_is_shipped_and_what_builds_it_is_in_the_lock(parts, locks):
 
 def test_everything_that_is_shipped_has_a_licence_that_allows_it(parts):
     shipped = set().union(*parts.values())
-    assert {"h11", "yarl", "scheduler", "rmp", "rustls"} <= {one.name for one in shipped}
+    assert {"h11", "yarl", "scheduler", "rustls"} <= {one.name for one in shipped}
     assert [one for one in sorted(shipped) if not may_ship(one)] == []
     assert set(EXCEPTIONS) <= {(one.name, one.licence) for one in shipped}
     assert set(FROM_LICENCE_FILES) <= {(one.name, one.version) for one in shipped}
@@ -145,13 +144,6 @@ def test_the_site_carries_the_notices_of_what_is_bundled(parts):
     bundled = set(re.findall(r"^## (\S+) - (\d\S*)", notices, re.MULTILINE))
     assert "react-dom" in dict(bundled)
     assert bundled <= {(one.name, one.version) for one in parts["site"]}
-
-
-def test_the_compiled_module_carries_the_notices_that_our_licence_is_not(parts):
-    notice = importlib.metadata.distribution("bitebyte-native").read_text("licenses/NOTICE")
-    named = ", ".join(re.findall(r"^([\w, -]+): ", notice, re.MULTILINE)).split(", ")
-    owed = {one.name for one in parts["native"] if not re.search("Apache|Unlicense", one.licence)}
-    assert set(named) == owed
 
 
 def test_bills_of_materials_are_valid_and_the_same_every_time(parts):

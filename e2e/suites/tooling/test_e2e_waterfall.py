@@ -5,14 +5,14 @@ from bench.load import LoadFailed
 from bench.probe.inside import Block
 from bench.probe.outside import count_both_ways
 
-WHOLE = Block(False, 100, {"place (node/plain_orders.py)": 30, "run (runners.py)": 70})
+WHOLE = Block(False, 100, {"apply (domain/apply.py)": 30, "run (runners.py)": 70})
 
 
 @pytest.mark.parametrize(
     ("lacking", "taken_out"),
     [
         (Block(True, 70, {"run (runners.py)": 70}), 0.3),
-        (Block(True, 80, {"place_or_repeat (inside.py)": 10, "run (runners.py)": 70}), 0.3),
+        (Block(True, 80, {"apply_or_repeat (inside.py)": 10, "run (runners.py)": 70}), 0.3),
         (Block(True, 50, {"run (runners.py)": 70}), 0.5),
     ],
     ids=["they agree", "the stand-in costs something", "the samples have missed something"],

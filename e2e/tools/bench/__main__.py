@@ -19,7 +19,6 @@ from bench.alternative.replicated import ReplicatedPostgres
 from bench.alternative.system import POOL_BY_WORKERS, Alternative
 from bench.load import LoadFailed, Shop, Target, require_wrk, run_load, write_load_file
 from bench.menu import BAR_PRODUCTS, ORDERS, order_mix
-from bitebyte.node.plain_orders import PlainOrders
 from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import pause
 
@@ -156,7 +155,6 @@ def machine() -> dict[str, Any]:
         "memory": f"{memory_kib / 1024 / 1024:.0f} GiB",
         "kernel": platform.release(),
         "Python": platform.python_version(),
-        "plain orders": "compiled" if PlainOrders.load() else "NOT compiled",
     }
 
 

@@ -14,8 +14,8 @@ TAKEN_OUT: Final = (STATE, MEMORY, RULES)
 """Without any of the other parts no order is answered."""
 
 PARTS: Final = {
-    MEMORY: ("IdentityMap.put_packed", "IdentityMap.end_flush", "event_feed.py"),
-    RULES: ("node/plain_orders.py", "domain/apply.py", "next_state_hash ", "place_or_repeat"),
+    MEMORY: ("IdentityMap.put_changes", "IdentityMap.end_flush", "event_feed.py"),
+    RULES: ("domain/apply.py", "next_state_hash ", "apply_or_repeat"),
     STATE: ("state_store.py",),
     "applying, besides": ("node/applier.py",),
     "writing the log": ("log_store.py", "log_writer.py"),

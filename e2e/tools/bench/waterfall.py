@@ -22,7 +22,6 @@ from bench.load import LoadFailed, Measured, Target, run_load, write_load_file
 from bench.menu import order_mix
 from bench.probe.inside import Block
 from bench.probe.outside import PROBED, count_both_ways, read_probe, samples_of
-from bitebyte.node.plain_orders import PlainOrders
 from bitebyte_e2e.cluster import Cluster, running_cluster
 
 
@@ -139,8 +138,6 @@ def main() -> int:
         if not (options.beside / "app" / "bitebyte").is_dir():
             parser.error(f"--beside: {options.beside} has no app/bitebyte, so it is no checkout")
         programs["beside"] = options.beside.absolute()
-    if PlainOrders.load() is None:
-        parser.error("the probe takes the compiled code apart, which needs Rust to be built")
     options.out.mkdir(parents=True, exist_ok=True)
     try:
         with ExitStack() as stack:

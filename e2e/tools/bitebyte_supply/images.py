@@ -56,9 +56,9 @@ def build_anew(repository: Path, folder: Path, base_image: str, tag: str) -> dic
         env=store,
     )
     run(
-        *("make", "--what-if=app/native/Cargo.lock", "--what-if=web/package.json", "images"),
+        *("make", "--what-if=web/package.json", "images"),
         *(f"BASE_IMAGE={base_image}", f"IMAGE_TAG={tag}"),
-        env=store | {"CARGO_TARGET_DIR": str(folder / "cargo")},
+        env=store,
         cwd=repository,
         timeout_s=BUILD_S_MAX,
     )

@@ -22,7 +22,6 @@ def read_parts(repository: Path) -> dict[str, set[Package]]:
         "app": _with_crates(_needed(_requirements(repository))),
         "operator": _with_crates(_needed(_requirements(repository / "operator"))),
         "site": _site(repository),
-        "native": _with_crates(_needed(["bitebyte-native"])),
     }
 
 
@@ -58,7 +57,7 @@ def _installed(name: str) -> Distribution:
         return importlib.metadata.distribution(name)
     except importlib.metadata.PackageNotFoundError:
         raise SupplyError(
-            f"{name} is not installed, so what it holds is unknown: run `make setup`, with Rust"
+            f"{name} is not installed, so what it holds is unknown: run `make setup`"
         ) from None
 
 

@@ -2,7 +2,6 @@
 
 import json
 import re
-import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
@@ -21,7 +20,6 @@ def read_locks(repository: Path) -> dict[str, list[Locked]]:
     readers = {
         repository / "requirements.lock": _python,
         repository / "web" / "package-lock.json": _npm,
-        repository / "app" / "native" / "Cargo.lock": _cargo,
         **dict.fromkeys(sorted((repository / "e2e").rglob("go.mod")), _go),
     }
     return {str(file.relative_to(repository)): list(read(file)) for file, read in readers.items()}
@@ -44,13 +42,6 @@ def _npm(file: Path) -> Iterator[Locked]:
         if folder:  # The entry without one is the site itself.
             package = Package("npm", entry.get("name", npm_name(folder)), entry.get("version", ""))
             yield Locked(package, entry.get("integrity", "").startswith("sha512-"))
-
-
-def _cargo(file: Path) -> Iterator[Locked]:
-    own = tomllib.loads(file.with_name("Cargo.toml").read_text())["package"]["name"]
-    for entry in tomllib.loads(file.read_text())["package"]:
-        if entry["name"] != own:
-            yield Locked(Package("crates.io", entry["name"], entry["version"]), "checksum" in entry)
 
 
 def _go(file: Path) -> Iterator[Locked]:

@@ -11,7 +11,6 @@ from bitebyte.api.hot_reads import HotReads
 from bitebyte.api.http.edge import Edge
 from bitebyte.api.wire.idle_connections import IDLE_S_MAX, IdleConnections
 from bitebyte.api.wire.order_groups import OrderGroups
-from bitebyte.api.wire.readers import load_readers
 from bitebyte.api.wire.refusal_pace import RefusalPace
 
 UVICORN_KNOWN: Final = "0.54.0"
@@ -44,7 +43,6 @@ def protocol_options(
             edge=edge,
             orders=orders,
             reads=reads,
-            readers=load_readers(),
             groups=OrderGroups(orders, edge.meter),
             pace=RefusalPace(),
             idle=IdleConnections(),

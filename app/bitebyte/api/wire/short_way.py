@@ -1,7 +1,7 @@
 """Ordinary orders and reads, answered straight from the parser to the socket
 (docs/internals/performance.md).
 
-`Readers` and `HotReads` say which those are. Everything else, and an order whose body turns out
+`read_head` and `HotReads` say which those are. Everything else, and an order whose body turns out
 to be out of the ordinary, goes uvicorn's way, as if it had been there from the start. Both ways
 give the same answers, and tests compare them.
 """
@@ -19,11 +19,11 @@ from bitebyte.api.http.edge import Edge, answer_unforeseen
 from bitebyte.api.http.errors import problem_of_denied
 from bitebyte.api.http.headers import Header
 from bitebyte.api.http.route import BODY_TIMEOUT_S
-from bitebyte.api.order_request import BODY_BYTES_MAX, OrderHead
+from bitebyte.api.order_request import BODY_BYTES_MAX, OrderHead, decode_lines, read_head
 from bitebyte.api.wire.http_protocol import BoundedProtocol
 from bitebyte.api.wire.order_groups import OrderGroups, WaitingOrder
-from bitebyte.api.wire.readers import Readers
 from bitebyte.api.wire.refusal_pace import RefusalPace
+from bitebyte.api.wire.whole_request import read_whole
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.telemetry.tracing import Span
 
@@ -64,7 +64,6 @@ class ShortWayProtocol(BoundedProtocol):
         "_groups",
         "_orders",
         "_pace",
-        "_readers",
         "_reads",
         "_refused_s",
         "_unwanted",
@@ -76,7 +75,6 @@ class ShortWayProtocol(BoundedProtocol):
         edge: Edge,
         orders: HotOrders,
         reads: HotReads,
-        readers: Readers,
         groups: OrderGroups,
         pace: RefusalPace,
         **kwargs: Any,
@@ -85,7 +83,6 @@ class ShortWayProtocol(BoundedProtocol):
         self._edge = edge
         self._orders = orders
         self._reads = reads
-        self._readers = readers
         self._groups = groups
         self._arriving: _Exchange | None = None
         """From the end of its head to the end of its body."""
@@ -110,7 +107,7 @@ class ShortWayProtocol(BoundedProtocol):
 
     def _take_whole(self, data: bytes) -> bool:
         """Whether it is one ordinary request, of which the parser then never hears."""
-        whole = self._readers.read_whole(data) if self._is_between_requests() else None
+        whole = read_whole(data) if self._is_between_requests() else None
         exchange = whole and self._recognise(whole.method, whole.target, whole.headers)
         if whole is None or exchange is None:
             return False
@@ -140,7 +137,7 @@ class ShortWayProtocol(BoundedProtocol):
         if method == b"POST":
             if self._orders.has_no_room_for(target, ahead_count=self._groups.gathered_count):
                 return _Exchange("POST", ORDERS_ROUTE, None, self._edge)
-            head = self._readers.read_head(target, headers)
+            head = read_head(target, headers)
             if head is not None and not head.token:
                 head = self._orders.with_cookie(head, headers)
             if head is not None:
@@ -176,7 +173,7 @@ class ShortWayProtocol(BoundedProtocol):
         elif isinstance(asked, Read):
             answer = partial(self._reads.answer, asked, headers, request_id)
             self._start(self._serve(exchange, answer, self._begin_span(exchange, target, headers)))
-        elif lines := self._readers.decode_lines(exchange.body):
+        elif lines := decode_lines(exchange.body):
             order = AskedOrder(asked, lines, request_id)
             if span := self._begin_span(exchange, target, headers):
                 # A trace follows a task, so the order has its own.

@@ -15,7 +15,6 @@ from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.node.node import Node
 from bitebyte.node.peer_clocks import AHEAD_MS_MAX
 from bitebyte.node.types import CannotJudge, NoLeader, Proposed
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.repository.queries import Queries
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.clock import Clock
@@ -44,8 +43,8 @@ class Done(At[R], frozen=True):
     """It was done before, under the same idempotency key."""
 
 
-OrderOutcome = PackedEntry | Done[Order] | Exception
-"""What became of one order of a group: placed and still packed, answered, or refused."""
+OrderOutcome = Done[Order] | Exception
+"""What became of one order of a group: accepted or refused."""
 
 
 def _done_or_denied(proposed: Proposed) -> Done[Any] | Denied:

@@ -7,7 +7,6 @@ from typing import Final
 
 from bitebyte.domain.orders.order import Order
 from bitebyte.node.types import OutcomeUnknown
-from bitebyte.repository.packed import PackedEntry
 from bitebyte.service.kernel.backend import Done, OrderOutcome
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.telemetry.catalogue.orders import ORDER_OUTCOMES, OrderMetrics
@@ -43,27 +42,16 @@ class OrderMeter:
 
     def note_group(self, outcomes: Iterable[OrderOutcome], began_s: float) -> None:
         """The guests are told these now."""
-        packed_count = 0
-        totals_minor: dict[str, int] = {}
         for outcome in outcomes:
-            if isinstance(outcome, PackedEntry):
-                packed_count += 1
-                currency = outcome.currency
-                totals_minor[currency] = totals_minor.get(currency, 0) + outcome.total_minor
-                self._confirmed.append((outcome.index, outcome.order_parts[0]))
-            elif isinstance(outcome, Exception):
+            if isinstance(outcome, Exception):
                 self.note_not_placed(outcome, began_s)
             else:
                 self.note_placed(outcome, began_s)
-        if packed_count:
-            self._count("accepted", began_s, packed_count)
-        for currency, total_minor in totals_minor.items():
-            self._metrics.order_value.at(currency).inc(total_minor)
 
-    def _count(self, outcome: str, began_s: float, count: int = 1) -> None:
+    def _count(self, outcome: str, began_s: float) -> None:
         orders, duration = self._series[outcome]
-        orders.inc(count)
-        duration.observe(self.now_s() - began_s, count)
+        orders.inc()
+        duration.observe(self.now_s() - began_s)
 
     def take_confirmed(self, *, through_index: int) -> list[str]:
         """The ids of orders that guests were told are placed, at that index of the log or before.

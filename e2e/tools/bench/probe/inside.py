@@ -10,7 +10,7 @@ import signal
 import sys
 import time
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable
 from pathlib import Path
 from types import FrameType
 from typing import Any, Final
@@ -18,13 +18,12 @@ from typing import Any, Final
 import msgspec
 
 from bench.stacks import fold
-from bitebyte.node.applier import FLUSH_PACKED_ENTRIES_MAX, Applier
-from bitebyte.node.envelope import Envelope
-from bitebyte.node.event_feed import EventFeed
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.orders.placing import PlaceOrder
+from bitebyte.node import applier as applying
+from bitebyte.node.applier import Applier
 from bitebyte.node.identity_map import IdentityMap
-from bitebyte.node.plain_orders import PlainOrders
-from bitebyte.raft.types import Entry
-from bitebyte.repository.packed import CopyRows, PackedEntry
 from bitebyte.repository.state_store import StateStore
 from bitebyte.repository.types import FlushBatch
 
@@ -85,24 +84,17 @@ class _Probe:
 
 def _leave_out_rules(probe: _Probe) -> None:
     """Each order is answered with one that was placed before."""
-    place, placed = PlainOrders.place, list[PackedEntry]()
-    open_envelope = msgspec.msgpack.Decoder(Envelope).decode
+    apply, last = applying.apply, list[Applied[Any]]()
 
-    def place_or_repeat(plain: PlainOrders, entries: Iterable[Entry], *more: Any) -> Any:
-        if not probe.is_lacking or not placed:
-            run = place(plain, entries, *more)
-            placed[:] = run[0][:1] if run else placed
-            return run
-        return [
-            msgspec.structs.replace(
-                placed[0], index=entry.index, origin=sealed.origin, sequence=sealed.sequence
-            )
-            for entry in entries
-            for sealed in [open_envelope(entry.data) if entry.data else Envelope(1, 0, 0, b"")]
-        ], CopyRows(b"", b"")
+    def apply_or_repeat(rows: IdentityMap, command: AnyCommand, index: int) -> Applied[Any]:
+        if not isinstance(command, PlaceOrder):
+            return apply(rows, command, index)
+        if probe.is_lacking and last:
+            return Applied(last[0].result)  # no rows and no events: nothing to hash or to keep
+        last[:] = [apply(rows, command, index)]
+        return last[0]
 
-    PlainOrders.place = place_or_repeat
-    probe.leave_out(PlainOrders, "compute_ahead", lambda *_: None)
+    applying.apply = apply_or_repeat
 
 
 def install() -> None:
@@ -113,20 +105,15 @@ def install() -> None:
         await flush(applier)
         probe.note_flushed(applier.applied_index)
 
-    async def write_position(store: StateStore, batch: FlushBatch) -> bool:
-        await write(store, msgspec.structs.replace(batch, applied=()), ())
-        return True
+    async def write_position(store: StateStore, batch: FlushBatch) -> None:
+        await write(store, msgspec.structs.replace(batch, applied=(), rows=()))
 
     def write_and_sample(*_: object) -> None:
         probe.write()
         signal.setitimer(signal.ITIMER_PROF, SAMPLE_INTERVAL_S, SAMPLE_INTERVAL_S)
 
     Applier._flush = flush_in_blocks
-    # Orders that are not kept in memory would count as others, which are flushed far sooner.
-    Applier._is_flush_due = lambda applier: len(applier._unflushed) >= FLUSH_PACKED_ENTRIES_MAX
-    probe.leave_out(StateStore, "_copy", write_position)
-    for owner, name in ((IdentityMap, "put_packed"), (EventFeed, "publish")):
-        probe.leave_out(owner, name, lambda *_, **__: None)
+    probe.leave_out(StateStore, "_write", write_position)
     _leave_out_rules(probe)
     signal.signal(signal.SIGPROF, probe.sample)
     signal.signal(signal.SIGUSR1, write_and_sample)

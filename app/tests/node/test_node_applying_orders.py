@@ -1,0 +1,83 @@
+"""Batches of orders on their way through the applier into the database."""
+
+import pytest
+from plain_order_scene import ANNA, AT_MS, GIMLET, ROWS, Member, id_of, order
+
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS
+from bitebyte.domain.orders.moving import TransitionOrder
+from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.node import seen_keys
+from bitebyte.node.identity_map import IdentityMap
+from bitebyte.repository.database import Database
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.mark.parametrize("has_filter", [True, False], ids=["new by the filter", "looked up"])
+async def test_a_key_that_comes_twice_in_one_batch_makes_one_order(has_filter: bool) -> None:
+    member = Member(ROWS, has_filter=has_filter)
+    await member.apply([order(0)])
+    await member.apply([order(1), order(2), order(2, id=id_of(77)), order(3)])
+    await member.applier.stop()
+    assert member.accepted_indexes == [1, 2, 3, 5]
+
+
+async def test_a_new_key_needs_no_database_read() -> None:
+    member = Member(ROWS)
+    await member.apply([order(0)])
+    member.load = None
+    await member.apply([order(1)])
+    await member.applier.stop()
+    assert (member.accepted_indexes, member.failures) == ([1, 2], [])
+
+
+async def test_rows_that_have_left_memory_are_read_again_for_the_next_order() -> None:
+    member = Member(ROWS)
+    member.applier.rows = IdentityMap(rows_per_other_kind_max=0)
+    for number in range(3):
+        await member.apply([order(number)])
+        await member.flush_now()
+    await member.applier.stop()
+    assert member.accepted_indexes == [1, 2, 3]
+
+
+MANY = [order(n, lines=(OrderLineInput(GIMLET.id, 1, f'é "{n}"\\\n'),)) for n in range(96)]
+DAYS_LATER = order(500, at_ms=AT_MS + 2 * IDEMPOTENCY_DELETE_AFTER_MS)
+CANCEL = TransitionOrder(
+    id=id_of(5000),
+    at_ms=AT_MS,
+    actor_id=ANNA.id,
+    order_id=MANY[5].id,
+    to="cancelled",
+    expected_version=1,
+)
+LOGS = {
+    "a few": [MANY[:3]],
+    "many": [MANY],
+    "one is cancelled before it is written": [[*MANY[:9], CANCEL, *MANY[9:]]],
+    "an id comes twice": [MANY[:2], [*MANY[2:], order(500, id=MANY[1].id)]],
+    "an expired key comes again": [MANY[:3], [DAYS_LATER], [*MANY[3:], order(0, id=id_of(77))]],
+}
+
+
+@pytest.mark.parametrize("log", LOGS.values(), ids=LOGS)
+async def test_the_database_holds_what_was_applied(
+    postgres_dsn: str, log: list[list[AnyCommand]], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(seen_keys, "FILTER_KEYS_MAX", 2)
+    member = Member(ROWS)
+    member.applier.rows._rows_per_kind_max = {"order": 0, "idempotency": 0}
+    for commands in log:
+        await member.apply(commands)
+        await member.flush_now()
+    await member.applier.stop()
+    written = {row.key: row for batch in member.batches for row in batch.rows}
+    database = await Database.open(postgres_dsn)
+    try:
+        for batch in member.batches:
+            await database.state.flush(batch)
+        assert {row.key: row async for row in database.state.all_rows()} == written
+        assert len(await database.state.hashes(1000)) == sum(map(len, log))
+    finally:
+        await database.close()
