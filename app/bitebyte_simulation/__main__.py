@@ -11,7 +11,7 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from bitebyte_simulation import museum
+from bitebyte_simulation import mutant_search
 from bitebyte_simulation.course import RunOutcome
 from bitebyte_simulation.expansion import RunOptions, expand
 from bitebyte_simulation.plan import WORLDS, Plan
@@ -43,14 +43,12 @@ def _parse(arguments: list[str]) -> argparse.Namespace:
     )
     parser.add_argument("--tabs", action="store_true", help="clients also pay, split and refund")
     parser.add_argument("--choices", action="store_true", help="with doubles and a happy hour")
-    parser.add_argument(
-        "--museum", action="store_true", help="plant known bugs one by one and hunt them"
-    )
+    parser.add_argument("--mutants", "--museum", action="store_true", help="run the mutation tests")
     parser.add_argument(
         "--blind",
-        metavar="ROOM",
-        help="hunt the bugs of mutants_ROOM.py with the plain seeds of --world, from --first on,"
-        f" each for --seconds of processor time ({museum.BLIND_S:g})",
+        metavar="GROUP",
+        help="hunt the bugs of mutants_GROUP.py with the plain seeds of --world, from --first on,"
+        f" each for --seconds of processor time ({mutant_search.BLIND_S:g})",
     )
     parser.add_argument(
         "--reach", action="store_true", help="say which lines and pairs of events the seeds reach"
@@ -88,12 +86,14 @@ def _parse(arguments: list[str]) -> argparse.Namespace:
 def main(arguments: list[str]) -> int:
     """Runs what the arguments say; returns the exit code."""
     options = _parse(arguments)
-    if options.museum:
-        return museum.show(museum.hunt_all(options.jobs))
+    if options.mutants:
+        return mutant_search.show(mutant_search.hunt_all(options.jobs))
     if options.blind is not None:
-        seconds = options.seconds or museum.BLIND_S
-        hunts = museum.hunt_blindly(options.blind, _run_options(options), options.first, seconds)
-        return museum.show(hunts)
+        seconds = options.seconds or mutant_search.BLIND_S
+        hunts = mutant_search.hunt_blindly(
+            options.blind, _run_options(options), options.first, seconds
+        )
+        return mutant_search.show(hunts)
     if options.replay is not None:
         return _run_one(read_scenario(options.replay.read_text()), options)
     if options.seed is not None:
@@ -224,5 +224,5 @@ def _breaks(plan: Plan, invariant: str, validate: bool) -> bool:
 if __name__ == "__main__":
     try:
         sys.exit(main(sys.argv[1:]))
-    except (OSError, ScenarioUnreadable, museum.MuseumClosed) as error:
+    except (OSError, ScenarioUnreadable, mutant_search.NoMutants) as error:
         sys.exit(f"{error}")

@@ -1,4 +1,4 @@
-"""The bug museum: known bugs of consensus systems, planted one by one, that a search must find.
+"""Mutation tests: known bugs of consensus systems, planted one by one, that a search must find.
 
 A simulator that finds nothing proves nothing until it is known what it would find. The mutants
 are kept beside the tests, not in the product: this module loads them from the source checkout,
@@ -13,14 +13,17 @@ import sys
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager
+from functools import partial
 from itertools import count
 from pathlib import Path
+from typing import Any
 
 import msgspec
 
 import bitebyte
 from bitebyte_simulation.course import RunOutcome
 from bitebyte_simulation.expansion import RunOptions, expand
+from bitebyte_simulation.mutation import Edit, mutated
 from bitebyte_simulation.plan import Plan
 from bitebyte_simulation.run import run_plan
 
@@ -55,7 +58,12 @@ class Mutant(msgspec.Struct, frozen=True, kw_only=True):
     """The executable specification looks too: for what breaks a rule and yet no promise."""
 
 
-class Exhibit(msgspec.Struct, frozen=True, kw_only=True):
+def mutant(name: str, source: str, *edits: Edit, **more: Any) -> Mutant:
+    """A mutant made of edits."""
+    return Mutant(name=name, source=source, patch=partial(mutated, *edits), **more)
+
+
+class SearchResult(msgspec.Struct, frozen=True, kw_only=True):
     """How the search for one mutant went."""
 
     mutant: str
@@ -69,15 +77,15 @@ class Exhibit(msgspec.Struct, frozen=True, kw_only=True):
     """Of processor time."""
 
 
-class MuseumClosed(Exception):
+class NoMutants(Exception):
     """There is no source checkout with mutants around this program."""
 
 
-def load_mutants(folder: Path = FOLDER, room: str = "*") -> tuple[Mutant, ...]:
-    """Those of `mutants_<room>.py`, in the order of the files. Raises MuseumClosed without any."""
-    paths = sorted(folder.glob(f"mutants_{room}.py"))
+def load_mutants(folder: Path = FOLDER, group: str = "*") -> tuple[Mutant, ...]:
+    """Those of `mutants_<group>.py`, in the order of the files. Raises NoMutants without any."""
+    paths = sorted(folder.glob(f"mutants_{group}.py"))
     if not paths:
-        raise MuseumClosed(f"no mutants_{room}.py in {folder}: the museum needs a source checkout")
+        raise NoMutants(f"no mutants_{group}.py in {folder}: mutation tests need a source checkout")
     if str(folder) not in sys.path:
         sys.path.insert(0, str(folder))
     mutants: list[Mutant] = []
@@ -86,7 +94,7 @@ def load_mutants(folder: Path = FOLDER, room: str = "*") -> tuple[Mutant, ...]:
     return tuple(mutants)
 
 
-def hunt(mutant: Mutant) -> Exhibit:
+def hunt(mutant: Mutant) -> SearchResult:
     """Runs seeds until one finds the mutant or the budget is spent.
 
     Raises AssertionError if the finding is no proof because the seed is not clean without it.
@@ -97,14 +105,18 @@ def hunt(mutant: Mutant) -> Exhibit:
     return _hunt_in(plans, mutant, validate=mutant.is_judged, seconds=math.inf)
 
 
-def hunt_blindly(room: str, options: RunOptions, first: int, seconds: float) -> Iterator[Exhibit]:
+def hunt_blindly(
+    group: str, options: RunOptions, first: int, seconds: float
+) -> Iterator[SearchResult]:
     """Hunts as one would a bug that nobody knows of: with no focus and no chosen seed."""
-    for mutant in load_mutants(room=room):
+    for mutant in load_mutants(group=group):
         plans = (expand(seed, options) for seed in count(first))
         yield _hunt_in(plans, mutant, validate=False, seconds=seconds)
 
 
-def _hunt_in(plans: Iterable[Plan], mutant: Mutant, *, validate: bool, seconds: float) -> Exhibit:
+def _hunt_in(
+    plans: Iterable[Plan], mutant: Mutant, *, validate: bool, seconds: float
+) -> SearchResult:
     started_s = time.process_time()
     tried: list[int] = []
     found: RunOutcome | None = None
@@ -119,7 +131,7 @@ def _hunt_in(plans: Iterable[Plan], mutant: Mutant, *, validate: bool, seconds: 
     if found:
         control = run_plan(found.plan, validate=validate).violation
         assert control is None, f"seed {tried[-1]} breaks without {mutant.name!r} too: {control}"
-    return Exhibit(
+    return SearchResult(
         mutant=mutant.name,
         source=mutant.source,
         invariant=violation.invariant if violation else None,
@@ -130,8 +142,8 @@ def _hunt_in(plans: Iterable[Plan], mutant: Mutant, *, validate: bool, seconds: 
     )
 
 
-def hunt_all(jobs: int = 1) -> Iterator[Exhibit]:
-    """Hunts every mutant, in `jobs` processes; the exhibits come in the order of the museum."""
+def hunt_all(jobs: int = 1) -> Iterator[SearchResult]:
+    """Hunts every mutant, in `jobs` processes; the results come in the order of the files."""
     places = range(len(load_mutants()))
     if jobs == 1:
         yield from map(_hunt_at, places)
@@ -141,37 +153,37 @@ def hunt_all(jobs: int = 1) -> Iterator[Exhibit]:
         yield from pool.imap(_hunt_at, places)
 
 
-def _hunt_at(place: int) -> Exhibit:
+def _hunt_at(place: int) -> SearchResult:
     return hunt(load_mutants()[place])
 
 
-def show(hunts: Iterable[Exhibit]) -> int:
+def show(hunts: Iterable[SearchResult]) -> int:
     """Prints the table as it grows; the exit code is 1 if a mutant survived."""
-    exhibits: list[Exhibit] = []
-    for exhibit in hunts:
-        exhibits.append(exhibit)
-        print(f"{len(exhibits)}. {exhibit.mutant}: {exhibit.invariant or 'SURVIVED'}", flush=True)
+    results: list[SearchResult] = []
+    for result in hunts:
+        results.append(result)
+        print(f"{len(results)}. {result.mutant}: {result.invariant or 'SURVIVED'}", flush=True)
     print()
-    print("\n".join(table(exhibits)))
-    survivors = sum(exhibit.invariant is None for exhibit in exhibits)
-    seconds = sum(exhibit.seconds for exhibit in exhibits)
-    print(f"\n{len(exhibits)} mutants, {survivors} survived, {seconds:.0f} s of processor time")
+    print("\n".join(table(results)))
+    survivors = sum(result.invariant is None for result in results)
+    seconds = sum(result.seconds for result in results)
+    print(f"\n{len(results)} mutants, {survivors} survived, {seconds:.0f} s of processor time")
     return 1 if survivors else 0
 
 
-def table(exhibits: Sequence[Exhibit]) -> Iterator[str]:
+def table(results: Sequence[SearchResult]) -> Iterator[str]:
     """Lines for people."""
     rows = [("mutant", "source", "seeds", "last", "caught by", "seconds")]
     rows += [
         (
-            exhibit.mutant,
-            exhibit.source,
-            str(exhibit.seeds_needed),
-            str(exhibit.last_seed),
-            exhibit.invariant or "SURVIVED",
-            f"{exhibit.seconds:.1f}",
+            result.mutant,
+            result.source,
+            str(result.seeds_needed),
+            str(result.last_seed),
+            result.invariant or "SURVIVED",
+            f"{result.seconds:.1f}",
         )
-        for exhibit in exhibits
+        for result in results
     ]
     widths = [max(len(row[column]) for row in rows) for column in range(len(rows[0]))]
     for row in rows:

@@ -1,66 +1,65 @@
-"""How a bug is planted: a few characters in the source of one function are replaced.
+"""The mutation engine, shared by the simulator, the operator's tests and fault injection.
 
-So a mutant reads like the diff that would have caused it, and one that no longer fits the product
-says so. The function object stays the same and gets other code, so that whoever has imported it
-runs the mutant too.
+A mutant is a few text edits, so it reads like the diff that would have caused the bug, and it fails
+loudly when the source no longer matches. `mutated` applies edits in this process; `mutated_copy`
+applies them to a copy of the package, for other processes to run.
 """
 
 import contextlib
 import inspect
+import shutil
 import textwrap
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager
-from types import CodeType, FunctionType
+from collections.abc import Callable, Generator, Iterable
+from pathlib import Path
+from types import CodeType, FunctionType, ModuleType
 from typing import Any, NamedTuple
 
-from bitebyte_simulation.museum import Mutant
+import bitebyte
 
 
 class Edit(NamedTuple):
-    """In the source of `function`, `old` (which occurs exactly once) becomes `new`."""
+    """In the source of `target`, `old` (which occurs exactly once) becomes `new`."""
 
-    function: Callable[..., Any] | property
+    target: Callable[..., Any] | property | ModuleType
     old: str
     new: str
 
-    @property
-    def target(self) -> FunctionType:
-        """What a decorator or a property has wrapped."""
-        outer = self.function.fget if isinstance(self.function, property) else self.function
-        assert outer is not None
-        function = inspect.unwrap(outer)
-        assert isinstance(function, FunctionType)
-        return function
+
+@contextlib.contextmanager
+def mutated(*edits: Edit) -> Generator[None]:
+    """Edits functions while the context is open. Each function object keeps its identity and gets
+    new code, so modules that have already imported it run the mutant too."""
+    with contextlib.ExitStack() as undo:
+        for function, source in _edited_sources(edits).items():
+            assert isinstance(function, FunctionType), "a module can be edited only in a copy"
+            undo.callback(setattr, function, "__code__", function.__code__)
+            function.__code__ = _compiled(function, source)
+        yield
 
 
-def planted(*edits: Edit) -> Callable[[], AbstractContextManager[None]]:
-    """A patch that makes all edits, and takes them back."""
-
-    @contextlib.contextmanager
-    def patch() -> Iterator[None]:
-        saved: list[tuple[FunctionType, CodeType]] = []
-        try:
-            saved += [(edit.target, edit.target.__code__) for edit in edits]
-            for function, code in mutated_code(edits).items():
-                function.__code__ = code
-            yield
-        finally:
-            for function, code in saved:
-                function.__code__ = code
-
-    return patch
+def mutated_copy(edits: Iterable[Edit], folder: Path) -> Path:
+    """Copies the package to `folder`/app/bitebyte and edits modules there. Returns `folder`."""
+    package, copy = Path(bitebyte.__file__).parent, folder / "app" / "bitebyte"
+    shutil.copytree(package, copy)
+    for module, source in _edited_sources(edits).items():
+        assert isinstance(module, ModuleType), "a function can be edited only in this process"
+        path = copy / Path(inspect.getfile(module)).relative_to(package)
+        compile(source, path, "exec")  # or a syntax error would count as a caught bug
+        path.write_text(source, "utf-8")
+    return folder
 
 
-def mutated_code(edits: tuple[Edit, ...]) -> dict[FunctionType, CodeType]:
-    """The code of each edited function. AssertionError if an edit does not fit its source."""
-    sources: dict[FunctionType, str] = {}
+def _edited_sources(edits: Iterable[Edit]) -> dict[FunctionType | ModuleType, str]:
+    """Raises AssertionError if an edit does not match its source."""
+    sources: dict[FunctionType | ModuleType, str] = {}
     for edit in edits:
-        function = edit.target
-        source = sources.get(function) or textwrap.dedent(inspect.getsource(function))
+        outer: Any = edit.target.fget if isinstance(edit.target, property) else edit.target
+        target = inspect.unwrap(outer)
+        source = sources.get(target) or textwrap.dedent(inspect.getsource(target))
         count = source.count(edit.old)
-        assert count == 1, f"{edit.old!r} occurs {count} times in {function.__qualname__}"
-        sources[function] = source.replace(edit.old, edit.new)
-    return {function: _compiled(function, source) for function, source in sources.items()}
+        assert count == 1, f"{edit.old!r} occurs {count} times in {target.__name__}"
+        sources[target] = source.replace(edit.old, edit.new)
+    return sources
 
 
 def _compiled(function: FunctionType, source: str) -> CodeType:
@@ -73,8 +72,3 @@ def _compiled(function: FunctionType, source: str) -> CodeType:
     code = namespace[function.__name__].__code__
     assert code.co_freevars == function.__code__.co_freevars, "a mutant may not need a closure"
     return code
-
-
-def mutant(name: str, source: str, *edits: Edit, **more: Any) -> Mutant:
-    """A mutant made of edits."""
-    return Mutant(name=name, source=source, patch=planted(*edits), **more)

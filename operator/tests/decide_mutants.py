@@ -4,11 +4,7 @@ Each takes one rule away, or one part of one, and names a scenario of `decide_sc
 the small world comes to grief by it.
 """
 
-import contextlib
-import inspect
-import textwrap
-from collections.abc import Callable, Iterator
-from types import CodeType
+from collections.abc import Callable
 from typing import Any, Final, NamedTuple
 
 from bitebyte_operator.decide import (
@@ -25,14 +21,7 @@ from bitebyte_operator.decide import (
     situation,
     upgrade,
 )
-
-
-class Edit(NamedTuple):
-    """In the source of `function`, `old` (which occurs exactly once) becomes `new`."""
-
-    function: Callable[..., Any]
-    old: str
-    new: str
+from bitebyte_simulation.mutation import Edit
 
 
 class Mutant(NamedTuple):
@@ -51,28 +40,6 @@ class Mutant(NamedTuple):
     @property
     def edits(self) -> tuple[Edit, ...]:
         return (Edit(self.function, self.old, self.new), *self.also)
-
-
-@contextlib.contextmanager
-def planted(mutant: Mutant) -> Iterator[None]:
-    """The function objects stay, so whoever has imported them runs the mutant too."""
-    saved = [(edit.function, edit.function.__code__) for edit in mutant.edits]
-    try:
-        for edit in mutant.edits:
-            edit.function.__code__ = _edited(edit)
-        yield
-    finally:
-        for function, code in saved:
-            function.__code__ = code
-
-
-def _edited(edit: Edit) -> CodeType:
-    source = textwrap.dedent(inspect.getsource(edit.function))
-    count = source.count(edit.old)
-    assert count == 1, f"{edit.old!r} occurs {count} times in {edit.function.__name__}"
-    namespace = dict(edit.function.__globals__)
-    exec(compile(source.replace(edit.old, edit.new), "<mutant>", "exec"), namespace)
-    return namespace[edit.function.__name__].__code__
 
 
 MUTANTS: Final = (

@@ -3,10 +3,11 @@ small world comes to grief."""
 
 import pytest
 from decide_explore import explore
-from decide_mutants import MUTANTS, Mutant, planted
+from decide_mutants import MUTANTS, Mutant
 from decide_scenarios import SHALLOW
 
 from bitebyte_operator.decide import rules
+from bitebyte_simulation.mutation import mutated
 
 SCENARIOS = {scenario.name: scenario for scenario in SHALLOW}
 
@@ -58,7 +59,7 @@ def test_every_rule_is_needed(rule: rules.Rule, monkeypatch: pytest.MonkeyPatch)
 
 @pytest.mark.parametrize("mutant", MUTANTS, ids=lambda mutant: mutant.name)
 def test_every_known_mistake_is_caught(mutant: Mutant) -> None:
-    with planted(mutant):
+    with mutated(*mutant.edits):
         found = explore(SCENARIOS[mutant.scenario])
     assert found.broken.startswith(mutant.broken), found
 
@@ -66,7 +67,7 @@ def test_every_known_mistake_is_caught(mutant: Mutant) -> None:
 def test_a_mistake_is_taken_back() -> None:
     mutant = MUTANTS[0]
     before = mutant.function.__code__
-    with planted(mutant):
+    with mutated(*mutant.edits):
         assert mutant.function.__code__ is not before
     assert mutant.function.__code__ is before
 

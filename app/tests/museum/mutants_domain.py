@@ -1,11 +1,11 @@
 """Bugs in the state machine: replicas that differ, and stock that does not add up."""
 
-from edits import Edit, mutant
-
 from bitebyte.domain.kernel import idempotency
 from bitebyte.domain.orders import moving as order_transitions
 from bitebyte.domain.orders import placing as ordering
 from bitebyte.node.applier import Applier
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(

@@ -1,12 +1,13 @@
 """Bugs in the driver: what reaches the disk, in which order, and what callers are told."""
 
-from edits import Edit, mutant
 from focus import many_snapshots
 
 from bitebyte.node.applier import Applier
 from bitebyte.node.identity_map import IdentityMap
 from bitebyte.node.log_writer import LogWriter
 from bitebyte.node.proposals import Proposals
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(
@@ -92,7 +93,7 @@ MUTANTS = (
         "answers are matched by position and not by sequence",
         "old-raft-rs #115; openraft PR #2096",
         Edit(
-            Proposals._resolve,
+            Proposals.resolve,
             "self._open.pop(sequence, None)",
             "self._open.pop(sequence := next(iter(self._open), sequence), None)",
         ),

@@ -1,12 +1,13 @@
 """Bugs in elections: votes, terms, and the restriction on who may lead."""
 
-from edits import Edit, mutant
 from focus import many_elections, many_elections_of_three
 
 from bitebyte.raft import candidate, dispatch, leader, quorum, transfer
 from bitebyte.raft.core import Core
 from bitebyte.raft.log import RaftLog
 from bitebyte.raft.rawnode import RawNode
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     # A member that restarts has forgotten its vote and gives it away once more.

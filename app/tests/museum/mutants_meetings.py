@@ -4,7 +4,6 @@
 is.
 """
 
-from edits import Edit, mutant
 from focus_small import (
     overtaking_snapshots,
     snapshots_for_deposed_leaders,
@@ -18,6 +17,8 @@ from bitebyte.node.loop import NodeLoop
 from bitebyte.raft import candidate, dispatch, replication, snapshots
 from bitebyte.raft.core import Core
 from bitebyte.raft.log import RaftLog
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(

@@ -1,6 +1,5 @@
 """Bugs in changes of membership: whose word counts, and from when on."""
 
-from edits import Edit, mutant
 from focus import (
     changes_among_three,
     changes_of_members,
@@ -18,6 +17,8 @@ from bitebyte.raft.core import Core
 from bitebyte.raft.log import RaftLog
 from bitebyte.raft.quorum import Quorum
 from bitebyte.raft.rawnode import RawNode
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 # Several of these the core notices itself, by an assertion, before anything else can go wrong.
 MUTANTS = (

@@ -1,12 +1,13 @@
 """Bugs in linearizable reads: a read that misses what was confirmed before it began."""
 
-from edits import Edit, mutant
 from focus import deposed_leaders
 
 from bitebyte.node.barrier import ReadBarriers
 from bitebyte.node.node import Node
 from bitebyte.raft import commitment, leader
 from bitebyte.raft.read_index import ReadRounds
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(

@@ -1,11 +1,12 @@
 """Bugs in replication: what is acknowledged, what is truncated, and what counts as committed."""
 
-from edits import Edit, mutant
 from focus import many_elections, many_elections_of_three, to_and_fro
 from scripts import figure_eight
 
 from bitebyte.raft import commitment, dispatch, follower, leader, quorum, replication
 from bitebyte.raft.log import RaftLog
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(

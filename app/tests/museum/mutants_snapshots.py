@@ -1,6 +1,5 @@
 """Bugs in snapshots, compaction and what the driver keeps beside the rows."""
 
-from edits import Edit, mutant
 from focus import many_elections, many_slow_snapshots, many_snapshots
 
 from bitebyte.node.applier import Applier
@@ -10,6 +9,8 @@ from bitebyte.node.snapshots import SnapshotReceiver, SnapshotSender
 from bitebyte.raft import snapshots
 from bitebyte.raft.log import RaftLog
 from bitebyte.raft.progress import Inflights, Progress
+from bitebyte_simulation.mutant_search import mutant
+from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
     mutant(

@@ -1,11 +1,14 @@
 """A caller learns what became of its command, or that nobody knows; never a wrong answer."""
 
 import asyncio
+from pathlib import Path
 
 import pytest
+from node_cluster import Cluster, run_cluster
 from prompt_member import PromptMember
 
 from bitebyte.domain.cluster.membership import ChangeMembers
+from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.people.sessions import EndSession
 from bitebyte.node.envelope import open_envelope
 from bitebyte.node.membership_changes import MembershipChanges
@@ -20,7 +23,7 @@ from bitebyte.node.types import (
     Proposed,
 )
 from bitebyte.raft.messages import MsgVoteResp
-from bitebyte.raft.types import ChangeKind, SingleChange
+from bitebyte.raft.types import ChangeKind, Entry, SingleChange
 
 COMMAND = EndSession(id="018f0000-0000-7000-8000-000000000001", at_ms=1, token_hash="00")
 
@@ -198,3 +201,15 @@ def test_a_group_that_does_not_fit_is_not_queued_in_part() -> None:
         assert p.open_count == p.queued_count == PROPOSALS_OPEN_MAX - 1
 
     asyncio.run(scenario())
+
+
+def test_an_entry_of_another_member_answers_nobody_here(tmp_path: Path) -> None:
+    async def scenario(cluster: Cluster) -> None:
+        loop = cluster.leader._loop
+        own_id, sequence = loop.identity.member_id, loop.proposals._next_sequence
+        group = loop.proposals.begin_group([COMMAND], deadline_s=float("inf"))
+        loop._on_applied(Entry(1, 20, b""), own_id + 1, sequence, Accepted("foreign"))
+        loop._on_applied(Entry(1, 21, b""), own_id, sequence, Accepted("own"))
+        assert await group.future == [Proposed(21, Accepted("own"))]
+
+    run_cluster(tmp_path, 1, scenario)

@@ -10,7 +10,7 @@ from seeded_cluster import SeededCluster
 from bitebyte.raft import ConfState, Entry, HardState
 from bitebyte.raft.messages import MsgAppResp, MsgHeartbeat, MsgTimeoutNow
 from bitebyte_simulation.expansion import RunOptions, expand
-from bitebyte_simulation.museum import load_mutants
+from bitebyte_simulation.mutant_search import load_mutants
 from bitebyte_simulation.run import run_plan
 from bitebyte_simulation.specification import Specification
 from bitebyte_simulation.specified_member import TransitionRefused
@@ -189,7 +189,7 @@ REFUSED = {
     "half of the voters are a majority": "has won the pre-vote|elected by a quorum",
     "only the last term of a candidate's log matters": "a log that is at least as up-to-date",
 }
-"""Mutants of the museum, and the rule that refuses them."""
+"""Mutants, and the rule that refuses them."""
 
 
 @pytest.mark.parametrize(("name", "rule"), REFUSED.items())

@@ -14,7 +14,6 @@ from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_nemesis.equipment import build_bad_hardware
 from bitebyte_nemesis.machine import Dials
-from bitebyte_nemesis.planted import BUGS, plant
 
 PAGE = REPOSITORY / "docs" / "internals" / "fault-injection.md"
 NEMESIS = (sys.executable, "-m", "bitebyte_nemesis")
@@ -55,12 +54,6 @@ def test_power_cuts_find_a_member_that_acknowledges_too_early() -> None:
     assert done.returncode == MAKE_FAILED
     assert "BROKEN: " in done.stdout, done.stdout + done.stderr
     assert "power cuts passed: 0," in done.stdout
-
-
-@pytest.mark.parametrize("name", BUGS)
-def test_every_bug_still_fits_the_source(name: str, tmp_path: Path) -> None:
-    planted = plant(BUGS[name], tmp_path) / "app" / "bitebyte" / BUGS[name].file
-    compile(planted.read_text(), planted, "exec")
 
 
 def test_a_run_that_is_killed_leaves_no_disk_and_so_no_member() -> None:

@@ -20,10 +20,11 @@ from bitebyte_cluster.commands import ClusterError
 from bitebyte_e2e.options import positive
 from bitebyte_e2e.released_program import REPOSITORY, unpack_release
 from bitebyte_nemesis.equipment import build_bad_hardware, check_machine
-from bitebyte_nemesis.planted import BUGS, plant
+from bitebyte_nemesis.planted import BUGS
 from bitebyte_nemesis.play import Plan, Result
 from bitebyte_nemesis.sandbox import play_in_sandbox
 from bitebyte_nemesis.schedule import KINDS, POWER_CUTS
+from bitebyte_simulation.mutation import mutated_copy
 
 _RELEASE: Final = 1
 _MIXED_EVERY: Final = 4
@@ -67,7 +68,7 @@ def _options() -> argparse.Namespace:
 def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
     """Until time or episodes are used up, or one has failed."""
     bad_hardware = build_bad_hardware(options.kinds, folder)
-    program = str(plant(BUGS[options.plant], folder / "planted")) if options.plant else None
+    program = str(mutated_copy(BUGS[options.plant], folder / "planted")) if options.plant else None
     until_s = time.monotonic() + options.seconds
     played = 0
     for seed in itertools.count(options.seed):

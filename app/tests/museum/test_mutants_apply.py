@@ -1,0 +1,60 @@
+"""Every mutant still matches the source. Running them is slow, and left to the full tier."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+
+from bitebyte.raft import candidate
+from bitebyte_nemesis.planted import BUGS
+from bitebyte_simulation.mutant_search import NoMutants, load_mutants
+from bitebyte_simulation.mutation import Edit, mutated, mutated_copy
+
+REPOSITORY = Path(__file__).parents[3]
+
+
+def test_every_simulator_mutant_applies() -> None:
+    for mutant in load_mutants():
+        with mutant.patch():
+            pass
+
+
+def test_every_operator_mutant_applies() -> None:
+    for mutant in runpy.run_path(str(REPOSITORY / "operator/tests/decide_mutants.py"))["MUTANTS"]:
+        with mutated(*mutant.edits):
+            pass
+
+
+@pytest.mark.parametrize("name", BUGS)
+def test_every_fault_injection_mutant_applies_to_a_copy(name: str, tmp_path: Path) -> None:
+    program = mutated_copy(BUGS[name], tmp_path)
+    for edit in BUGS[name]:
+        file = f"app/{edit.target.__name__.replace('.', '/')}.py"
+        original, copy = ((root / file).read_text("utf-8") for root in (REPOSITORY, program))
+        assert original != copy == original.replace(edit.old, edit.new)
+
+
+def test_mutants_have_names_of_their_own_and_a_source() -> None:
+    mutants = load_mutants()
+    assert len({mutant.name for mutant in mutants}) == len(mutants)
+    assert all(mutant.source for mutant in mutants)
+
+
+def test_an_edit_is_undone() -> None:
+    before = candidate.campaign.__code__
+    with mutated(Edit(candidate.campaign, "core.send", "core.respond")):
+        assert candidate.campaign.__code__ is not before
+    assert candidate.campaign.__code__ is before
+
+
+def test_an_edit_that_no_longer_matches_says_so() -> None:
+    with (
+        pytest.raises(AssertionError, match="occurs 0 times in campaign"),
+        mutated(Edit(candidate.campaign, "no such text", "")),
+    ):
+        pass
+
+
+def test_mutation_tests_need_a_checkout(tmp_path: Path) -> None:
+    with pytest.raises(NoMutants, match="source checkout"):
+        load_mutants(tmp_path)
