@@ -27,7 +27,7 @@ from bitebyte_simulation.mutation import Edit, mutated
 from bitebyte_simulation.plan import Plan
 from bitebyte_simulation.run import run_plan
 
-FOLDER = Path(bitebyte.__file__).resolve().parents[1] / "tests" / "museum"
+FOLDER = Path(bitebyte.__file__).resolve().parents[1] / "tests" / "mutation"
 
 SEEDS_MAX = 200
 

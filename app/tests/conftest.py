@@ -21,7 +21,7 @@ SHARED_CONNECTIONS_MAX = 80
 """Members of several files are open on one server at the same time, with up to 14 each."""
 
 
-LONG_FOLDERS = ("museum", "simulation")
+LONG_FOLDERS = ("mutation", "simulation")
 """Each file there takes minutes. A run in several processes must not begin one of them last."""
 
 

@@ -32,7 +32,6 @@ MAKES: Final = r"^[^#@\n]*(?:make|\$\(MAKE\)) (?:--\S+ )*([\w-]+)$"
 
 UNTYPED: Final = {
     "apt-get install chromium fonts-noto-cjk nginx": "changes the machine; `.ci/run` installs them",
-    "apt-get install cargo-web python3-dev": "the same",
     "apt-get install prometheus": "the same",
     "apt-get install podman runc docker-compose": "the same, for a suite that is run by hand",
     ".venv/bin/python -m bench.traced": "measures for half an hour",
