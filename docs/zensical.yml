@@ -41,6 +41,8 @@ nav:
       - Menu import and export: docs/running-a-bar/menu-files.md
       - Modifiers and happy hours: docs/running-a-bar/choices-and-prices.md
       - Stock and low-stock alerts: docs/running-a-bar/stock.md
+      - Tables and staff: docs/running-a-bar/tables-and-staff.md
+      - Reports: docs/running-a-bar/reports.md
       - Personal data: docs/running-a-bar/personal-data.md
   - Installing:
       - Install on Kubernetes: docs/installing/kubernetes.md
