@@ -5,7 +5,9 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
+import jsonschema
 import pytest
+import yaml
 
 from bitebyte_e2e.k8s.recommended import BACKED_UP, BACKUPS, GUIDE, NEEDS_STORAGE, guide_commands
 from bitebyte_e2e.walkthrough import blocks, commands
@@ -76,6 +78,15 @@ def test_the_page_has_every_condition() -> None:
 
 def test_every_row_says_what_it_means() -> None:
     assert all(meaning for _, _, meaning in rows_of_the_page())
+
+
+def test_the_readme_shows_a_valid_barcluster() -> None:
+    [block] = [block for block in blocks(ROOT / "README.md") if block.language == "yaml"]
+    example = yaml.safe_load("\n".join(line for _, line in block.lines))
+    crd = yaml.safe_load((ROOT / "charts/bitebyte-operator/files/barcluster-crd.yaml").read_text())
+    [version] = crd["spec"]["versions"]
+    assert example["apiVersion"] == f"{crd['spec']['group']}/{version['name']}"
+    jsonschema.validate(example, version["schema"]["openAPIV3Schema"])
 
 
 def test_every_command_is_in_a_block_that_is_run() -> None:
