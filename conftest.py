@@ -1,5 +1,6 @@
-"""What every suite shares: where tests write."""
+"""What every suite shares."""
 
+import gc
 import os
 import shutil
 
@@ -14,6 +15,13 @@ def pytest_configure() -> None:
     pytest's own setting, puts them elsewhere."""
     if "PYTEST_DEBUG_TEMPROOT" not in os.environ and _has_room(MEMORY_DISK):
         os.environ["PYTEST_DEBUG_TEMPROOT"] = MEMORY_DISK
+
+
+def pytest_collection_finish() -> None:
+    """Modules and collected tests live until the end. Scanning them again and again costs CPU, and
+    pauses the members that run in this process."""
+    gc.collect()
+    gc.freeze()
 
 
 def _has_room(folder: str) -> bool:

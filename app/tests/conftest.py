@@ -5,8 +5,8 @@ import itertools
 from collections.abc import Iterator
 from pathlib import Path
 
-import asyncpg
 import pytest
+from databases import create_database, drop_database
 from hypothesis import settings
 
 from bitebyte.repository.embedded import EmbeddedPostgres
@@ -19,16 +19,6 @@ _numbers = itertools.count(1)
 
 SHARED_CONNECTIONS_MAX = 80
 """Members of several files are open on one server at the same time, with up to 14 each."""
-
-
-LONG_FOLDERS = ("mutation", "simulation")
-"""Each file there takes minutes. A run in several processes must not begin one of them last."""
-
-
-@pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Long files first: processes take files in this order."""
-    items.sort(key=lambda item: item.path.parent.name not in LONG_FOLDERS)
 
 
 @pytest.fixture(scope="session")
@@ -51,25 +41,21 @@ def postgres_server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Embedd
 
 
 @pytest.fixture
-def postgres_dsn(postgres_server: EmbeddedPostgres) -> Iterator[str]:
-    """The DSN of an empty database of this test alone."""
-    name = f"test_{next(_numbers)}"
-    asyncio.run(_execute(postgres_server.dsn, f"CREATE DATABASE {name} TEMPLATE template0"))
-    yield postgres_server.dsn_of(name)
-    asyncio.run(_execute(postgres_server.dsn, f"DROP DATABASE {name} WITH (FORCE)"))
+def postgres_dsn(
+    postgres_server: EmbeddedPostgres, request: pytest.FixtureRequest
+) -> Iterator[str]:
+    """The DSN of an empty database of this test alone. It already has its schema if the fixture
+    `database` would create that anyway."""
+    yield from _database(postgres_server, migrated="database" in request.fixturenames)
 
 
 @pytest.fixture
-def joiner_dsn(postgres_server: EmbeddedPostgres) -> Iterator[str]:
-    """The DSN of a second database, empty, for whoever joins."""
-    asyncio.run(_execute(postgres_server.dsn, "CREATE DATABASE joiner TEMPLATE template0"))
-    yield postgres_server.dsn_of("joiner")
-    asyncio.run(_execute(postgres_server.dsn, "DROP DATABASE joiner WITH (FORCE)"))
+def joiner_dsn(postgres_server: EmbeddedPostgres, request: pytest.FixtureRequest) -> Iterator[str]:
+    """The same for a second member, and the fixture `joiner`."""
+    yield from _database(postgres_server, migrated="joiner" in request.fixturenames)
 
 
-async def _execute(dsn: str, statement: str) -> None:
-    connection = await asyncpg.connect(dsn)
-    try:
-        await connection.execute(statement, timeout=30)
-    finally:
-        await connection.close()
+def _database(server: EmbeddedPostgres, *, migrated: bool) -> Iterator[str]:
+    name = f"test_{next(_numbers)}"
+    yield asyncio.run(create_database(server, name, migrated=migrated))
+    asyncio.run(drop_database(server, name))

@@ -6,8 +6,8 @@ from collections.abc import AsyncGenerator
 from pathlib import Path
 from typing import Any
 
-import asyncpg
 import uvicorn
+from databases import create_database, drop_database
 from member_waiting import until
 from webhook_receiver import FAST
 
@@ -24,14 +24,12 @@ async def only_member(
     postgres_server: EmbeddedPostgres, folder: Path, **settings: Any
 ) -> AsyncGenerator[OpenMember]:
     """The only voter of its cluster, leading, with a database of its own that goes with it."""
-    connection = await asyncpg.connect(postgres_server.dsn)
+    dsn = await create_database(postgres_server, DATABASE, migrated=True)
     try:
-        await connection.execute(f"CREATE DATABASE {DATABASE} TEMPLATE template0")
-        async with _open(postgres_server.dsn_of(DATABASE), folder, settings) as opened:
+        async with _open(dsn, folder, settings) as opened:
             yield opened
-        await connection.execute(f"DROP DATABASE {DATABASE} WITH (FORCE)")
     finally:
-        await connection.close()
+        await drop_database(postgres_server, DATABASE)
 
 
 @contextlib.asynccontextmanager

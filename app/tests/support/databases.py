@@ -1,0 +1,32 @@
+"""Databases on the shared server of a test run."""
+
+import asyncpg
+
+from bitebyte.repository.database import Database
+from bitebyte.repository.embedded import EmbeddedPostgres
+
+_TEMPLATE = "migrated_template"
+
+
+async def create_database(server: EmbeddedPostgres, name: str, *, migrated: bool = False) -> str:
+    """Returns its DSN. `migrated`: with the current schema, copied from a template, which is much
+    quicker than running every migration again."""
+    if migrated and not await _query(
+        server, f"SELECT true FROM pg_database WHERE datname = '{_TEMPLATE}'"
+    ):
+        await (await Database.open(await create_database(server, _TEMPLATE))).close()
+    template = _TEMPLATE if migrated else "template0"
+    await _query(server, f"CREATE DATABASE {name} TEMPLATE {template}")
+    return server.dsn_of(name)
+
+
+async def drop_database(server: EmbeddedPostgres, name: str) -> None:
+    await _query(server, f"DROP DATABASE {name} WITH (FORCE)")
+
+
+async def _query(server: EmbeddedPostgres, statement: str) -> object:
+    connection = await asyncpg.connect(server.dsn)
+    try:
+        return await connection.fetchval(statement, timeout=60)
+    finally:
+        await connection.close()
