@@ -1,5 +1,5 @@
-# `make` alone explains the targets. Needed on the machine: Python >= 3.11 with venv, and, for
-# the browser tests, a Chromium. Everything else comes as packages into this folder.
+# `make` alone explains the targets. Needed on the machine: Python >= 3.11 with venv.
+# `make demo` and `make test` install everything else into this folder.
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
 .DEFAULT_GOAL := help
@@ -16,8 +16,8 @@ SITE_SOURCES := $(shell find web -type f -not -path 'web/node_modules/*' -not -p
 
 .PHONY: help
 help: ## Show this help
-	@echo "BiteByte: ordering for home bars that no dead machine can stop."
-	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-14s %s\n", $$1, $$2}'
+	@echo "BiteByte: ordering for home bars and small venues that survives a machine failure."
+	@grep -hE '^[a-z0-9-]+:.*## ' $(MAKEFILE_LIST) | awk -F ':.*## ' '{printf "  make %-17s %s\n", $$1, $$2}'
 
 .PHONY: setup
 setup: .venv/.installed installed-version ## Install everything and build the site, start nothing
@@ -28,29 +28,49 @@ demo: setup ## Start three nodes and a stocked demo bar on ports 8080-8082 (MONI
 	@exec $(BIN)/bitebyte demo $(if $(filter-out 0,$(MONITORING)),--monitoring dashboards/rules.yaml)
 
 .PHONY: test
-test: setup ## Run every check and test that decides whether a change is good
-	$(MAKE) --no-print-directory check
-	$(BIN)/pytest --numprocesses 3 --dist loadfile --no-loadscope-reorder \
-		app/tests operator/tests dashboards/tests e2e/suites/compatibility
-	$(COMPILED) $(BIN)/pytest --numprocesses 3 --dist loadfile app/tests/node app/tests/raft
-	$(NPM) run --silent check
-	$(BIN)/pytest --numprocesses 2 --dist loadfile e2e/tests
+test: installed-version web/dist/index.html ## Run the quick test tier: needs only Python, venv and make
+	@$(BIN)/python -m bitebyte_tiers quick $(PARTS)
+
+.PHONY: test-integration
+test-integration: setup ## Run the integration tier (root, test-tools; PARTS="browser charts")
+	@$(BIN)/python -m bitebyte_tiers integration $(PARTS)
+
+.PHONY: test-full
+test-full: setup ## Run all remaining tests: hours (root, test-tools; PARTS="mutation soak")
+	@$(BIN)/python -m bitebyte_tiers full $(PARTS)
+
+.PHONY: test-parts
+test-parts: .venv/.installed ## List the parts of a tier (TIER=quick, integration or full)
+	@$(BIN)/python -m bitebyte_tiers --list $(or $(TIER),full)
+
+.PHONY: test-tools
+test-tools: $(BIN)/actionlint ## Install the programs for the integration and full tiers (root, Debian, micromamba)
+	@.ci/install-packages
+	@$(BIN)/python -m bitebyte_cluster install > /dev/null
+
+.PHONY: test-compiled
+test-compiled: .venv/.compiled ## Repeat the Raft and node tests on the mypyc build
+	$(COMPILED) $(BIN)/pytest --quiet --numprocesses 4 --dist loadfile app/tests/node app/tests/raft
+
+.PHONY: check-site
+check-site: web/dist/index.html ## Run the site's lint, type check and unit tests
+	@$(NPM) run --silent check
 
 .PHONY: check
-check: .venv/.installed ## Style, types and the map of the code
+check: .venv/.installed ## Check style, types and import rules
 	$(BIN)/ruff format --check --quiet .
 	$(BIN)/ruff check --quiet .
 	$(BIN)/lint-imports --no-logo | tail -n 3
 	$(BIN)/basedpyright
 
 .PHONY: format
-format: .venv/.installed web/node_modules/.installed ## Format all code and mend what the linter can
+format: .venv/.installed web/node_modules/.installed ## Format all code and apply the linter's fixes
 	$(BIN)/ruff format --quiet .
 	$(BIN)/ruff check --quiet --fix .
 	$(NPM) run --silent format
 
 .PHONY: reference
-reference: .venv/.installed ## Write the pages of all settings and metrics anew from the code
+reference: .venv/.installed ## Regenerate the configuration and metrics reference
 	$(BIN)/python -m bitebyte.cli.node_reference > docs/reference/configuration.md
 	$(BIN)/python -m bitebyte.telemetry.reference > docs/reference/metrics.md
 	$(BIN)/python -m bitebyte_operator.metrics.page > docs/reference/metrics-operator.md
@@ -68,54 +88,59 @@ docs: .venv/.installed ## Build the manual as a searchable site in build/docs/si
 	@echo "Preview: $(PYTHON) -m http.server --bind 127.0.0.1 --directory $(DOCS_BUILD)/site"
 
 .PHONY: client
-client: .venv/.installed web/node_modules/.installed ## Write the API's document and the site's client anew from the routes
+client: .venv/.installed web/node_modules/.installed ## Regenerate the OpenAPI document and the site's client
 	$(BIN)/bitebyte openapi > web/openapi.json
 	$(NPM) run --silent codegen > /dev/null
 
 .PHONY: messages
-messages: web/node_modules/.installed ## Write the words of the site into the catalogues that translators fill
+messages: web/node_modules/.installed ## Extract the site's messages for translation
 	$(NPM) run --silent messages > /dev/null
 
 .PHONY: pages
-pages: setup ## Photograph every page of the site, to leaf through in build/pages/index.html
+pages: setup ## Take screenshots of every page into build/pages/index.html
 	$(BIN)/python -m bitebyte_e2e.site_pictures
 
 .PHONY: dashboards
-dashboards: .venv/.installed ## Write dashboards and alerts anew from their definitions
+dashboards: .venv/.installed ## Regenerate dashboards and alert rules
 	$(BIN)/python -m bitebyte_monitoring
 
 .PHONY: bench
-bench: setup ## Compare orders per second and latency with the obvious alternative
+bench: setup ## Compare throughput and latency with FastAPI on replicated PostgreSQL
 	$(BIN)/python -m bench
 
 .PHONY: profile
-profile: .venv/.compiled ## Say where the microseconds of one order go
+profile: .venv/.compiled ## Break down the CPU time of one order
 	$(BIN)/python -m bench.waterfall
 
 .PHONY: e2e
-e2e: setup images ## Try the operator on a real API server, and a bar on a Kubernetes of three nodes (root)
-	$(BIN)/python -m bitebyte_cluster build cluster helm > /dev/null
+e2e: setup images ## Run the API server tests and the Kubernetes smoke test (root)
+	$(BIN)/python -m bitebyte_cluster install cluster helm > /dev/null
 	$(BIN)/pytest e2e/suites/apiserver
-	$(BIN)/pytest -s e2e/suites/kubernetes -m smoke
+	$(BIN)/pytest -s -p bitebyte_tiers.plugin --part kubernetes-smoke
+
+KUBERNETES_SUITES := apiserver charts ingress kubernetes
+SCENARIO := e2e/suites/kubernetes/test_k8s_
+kubernetes_part = $(or $(wildcard $(SCENARIO)$(1).py e2e/suites/$(1)),$(error PARTS: there is no part $(1); \
+	choose from: $(KUBERNETES_SUITES) $(patsubst $(SCENARIO)%.py,%,$(wildcard $(SCENARIO)*.py))))
 
 .PHONY: e2e-full
-e2e-full: setup images ## The same with every behaviour and every fault: hours (PARTS="drain fence": some)
-	$(BIN)/python -m bitebyte_cluster build ingress charts > /dev/null
-	$(BIN)/python -m bitebyte_k8s.parts $(PARTS)
+e2e-full: setup images ## Run every Kubernetes scenario: hours (root; PARTS="drain fence")
+	$(BIN)/python -m bitebyte_cluster install ingress charts > /dev/null
+	$(BIN)/pytest -s $(foreach part,$(or $(PARTS),$(KUBERNETES_SUITES)),$(call kubernetes_part,$(part)))
 
 .PHONY: e2e-containers
-e2e-containers: setup images ## Open, lose and restore a bar with Docker Compose, on Podman (root)
-	$(BIN)/pytest e2e/suites/containers
+e2e-containers: setup images $(BIN)/docker-compose ## Test the Docker Compose install on Podman (root)
+	PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/pytest e2e/suites/containers
 
 .PHONY: e2e-monitoring
-e2e-monitoring: setup ## Cause every fault, and see what boards and alerts say of it: ten idle minutes
-	$(BIN)/pytest e2e/suites/monitoring
+e2e-monitoring: setup ## Check dashboards and alerts against injected faults (needs an idle machine)
+	$(BIN)/pytest e2e/suites/monitoring/test_monitoring_faults.py
 
 # Only what is typed behind `make` counts: SECONDS is also the clock of a shell, which may export it.
 typed = $(if $(filter command line,$(origin $(1))),$(2) $($(1)))
 
 .PHONY: nemesis
-nemesis: .venv/.compiled ## Random faults on real processes, judged (root; SECONDS=300 SEED= ONLY= EPISODES=)
+nemesis: .venv/.compiled ## Inject random faults into real nodes (root; SECONDS=300 SEED= ONLY= EPISODES=)
 	@$(BIN)/python -m bitebyte_nemesis $(call typed,SECONDS,--seconds) $(call typed,SEED,--seed) \
 		$(call typed,ONLY,--only) $(call typed,WITHOUT,--without) $(call typed,EPISODES,--episodes) \
 		$(call typed,MIXED,--mixed) $(call typed,PLANT,--plant)
@@ -126,7 +151,7 @@ simulate: .venv/.installed ## Search random seeds with the simulator, on all cor
 		$(call typed,FIRST,--first) $(call typed,SECONDS,--seconds)
 
 .PHONY: soak
-soak: .venv/.compiled ## A busy bar at a steady load: what stays flat, what grows (HOURS=24 SPEED=1)
+soak: .venv/.compiled ## Look for leaks under steady load (HOURS=24 SPEED=1)
 	@$(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed)
 
 # Which Debian the images stand on. That of a registry: `make images BASE_IMAGE=debian:trixie-slim`.
@@ -209,7 +234,7 @@ publish-wheels: publishable wheels ## Build the wheels and attach them to a new 
 		--notes "See CHANGELOG.md for changes and upgrade steps." "$(DIST)"/*-$(VERSION)[-.]*
 
 .PHONY: images-twice
-images-twice: base-image ## Build them twice from nothing, and name the files that differ (root)
+images-twice: base-image ## Check that the images build reproducibly (root)
 	@$(BIN)/python -m bitebyte_supply images-twice --base-image $(BASE_IMAGE)
 
 .PHONY: sbom
@@ -223,15 +248,15 @@ audit: .venv/.installed $(BIN)/osv-scanner ## Look for known vulnerabilities (AD
 		$(call typed,ECOSYSTEMS,--ecosystems) $(call typed,AGE_DAYS,--age-days)
 
 .PHONY: cluster-up
-cluster-up: .venv/.installed ## Start a Kubernetes of three nodes on this machine (root)
+cluster-up: .venv/.installed ## Start a three-node Kubernetes cluster on this machine (root)
 	@$(BIN)/python -m bitebyte_cluster up
 
 .PHONY: cluster-down
-cluster-down: .venv/.installed ## Stop it, and leave nothing but the build cache
+cluster-down: .venv/.installed ## Stop and remove that cluster
 	@$(BIN)/python -m bitebyte_cluster down
 
 .PHONY: lock
-lock: .venv/.installed ## Write requirements.lock anew from the pyproject files
+lock: .venv/.installed ## Regenerate requirements.lock from the pyproject files
 	$(BIN)/uv lock --quiet
 	$(BIN)/uv export --quiet --no-header --all-packages --all-groups --no-emit-workspace --no-annotate > requirements.lock
 
@@ -268,12 +293,16 @@ installed-version: .venv/.installed
 		echo "Going on without the compiled core, which needs a C compiler and Python's headers (app/compiled/build/build.log): orders take more CPU." >&2; \
 	fi
 
-$(BIN)/osv-scanner: | .venv/.installed
-	@if command -v osv-scanner > /dev/null; then ln -sf "$$(command -v osv-scanner)" $@; \
-	elif command -v micromamba > /dev/null; then \
-		micromamba create --quiet --yes --prefix "$(CURDIR)/.venv/osv" --channel conda-forge osv-scanner=2.2.2 > /dev/null; \
-		ln -sf ../osv/bin/osv-scanner $@; \
-	else echo "An audit needs osv-scanner 2, or micromamba to install it with." >&2; exit 1; fi
+# Programs that Debian lacks: conda-forge's pinned build, or without micromamba the one on PATH.
+$(BIN)/actionlint: PACKAGE := actionlint=1.7.12
+$(BIN)/docker-compose: PACKAGE := docker-compose=5.5.1
+$(BIN)/osv-scanner: PACKAGE := osv-scanner=2.2.2
+$(BIN)/actionlint $(BIN)/docker-compose $(BIN)/osv-scanner: | .venv/.installed
+	@if command -v micromamba > /dev/null; then \
+		micromamba create --quiet --yes --prefix "$(CURDIR)/.venv/tools/$(@F)" --override-channels --channel conda-forge $(PACKAGE) > /dev/null; \
+		ln -sf ../tools/$(@F)/bin/$(@F) $@; \
+	elif command -v $(@F) > /dev/null; then ln -sf "$$(command -v $(@F))" $@; \
+	else echo "$(@F) is missing. Install micromamba, or put conda-forge's $(PACKAGE) on PATH." >&2; exit 1; fi
 
 web/node_modules/.installed: web/package-lock.json .venv/.installed
 	@echo "Installing the site's packages ..."

@@ -26,14 +26,12 @@ WALKED: Final = {
 """Pages whose blocks of shell commands a test types, and the test. Beside them, tests type what
 they get from `of_page` and `of_message`."""
 
-MADE: Final = (REPOSITORY / ".ci" / "run", REPOSITORY / "Makefile")
-"""Type `make setup` and the like on a bare machine, and `make check`."""
-MAKES: Final = r"^[^#@\n]*(?:make|\$\(MAKE\)) (?:--\S+ )*([\w-]+)$"
+MADE: Final = (REPOSITORY / ".ci" / "run", REPOSITORY / "e2e" / "tiers.toml")
+"""Files whose make targets run in CI."""
+MAKES: Final = r'^(?:command = ")?make (?:--\S+ )*([\w-]+)'
 
 UNTYPED: Final = {
-    "apt-get install chromium fonts-noto-cjk nginx": "changes the machine; `.ci/run` installs them",
-    "apt-get install prometheus": "the same",
-    "apt-get install podman runc docker-compose": "the same, for a suite that is run by hand",
+    "apt-get install prometheus": "changes the machine; `make test-tools` installs it",
     ".venv/bin/python -m bench.traced": "measures for half an hour",
     ".venv/bin/python -m bitebyte_releases 2": "a minute; its parts"
     " are tried by `e2e/suites/compatibility`",

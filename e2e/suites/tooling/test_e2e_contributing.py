@@ -13,6 +13,7 @@ from bitebyte_e2e.walkthrough import REPOSITORY
 
 CONTRIBUTING = REPOSITORY / "CONTRIBUTING.md"
 DOCS = REPOSITORY / "docs"
+TESTING = DOCS / "internals" / "testing.md"
 BENCHMARKS = (
     ".venv/bin/python -m bench.waterfall --beside ../earlier",
     ".venv/bin/python -m bench.any_node",
@@ -73,11 +74,15 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
     ("page", "command", "only"),
     [
         (CONTRIBUTING, "make lock", "--dry-run"),
-        (CONTRIBUTING, "make e2e-full", "--dry-run"),
-        (CONTRIBUTING, "make e2e-monitoring", "--dry-run"),
-        (CONTRIBUTING, "make e2e-containers", "--dry-run"),
+        (TESTING, "make e2e-full", "--dry-run"),
+        (TESTING, "make e2e-monitoring", "--dry-run"),
+        (TESTING, "make e2e-containers", "--dry-run"),
         (CONTRIBUTING, ".venv/bin/pytest app/tests/domain", "--collect-only --quiet"),
-        (CONTRIBUTING, "make pages", "--dry-run"),
+        (TESTING, "make pages", "--dry-run"),
+        (TESTING, "make e2e", "--dry-run"),
+        (TESTING, "make test-parts TIER=full", ""),
+        (TESTING, 'make test-full PARTS="mutation soak"', "--dry-run"),
+        (CONTRIBUTING, "make setup", "--dry-run"),
         (REPOSITORY / "README.md", "make images", "--dry-run"),
         (DOCS / "reference" / "benchmarks.md", "make bench", "--dry-run"),
         (DOCS / "reference" / "benchmarks.md", "make profile", "--dry-run"),
@@ -99,6 +104,12 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
 )
 def test_what_takes_long_begins(page: Path, command: str, only: str) -> None:
     assert type_line(f"{of_page(page, command)} {only}")
+
+
+def test_an_unknown_kubernetes_part_is_refused_with_the_known_ones() -> None:
+    assert "test_k8s_drain.py" in type_line("make e2e-full PARTS=drain --dry-run")
+    refused = type_line("make e2e-full PARTS=drian --dry-run", exit_code=2)
+    assert {"drian;", "drain"} <= set(refused.split())
 
 
 def test_nothing_is_recommended_that_no_test_types() -> None:

@@ -1,0 +1,103 @@
+"""A tier passes only if everything that it declares has run, and no test is outside the tiers."""
+
+import subprocess
+import sys
+
+import pytest
+
+DECLARATION = """
+[[part]]
+name = "unit"
+tier = "quick"
+tests = ["tests"]
+
+[[part]]
+name = "lint"
+tier = "quick"
+command = "echo lint >> ran.log"
+
+[[part]]
+name = "slow"
+tier = "full"
+tests = ["tests/test_one.py::test_size[a/large]"]
+"""
+TESTS = """
+import pytest
+
+@pytest.mark.parametrize("size", ["small", "a/large"])
+def test_size(size):
+    with open("ran.log", "a") as log:
+        print(size, file=log)
+"""
+
+
+@pytest.fixture
+def run(tmp_path, monkeypatch):
+    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
+
+    def run(*arguments, files=None):
+        project = {
+            ".gitignore": "build/",
+            "pytest.ini": "",
+            "ran.log": "",
+            "e2e/tiers.toml": DECLARATION,
+            "tests/test_one.py": TESTS,
+        }
+        for name, text in (project | (files or {})).items():
+            (tmp_path / name).parent.mkdir(exist_ok=True)
+            (tmp_path / name).write_text(text)
+        subprocess.run("git init -q && git add pytest.ini", shell=True, cwd=tmp_path, check=True)
+        command = [sys.executable, "-m", "bitebyte_tiers", *arguments]
+        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
+        return (
+            done.returncode,
+            (tmp_path / "ran.log").read_text().split(),
+            done.stdout + done.stderr,
+        )
+
+    return run
+
+
+def test_a_test_runs_in_the_part_with_the_most_specific_selector_and_in_no_other(run):
+    assert run("quick")[:2] == (0, ["small", "lint"])
+    assert run("full")[:2] == (0, ["a/large"])
+    assert run("quick", "lint")[:2] == (0, ["lint"])
+
+
+@pytest.mark.parametrize(
+    ("source", "message"),
+    [
+        ("def test_it(): assert False", "1 failed"),
+        ("def test_it(): pytest.skip()", "A skipped test fails"),
+        ("def test_it(): pytest.xfail()", "A skipped test fails"),
+        ("pytest.importorskip('not_installed')", "A skipped test fails"),
+        ("def test_it(): open('pytest.ini', 'w').write('#')", "these changed: pytest.ini"),
+    ],
+)
+def test_a_failure_a_skip_or_a_written_file_fails_the_tier_and_the_rest_runs(run, source, message):
+    code, ran, output = run("quick", files={"tests/test_two.py": f"import pytest\n{source}"})
+    assert (code, ran[-1]) == (1, "lint")
+    assert message in output
+
+
+@pytest.mark.parametrize(
+    ("files", "message"),
+    [
+        ({"tests_more/test_new.py": TESTS}, "tests_more/test_new.py is in no tier"),
+        ({"tests/test_one.py": TESTS.replace("test_size", "test_renamed")}, "selects no test"),
+        ({"tests/test_one.py": TESTS.replace("a/large", "huge")}, "selects no test"),
+        ({"pytest.ini": "[pytest]\naddopts = -k small"}, "runs whole"),
+        ({"e2e/tiers.toml": DECLARATION.replace(']"]', ']", "tests"]')}, "in both unit and slow"),
+        ({"e2e/tiers.toml": DECLARATION.replace('"full"', '"weekly"')}, "part[2].tier"),
+    ],
+)
+def test_a_declaration_that_does_not_match_the_tests_is_refused(run, files, message):
+    code, ran, output = run("full", files=files)
+    assert code != 0
+    assert ran == []
+    assert message in output
+
+
+def test_an_unknown_part_is_refused_with_the_known_ones(run):
+    message = "PARTS: the quick tier has no part lnit; choose from: unit lint\n"
+    assert run("quick", "lnit") == (2, [], message)
