@@ -15,7 +15,10 @@ def register(app: typer.Typer) -> None:
 
 
 def version() -> None:
-    """Print the version of BiteByte and of the Python it runs on. Exit code: 0."""
+    """Print the BiteByte and Python versions.
+
+    Exit code: 0.
+    """
     typer.echo(f"bitebyte {__version__} (Python {platform.python_version()})")
 
 
