@@ -57,7 +57,7 @@ async def test_an_archive_that_unpacks_to_more_than_an_entry_may_hold_is_refused
     refused = await scene.merchant.post(
         f"/bars/{scene.bar.slug}/menu-imports", content=menus.archive(files), status=422
     )
-    assert "more than 6 MiB" in refused["detail"]
+    assert "exceed 6 MiB" in refused["detail"]
 
 
 @pytest.mark.parametrize("name", ["menu_table", "menu_json", "recipe_json"])

@@ -132,7 +132,7 @@ def test_a_node_whose_database_vanished_joins_anew_if_most_have_theirs() -> None
     for name in ("node-1", "node-2", "node-3"):
         cluster = cluster.with_bootstrapped(name)
     plan, most = plan_nodes(OPTIONS, cluster)[0], ("node-2", "node-3")
-    with pytest.raises(DatabaseVanished, match="gone from /bar/data: the database of node-1"):
+    with pytest.raises(DatabaseVanished, match="missing from /bar/data: the database of node-1"):
         decide_entry(plan, cluster, databases=most)
     cluster = cluster.with_bar_loaded()
     assert decide_entry(plan, cluster, databases=most) is Entry.JOIN

@@ -86,7 +86,7 @@ def test_at_80_columns_the_first_look_is_one_line_a_member() -> None:
 
 def test_without_a_leader_nobody_is_named_to_be_asked() -> None:
     text = " ".join(shown(roster_table(roster(answered_by=IDS[0], leader_id=None)), 80))
-    assert "Told by night-owl-0, which knows no leader" in text
+    assert "Reported by night-owl-0, which knows no leader" in text
 
 
 @pytest.mark.parametrize("columns", [80, 120])
