@@ -1,6 +1,6 @@
 apiVersion: v2
 name: bitebyte-operator
-description: The operator of BiteByte. It turns every BarCluster into a replicated bar.
+description: The BiteByte operator, which deploys and manages BarClusters.
 type: application
 # Placeholders: `make charts` packages the chart with the version of the commit.
 version: 0.2.0+unknown

@@ -1,6 +1,6 @@
 apiVersion: v2
 name: bitebyte
-description: A replicated bar. One BarCluster, which the BiteByte operator keeps.
+description: A highly available BiteByte cluster, managed by the BiteByte operator.
 type: application
 # Placeholders: `make charts` packages the chart with the version of the commit.
 version: 0.2.0+unknown

@@ -116,7 +116,7 @@ def _parse(words: Sequence[str]) -> Asked:
     parser = _parser()
     asked, left = parser.parse_known_args(words)
     if left and not left[0].startswith("-") and "member" in asked and asked.bar is None:
-        # Older versions of argparse take CLUSTER for MEMBER where a flag stands between them.
+        # Older versions of argparse take NAME for MEMBER where a flag stands between them.
         asked.bar, asked.member = asked.member, left.pop(0)
     if left:
         parser.error(f"unrecognized arguments: {' '.join(left)}")
@@ -142,7 +142,7 @@ def _parser() -> argparse.ArgumentParser:
             one.add_argument(
                 "bar",
                 nargs="?",
-                metavar="CLUSTER",
+                metavar="NAME",
                 help="BarCluster name; optional if the namespace has only one",
             )
         if timeout:
@@ -184,7 +184,7 @@ def _parser() -> argparse.ArgumentParser:
     )
     _add_restore_flags(add("restore", _restore, "restore a backup into a new cluster", "30m"))
     one = add("report", _report, "collect a support bundle, without secrets")
-    one.add_argument("-f", "--file", type=Path, help="file to create (default: CLUSTER-TIME.zip)")
+    one.add_argument("-f", "--file", type=Path, help="file to create (default: NAME-TIME.zip)")
     one.add_argument("--no-logs", action="store_true", help="exclude logs")
     return parser
 
@@ -204,7 +204,7 @@ def _add_restore_flags(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--from",
         dest="bar",
-        metavar="CLUSTER",
+        metavar="NAME",
         help="source BarCluster; optional if the namespace has only one",
     )
     parser.add_argument(
