@@ -334,7 +334,8 @@ def _running(log_file: Path, command: list[str | Path]) -> Generator["subprocess
             stdin=subprocess.DEVNULL,
             stdout=log,
             stderr=subprocess.STDOUT,
-            env=os.environ | {"GOGC": "400"},  # trades memory for CPU
+            # Several of these run at once, and both settings save CPU.
+            env=os.environ | {"GOGC": "200", "GOMAXPROCS": "1"},
             start_new_session=True,
         )
     try:

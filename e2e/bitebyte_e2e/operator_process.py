@@ -10,8 +10,8 @@ from pathlib import Path
 import httpx
 
 from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import wait_until
 
 STOP_S_MAX = 60.0
 START_S_MAX = 300.0
@@ -59,7 +59,7 @@ class OperatorProcess:
 
     def wait_until_leading(self, timeout_s: float = START_S_MAX) -> None:
         """Raises WaitExpired, or AssertionError if the process ends."""
-        wait_until(
+        poll_until(
             lambda: self.assert_runs() and self.is_leading,
             what=f"the operator leads ({self.log_file})",
             timeout_s=timeout_s,

@@ -110,9 +110,10 @@ class PlayedMachines:
             self._stop(name)  # its pod was deleted by force
         self._let_claims_go(pods)
         stateful_set = self._api.find(f"{self._sets}/{self._name}")
-        for pod in pods:
-            if "deletionTimestamp" in pod["metadata"]:
+        if ending := [pod for pod in pods if "deletionTimestamp" in pod["metadata"]]:
+            for pod in ending:
                 self._end(pod)
+            pods = self.pods()
         if stateful_set is None:
             for pod in self.pods():  # what the garbage collector would do
                 if "ownerReferences" in pod["metadata"]:
@@ -127,7 +128,7 @@ class PlayedMachines:
             f"{self._name}-{ordinal}": ordinal
             for ordinal in range(stateful_set["spec"]["replicas"])
         }
-        there = {pod["metadata"]["name"]: pod for pod in self.pods()}
+        there = {pod["metadata"]["name"]: pod for pod in pods}
         for name, ordinal in wanted.items():
             if name not in there:
                 self._begin(stateful_set, name, ordinal)

@@ -15,7 +15,13 @@ class WaitExpired(AssertionError):
     """What was waited for did not happen in time; the text says what it was."""
 
 
-def wait_until(condition: Callable[[], T | None], *, what: str, timeout_s: float) -> T:
+def wait_until(
+    condition: Callable[[], T | None],
+    *,
+    what: str,
+    timeout_s: float,
+    interval_s: float = _POLL_PAUSE_S,
+) -> T:
     """Polls until `condition` returns something truthy, and returns that.
 
     Raises WaitExpired, naming `what` and the last value, after `timeout_s` seconds.
@@ -27,7 +33,7 @@ def wait_until(condition: Callable[[], T | None], *, what: str, timeout_s: float
             return value
         if time.monotonic() >= deadline:
             raise WaitExpired(f"after {timeout_s:g} s still not: {what} (last: {value!r})")
-        pause(_POLL_PAUSE_S)
+        pause(interval_s)
 
 
 def pause(duration_s: float) -> None:

@@ -7,6 +7,7 @@ import httpx
 
 from bitebyte_cluster.network import in_url
 from bitebyte_e2e.k8s.api import Api, Json, conditions
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.waiting import WaitExpired, wait_until
 
 APP_IMAGE = "localhost/bitebyte-app:dev"
@@ -123,7 +124,7 @@ class BarCluster:
 
     def _wait(self, condition: Callable[[], Any], *, what: str, timeout_s: float) -> Any:
         try:
-            return wait_until(condition, what=what, timeout_s=timeout_s)
+            return poll_until(condition, what=what, timeout_s=timeout_s)
         except WaitExpired as problem:
             status = self.status
             said = [

@@ -5,7 +5,7 @@ from pathlib import Path
 from bitebyte_cluster.commands import run
 from bitebyte_cluster.machines import kill_marked
 from bitebyte_e2e.k8s.api import Api, Json
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.k8s.polling import poll_until
 
 NAMESPACE = "bitebyte-system"
 RELEASE = "bitebyte-operator"
@@ -81,7 +81,7 @@ class OperatorInstall:
                 and status.get("replicas", 0) == replicas
             )
 
-        wait_until(as_wanted, what=f"{replicas} operators ready", timeout_s=_READY_TIMEOUT_S)
+        poll_until(as_wanted, what=f"{replicas} operators ready", timeout_s=_READY_TIMEOUT_S)
 
     def lease(self) -> Json:
         found = self._api.get("Lease", RELEASE, NAMESPACE)
@@ -97,7 +97,7 @@ class OperatorInstall:
             holder = self.holder()
             return holder if holder != other_than else None
 
-        return wait_until(found, what="an operator on duty", timeout_s=_TAKE_OVER_TIMEOUT_S)
+        return poll_until(found, what="an operator on duty", timeout_s=_TAKE_OVER_TIMEOUT_S)
 
     def container_ids(self) -> list[str]:
         """Of all its running processes' containers, as the runtime knows them."""

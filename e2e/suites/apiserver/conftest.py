@@ -11,7 +11,7 @@ import pytest
 
 from bitebyte_cluster.paths import default_paths
 from bitebyte_cluster.programs import LEVELS, find_programs
-from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
+from bitebyte_e2e.api_server import ApiServer, Authority, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import parsed
 from bitebyte_e2e.waiting import wait_until
 
@@ -39,6 +39,16 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
     for item in items:
         if item.path.is_relative_to(Path(__file__).parent):
             item.add_marker(pytest.mark.timeout(TEST_TIMEOUT_S))
+
+
+@pytest.fixture(scope="module", autouse=True)
+def small_trust_store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """One unrelated CA instead of the system's: every new client would spend 50 ms loading those,
+    and the crash tests create hundreds of clients."""
+    unrelated = Authority(tmp_path_factory.mktemp("trust"))
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("SSL_CERT_FILE", str(unrelated.certificate_file))
+        yield
 
 
 @pytest.fixture(scope="session")

@@ -17,12 +17,12 @@ from test_apiserver_remedies import RBAC, typist
 from bitebyte_e2e.api_server import ApiServer, Refusal
 from bitebyte_e2e.bar import open_bar
 from bitebyte_e2e.client import Client
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import BACKUPS
 from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.played_machines import PlayedMachines
 from bitebyte_e2e.process_machines import ProcessMachines
 from bitebyte_e2e.small_storage import SmallStorage, small_storage
-from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import blocks, commands
 from bitebyte_operator.backups.runner import OUTCOME, BackupRunner
 from bitebyte_operator.connection import Finder, Login
@@ -30,7 +30,7 @@ from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
 
 OURS = "/apis/bitebyte.io/v1alpha1/namespaces/default"
-WAIT_S = 120.0
+WAIT_S = 300.0
 
 
 class Killed(Exception):
@@ -79,7 +79,7 @@ class Kept:
                     asyncio.run(live(*life))
             return is_done()
 
-        wait_until(after_more_lives, what="backups are served", timeout_s=WAIT_S)
+        poll_until(after_more_lives, what="backups are served", timeout_s=WAIT_S)
 
 
 def make(api: ApiServer, kind: str, name: str, **spec: object) -> str:
@@ -175,14 +175,14 @@ def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
             bootstrap={"recovery": recovery},
             backup=place_in(api, own, "copy"),
         )
-        wait_until(
+        poll_until(
             lambda: "name an older one" in copy.log("copy-0"), what="a refusal", timeout_s=WAIT_S
         )
         change(api, "copy", bootstrap={"recovery": {"until": status["madeAt"]}})
         wait_until_ready(api, copy, "copy", voters=3)
         bars = f"{copy.urls['copy-2']}/api/v1/bars"
         assert [httpx.get(f"{bars}/{one}").status_code for one in ("before", "after")] == [200, 404]
-        wait_until(
+        poll_until(
             lambda: any(key.endswith("verified") for key in list(own.objects)),
             what="its own backup",
             timeout_s=WAIT_S,

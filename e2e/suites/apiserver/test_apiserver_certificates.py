@@ -14,16 +14,16 @@ from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.bar import open_bar, register_customers
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.given_authority import given_authority
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import CERTIFICATES
 from bitebyte_e2e.observe import node_state
 from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.process_machines import ProcessMachines
-from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import commands
 from bitebyte_e2e.workload import Workload
 from bitebyte_operator.certificates import make_authority, make_leaf
 
-WAIT_S = 120.0
+WAIT_S = 300.0
 
 
 def files_of(api_server: ApiServer, name: str) -> dict[str, str]:
@@ -62,7 +62,7 @@ def test_authorities_rotate_without_a_dropped_connection_though_a_kubelet_is_lat
         with load:
             machines.late.add("turns-2")
             type_(order)
-            wait_until(
+            poll_until(
                 lambda: said(machines, "certificate.renewed") >= 4, what="step 1", timeout_s=WAIT_S
             )
             assert files_of(api_server, "turns-peer-ca")["ca.crt"] == old
@@ -90,7 +90,7 @@ def restart(machines: ProcessMachines, pod: str) -> None:
     killed = machines.processes[pod]
     killed.kill()
     killed.wait()
-    wait_until(lambda: machines.is_ready(pod), what=f"{pod} is back", timeout_s=WAIT_S)
+    poll_until(lambda: machines.is_ready(pod), what=f"{pod} is back", timeout_s=WAIT_S)
 
 
 def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys_authorities(
@@ -102,16 +102,16 @@ def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys
             create(api_server, "ended")
             wait_until_ready(api_server, machines, "ended", voters=3)
         end_all(api_server, "ended")
-        wait_until(
+        poll_until(
             lambda: said(machines, "certificate.renewed") >= 6, what="the end", timeout_s=WAIT_S
         )
         for process in list(machines.processes.values()):
             process.kill()
-        wait_until(lambda: said(machines, "has expired"), what="a refusal", timeout_s=WAIT_S)
+        poll_until(lambda: said(machines, "has expired"), what="a refusal", timeout_s=WAIT_S)
         assert not any(map(machines.is_ready, machines.urls))
         began_s = time.monotonic()
         with running_operator(operator_kubeconfig, tmp_path / "operator.log"):
-            wait_until(
+            poll_until(
                 lambda: all(map(machines.is_ready, machines.urls)), what="a bar", timeout_s=WAIT_S
             )
             print(f"serves {time.monotonic() - began_s:.0f} s after the operator was started")
@@ -129,7 +129,7 @@ def test_a_bar_whose_certificates_have_all_ended_comes_back_and_takes_a_companys
                 trusted = files_of(api_server, f"ended-{role}-tls")["ca.crt"]
                 return chain.startswith(base64.b64decode(trusted))
 
-            wait_until(lambda: all(map(is_alone, named.values())), what="step 3", timeout_s=WAIT_S)
+            poll_until(lambda: all(map(is_alone, named.values())), what="step 3", timeout_s=WAIT_S)
             restart(machines, "ended-1")
             wait_until_ready(api_server, machines, "ended", voters=3)
             delete(api_server, "ended")

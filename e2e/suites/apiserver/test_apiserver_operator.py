@@ -7,6 +7,8 @@ from typing import Any
 import pytest
 
 from bitebyte_e2e.api_server import ApiServer, Refusal
+from bitebyte_e2e.k8s.api import conditions
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.played_machines import PlayedMachines
 from bitebyte_e2e.waiting import wait_until
@@ -55,8 +57,7 @@ def status_of(api_server: ApiServer, name: str) -> Manifest:
 
 
 def condition(api_server: ApiServer, name: str, condition_type: str) -> Manifest:
-    conditions = status_of(api_server, name).get("conditions", [])
-    return next((one for one in conditions if one["type"] == condition_type), {})
+    return conditions(api_server.call("GET", f"{BARCLUSTERS}/{name}")).get(condition_type, {})
 
 
 def wait_until_ready(
@@ -68,13 +69,13 @@ def wait_until_ready(
 ) -> None:
     def is_ready() -> bool:
         machines.raise_failure()
-        status = status_of(api_server, name)
-        ready = condition(api_server, name, "Ready").get("status") == "True"
-        generation = api_server.call("GET", f"{BARCLUSTERS}/{name}")["metadata"]["generation"]
+        found = api_server.call("GET", f"{BARCLUSTERS}/{name}")
+        status, generation = found.get("status", {}), found["metadata"]["generation"]
+        ready = conditions(found).get("Ready", {}).get("status") == "True"
         return ready and (status["voters"], status["observedGeneration"]) == (voters, generation)
 
     try:
-        wait_until(is_ready, what=f"{name} is ready with {voters} voters", timeout_s=DEADLINE_S)
+        poll_until(is_ready, what=f"{name} is ready with {voters} voters", timeout_s=DEADLINE_S)
     except AssertionError as error:
         raise AssertionError(f"{error}; status {status_of(api_server, name)}") from None
 
@@ -131,7 +132,7 @@ def test_a_changed_image_goes_round_and_a_bad_one_stops_at_the_first_pod(
         return [pod["spec"]["containers"][0]["image"] for pod in machines.pods()]
 
     def wait_until_rolled() -> None:
-        wait_until(
+        poll_until(
             lambda: images() == ["example.com/bitebyte-app:2"] * 3,
             what="all pods have the new image",
             timeout_s=DEADLINE_S,
@@ -240,7 +241,7 @@ def test_an_operator_at_rest_writes_nothing_but_its_lease(
         wait_until_ready(api_server, machines, "rests", voters=3)
         passes = operator.metric(PASSES) or 0
         before = writes_of_operator(api_server)
-        wait_until(
+        poll_until(
             lambda: (operator.metric(PASSES) or 0) >= passes + 3,
             what="it has looked three times more",
             timeout_s=DEADLINE_S,
@@ -296,7 +297,7 @@ def test_what_somebody_deletes_or_changes_comes_back(
                 and api_server.find(ingress) is None
             )
 
-        wait_until(is_mended, what="everything is as it was", timeout_s=DEADLINE_S)
+        poll_until(is_mended, what="everything is as it was", timeout_s=DEADLINE_S)
         wait_until_ready(api_server, machines, "mends", voters=1)
         delete(api_server, "mends")
 
@@ -352,7 +353,7 @@ def test_data_is_kept_unless_its_owner_says_otherwise(
         assert len(machines.bar.bootstraps) == 1
 
         api_server.call("DELETE", f"{BARCLUSTERS}/keeps")
-        wait_until(lambda: not claims(), what="the claims are deleted", timeout_s=DEADLINE_S)
+        poll_until(lambda: not claims(), what="the claims are deleted", timeout_s=DEADLINE_S)
         wait_until(
             lambda: api_server.find(f"{BARCLUSTERS}/keeps") is None,
             what="the BarCluster is let go",

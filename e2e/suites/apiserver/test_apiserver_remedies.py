@@ -70,7 +70,11 @@ def typist(programs: dict[str, Path], kubeconfig: Path, folder: Path) -> Type:
 
     def run(line: str) -> str:
         done = subprocess.run(
-            ["bash", "-euc", line], env=environment, capture_output=True, text=True, timeout=120
+            ["bash", "-euc", line],
+            env=environment,
+            capture_output=True,
+            text=True,
+            timeout=DEADLINE_S,
         )
         assert done.returncode == 0, f"{line}\n{done.stdout}{done.stderr}"
         return done.stdout

@@ -1,16 +1,16 @@
 """The charts on a real API server, without machines: installed, upgraded from an older definition,
 uninstalled, and what the operator may do afterwards."""
 
+import contextlib
+import json
 import shutil
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 import yaml
 
-from bitebyte_cluster.paths import default_paths
-from bitebyte_cluster.programs import LEVELS, find_programs
 from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only
 from bitebyte_e2e.charts.operands import operands
@@ -27,12 +27,17 @@ ROLES = "/apis/rbac.authorization.k8s.io/v1/namespaces/bar/roles"
 Json = dict[str, Any]
 
 
-@pytest.fixture(scope="module")
-def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[ApiServer]:
-    programs = find_programs(default_paths(), LEVELS["apiserver"])
-    with running_api_server(tmp_path_factory.mktemp("apiserver"), programs) as running:
+@contextlib.contextmanager
+def new_server(folder: Path, tools: dict[str, Path]) -> Generator[ApiServer]:
+    with running_api_server(folder, tools) as running:
         for name in ("bar", "other"):
             running.call("POST", "/api/v1/namespaces", {"metadata": {"name": name}})
+        yield running
+
+
+@pytest.fixture(scope="module")
+def server(tmp_path_factory: pytest.TempPathFactory, tools: dict[str, Path]) -> Iterator[ApiServer]:
+    with new_server(tmp_path_factory.mktemp("apiserver"), tools) as running:
         yield running
 
 
@@ -57,25 +62,31 @@ class Cluster:
 
 
 @pytest.fixture
-def cluster(helm: Helm, server: ApiServer) -> Iterator[Cluster]:
-    """Without any release of ours, before and after."""
-    yield Cluster(helm, server)
-    kubeconfig = server.kubeconfig("admin", ("system:masters",))
-    for namespace in ("bar", "other"):
-        listed = helm.release(kubeconfig, "list", "--namespace", namespace, "--short").split()
-        for release in sorted(listed, reverse=True):
-            helm.release(kubeconfig, "uninstall", release, "--namespace", namespace)
-    if server.find(DEFINITION) is not None:
-        server.call("DELETE", DEFINITION)
-    wait_until(lambda: server.find(DEFINITION) is None, what="the definition is gone", timeout_s=30)
+def cluster(helm: Helm, tools: dict[str, Path], tmp_path: Path) -> Iterator[Cluster]:
+    """Without any release of ours."""
+    with new_server(tmp_path, tools) as server:
+        yield Cluster(helm, server)
+
+
+@pytest.fixture(scope="module")
+def installed(
+    helm: Helm, tools: dict[str, Path], tmp_path_factory: pytest.TempPathFactory
+) -> Iterator[Cluster]:
+    """One installation of the operator's chart per Helm version. Tests use `operator`."""
+    with new_server(tmp_path_factory.mktemp("installed"), tools) as server:
+        cluster = Cluster(helm, server)
+        cluster.install("bitebyte-operator", OPERATOR)
+        wait_until(lambda: serves_bars(server), what="BarClusters are served", timeout_s=30)
+        yield cluster
 
 
 @pytest.fixture
-def operator(cluster: Cluster) -> Cluster:
-    """The operator's chart is installed, and BarClusters are served."""
-    cluster.install("bitebyte-operator", OPERATOR)
-    wait_until(lambda: serves_bars(cluster.server), what="BarClusters are served", timeout_s=30)
-    return cluster
+def operator(installed: Cluster) -> Iterator[Cluster]:
+    """The operator's chart is the only release, and BarClusters are served."""
+    yield installed
+    for release in json.loads(installed.run("list", "--all-namespaces", "--output", "json")):
+        if release["name"] != "bitebyte-operator":
+            installed.run("uninstall", release["name"], "--namespace", release["namespace"])
 
 
 def serves_bars(server: ApiServer) -> bool:

@@ -12,8 +12,8 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time, percentile
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.operator_install import OperatorInstall
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.steps import say, step
-from bitebyte_e2e.waiting import wait_until
 
 KILLS = int(os.environ.get("BITEBYTE_K8S_KILLS") or 20)
 RECOVERY_P99_S_MAX = 2.0
@@ -64,4 +64,4 @@ def wait_three_nodes(cluster: BarCluster) -> None:
             return False
         return cluster.slice_address() == cluster.pods()[leaders[0]]["status"]["podIP"]
 
-    wait_until(whole, what="three nodes serve, and the Service leads to the leader", timeout_s=300)
+    poll_until(whole, what="three nodes serve, and the Service leads to the leader", timeout_s=300)

@@ -8,9 +8,9 @@ import pytest
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.owner import Owner
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
 
 HEALED_S_MAX = 300.0
 """Mostly PostgreSQL's first start, on a machine that does other things as well."""
@@ -35,7 +35,7 @@ def test_a_deleted_volume_heals_and_no_order_is_lost(
                 f"kubectl --namespace {cluster.namespace} delete pvc/data-{victim} pod/{victim}"
             )
         with step("another member takes its place, by itself"):
-            wait_until(
+            poll_until(
                 lambda: ids[victim] not in {one["memberID"] for one in cluster.status["members"]},
                 what=f"member {ids[victim]} is gone: {cluster.condition('Degraded')}",
                 timeout_s=HEALED_S_MAX,

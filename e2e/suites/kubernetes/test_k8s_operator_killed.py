@@ -4,6 +4,7 @@ All replicas are killed with kill -9 as soon as the audit log shows its k-th wri
 and so on until an operation ends before its k-th. BITEBYTE_K8S_CRASH_POINTS bounds k.
 """
 
+import itertools
 import os
 import threading
 from collections.abc import Callable
@@ -152,7 +153,10 @@ def test_a_growing_cluster_survives_some_kills(
     is_due = False
     with step("a cluster of three is created while its operator is killed again and again"):
         cluster.apply(replicas=3)
-        while not cluster.is_ready():
+        for poll in itertools.count():
+            # Reading the audit log is cheap; asking the API server as often would take a core.
+            if poll % 25 == 0 and cluster.is_ready():
+                break
             for _ in log.writes(USER):
                 seen += 1
                 is_due |= seen % 10 == 5

@@ -9,9 +9,9 @@ from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
 
 NEXT_IMAGE = "localhost/bitebyte-app:next"
 
@@ -58,5 +58,5 @@ def watch_replacements(cluster: BarCluster, before: dict[str, str]) -> list[str]
                 order.append(name)
         return len(order) == len(before)
 
-    wait_until(all_replaced, what=f"all pods are replaced (so far {order})", timeout_s=900)
+    poll_until(all_replaced, what=f"all pods are replaced (so far {order})", timeout_s=900)
     return order
