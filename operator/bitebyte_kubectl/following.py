@@ -51,7 +51,7 @@ def _write(bar: Bar, make: Callable[[Bar], Order]) -> Order:
     for _ in range(ATTEMPTS_MAX):
         if bar.cluster.spec.paused:
             raise Failure(
-                f"{bar.name} is paused and does not accept requests. Set spec.paused to false."
+                f"{bar.name} is paused. Set spec.paused to false before running this command."
             )
         order = make(bar)
         version = bar.cluster.resource_version
