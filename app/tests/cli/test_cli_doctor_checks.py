@@ -103,7 +103,7 @@ def test_nothing_is_said_against_a_machine_that_is_well() -> None:
             *("warning", "will belong to nobody", "non-root user"),
         ),
         ({"memory_bytes": 5 * 10**8}, "warning", "has only 500 MB", "more"),
-        ({"free_memory_bytes": 10**8}, "warning", "100 MB are free", "Close other programs"),
+        ({"free_memory_bytes": 10**8}, "warning", "only 100 MB free", "Close other programs"),
         ({"is_clock_kept": False}, "warning", "drift apart", "network time"),
         ({"timezone": "Etc/UTC"}, "warning", "Etc/UTC", "time zone"),
         (port(errno.EADDRINUSE), "problem", "is taken", "another one with --listen"),
@@ -113,7 +113,7 @@ def test_nothing_is_said_against_a_machine_that_is_well() -> None:
         ({"certificates": (Certificate("site", -1.0, None),)}, "problem", "expired", "Replace"),
         (
             {"certificates": (Certificate("peer", 3 * DAY_S, None),)},
-            *("warning", "ends in 3 days", "new one"),
+            *("warning", "expires in 3 days", "Replace"),
         ),
         (
             {"certificates": (Certificate("peer", 0.0, "peer.key cannot be used"),)},
