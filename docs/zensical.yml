@@ -2,6 +2,7 @@
 site_name: BiteByte
 docs_dir: source
 site_dir: site
+extra_css: [docs/zensical.css]
 
 validation:
   invalid_links: true
