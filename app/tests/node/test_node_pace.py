@@ -82,7 +82,7 @@ def test_how_much_gathers_for_a_flush(
     monkeypatch: pytest.MonkeyPatch, entries_per_s: list[int], size: int
 ) -> None:
     # As if they were plain orders.
-    monkeypatch.setattr(applier, "FLUSH_ENTRIES_MAX", applier.FLUSH_PACKED_ENTRIES_MAX)
+    monkeypatch.setattr(applier, "FLUSH_ENTRIES_MAX", 2048)  # so that only the timer flushes
     assert flush_sizes(*entries_per_s) == pytest.approx(3 * [size], rel=0.02)
 
 
