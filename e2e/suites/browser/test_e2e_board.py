@@ -78,7 +78,7 @@ class People:
         person = self.guest(node)
         page = person.page
         page.goto("/sign-in")
-        page.get_by_label("E-mail").focus()
+        page.get_by_label("Email").focus()
         page.keyboard.type(bar.merchant_email)
         page.keyboard.press("Tab")
         page.keyboard.type(PASSWORD)
@@ -146,7 +146,7 @@ def test_an_evening_is_worked_by_keys_alone(people: People, cluster: Cluster, ba
     expect(page.locator('[data-marked="true"]')).to_have_count(2)
     page.keyboard.press("m")
     expect(page.locator('[data-status="preparing"]')).to_have_count(2, timeout=LIVE_TIMEOUT_MS)
-    expect(screen.get_by_role("region", name="Being made").get_by_role("listitem")).to_have_count(
+    expect(screen.get_by_role("region", name="Preparing").get_by_role("listitem")).to_have_count(
         2, timeout=LIVE_TIMEOUT_MS
     )
     page.keyboard.press("Backspace")
@@ -161,7 +161,7 @@ def test_an_evening_is_worked_by_keys_alone(people: People, cluster: Cluster, ba
     work_through(page)
     page.keyboard.press("Backspace")  # the last one was handed to the wrong guest
     expect(cards(page)).to_have_attribute("data-status", "ready", timeout=LIVE_TIMEOUT_MS)
-    expect(screen.get_by_role("region", name="Ready for pick-up")).to_contain_text(
+    expect(screen.get_by_role("region", name="Ready for pickup")).to_contain_text(
         re.compile(r"\d"), timeout=LIVE_TIMEOUT_MS
     )
     work_through(page)

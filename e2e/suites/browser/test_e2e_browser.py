@@ -64,7 +64,7 @@ def visit(chromium: Browser, cluster: Cluster, screenshots: Path) -> Iterator[Vi
 
 def register(page: Page, email: str, name: str) -> None:
     page.get_by_label("Your name").fill(name)
-    page.get_by_label("E-mail").fill(email)
+    page.get_by_label("Email").fill(email)
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Create account").click()
 
@@ -103,7 +103,7 @@ def test_an_order_travels_from_a_phone_to_the_board_and_back(visit: Visit, bar: 
     page.get_by_role("button", name="Place order").click()
     order_id = order_id_of(page)
     expect_status(page, "placed")
-    expect(page.get_by_test_id("place")).to_contain_text(re.compile("next|before yours"))
+    expect(page.get_by_test_id("place")).to_contain_text(re.compile("next|ahead of you"))
     guest_loads = guest.loads
 
     board = merchant.page
@@ -117,7 +117,7 @@ def test_an_order_travels_from_a_phone_to_the_board_and_back(visit: Visit, bar: 
     card(board, order_id).get_by_role("button", name=re.compile("^Ready")).click()
     expect_status(page, "ready")
     expect(page.get_by_role("link", name="Notifications, 2 unread")).to_be_visible()
-    card(board, order_id).get_by_role("button", name=re.compile("^Handed over")).click()
+    card(board, order_id).get_by_role("button", name=re.compile("^Picked up")).click()
     expect_status(page, "completed")
     expect(card(board, order_id)).to_have_count(0)
 
@@ -161,7 +161,7 @@ def test_a_page_recovers_when_its_node_is_killed(visit: Visit, bar: Bar, cluster
     expect_status(page, "preparing", timeout_ms=RECOVERY_TIMEOUT_MS)
     assert guest.loads == loads, "the page was reloaded instead of recovering"
 
-    page.get_by_role("link", name="Back to the menu").click()
+    page.get_by_role("link", name="Back to menu").click()
     add_to_order(page, "Gimlet")
     page.get_by_role("link", name="View order").click()
     page.get_by_role("button", name="Place order").click()
@@ -217,9 +217,9 @@ def upload(page: Page, name: str, text: str, encoding: str = "utf-8") -> None:
 
 
 def receive(page: Page, ingredient: str, amount: str) -> None:
-    page.get_by_role("button", name=f"Change {ingredient}").click()
-    page.get_by_label("How much").fill(amount)
-    page.get_by_role("button", name="Add to the stock").click()
+    page.get_by_role("button", name=f"Edit {ingredient}").click()
+    page.get_by_label("Quantity").fill(amount)
+    page.get_by_role("button", name="Receive stock").click()
     row = page.get_by_test_id("ingredient").filter(has_text=ingredient)
     expect(row.get_by_test_id("available")).to_have_text(re.compile(rf"^{amount}\b"))
 
@@ -229,8 +229,8 @@ def open_first_bar(page: Page, email: str, bar_name: str) -> None:
     page.goto("/register")
     page.get_by_role("radio", name=re.compile("Run a bar")).check()
     register(page, email, "Inés")
-    page.get_by_label("Name of the bar").fill(bar_name)
-    page.get_by_role("button", name="Open the bar").click()
+    page.get_by_label("Bar name").fill(bar_name)
+    page.get_by_role("button", name="Create bar").click()
     page.wait_for_url(re.compile(r"/work/[a-z-]+"))
 
 
@@ -238,7 +238,7 @@ def test_a_new_bar_starts_with_three_ways_to_its_menu(visit: Visit) -> None:
     """There is nothing to see on the board of a bar that has no menu."""
     merchant = visit("node-1", size=PHONE)
     open_first_bar(merchant.page, "ada@first-bar.example", "The First Bar")
-    for way in ("Tick some classics", "Type in a drink", "Upload a menu"):
+    for way in ("Start with the classics", "Create a drink", "Import a menu"):
         expect(merchant.page.get_by_role("link", name=way)).to_be_visible()
     expect(merchant.page).to_have_url(re.compile(r"/the-first-bar/drinks$"))
 
@@ -258,14 +258,14 @@ def test_a_merchant_fills_a_bar_with_a_file_and_a_delivery(visit: Visit) -> None
     page.get_by_role("button", name="Choose another file").click()
     upload(page, "menu.csv", GOOD_MENU)
     expect(page.get_by_test_id("import-preview")).to_contain_text("Sours, Long")
-    page.get_by_role("button", name="Publish this menu").click()
-    expect(page.get_by_text("The menu is published.")).to_be_visible()
+    page.get_by_role("button", name="Publish menu").click()
+    expect(page.get_by_text("Menu published.")).to_be_visible()
 
     guest = visit("node-3", size=DESKTOP)
     guest.page.goto(f"/bars/{slug}")
     sour = guest.page.get_by_test_id("drink").filter(has_text="Pisco Sour")
     expect(sour).to_have_attribute("data-available", "false")
-    page.get_by_role("link", name="Fill the stock").click()
+    page.get_by_role("link", name="Add stock").click()
     receive(page, "Pisco", "700")
     receive(page, "Lime juice", "500")
     expect(sour).to_have_attribute("data-available", "true", timeout=LIVE_TIMEOUT_MS)
@@ -283,18 +283,18 @@ def test_a_merchant_imports_recipes_as_people_write_them(visit: Visit) -> None:
     upload(page, "recipes.csv", MESSY_MENU, "cp1252")
     preview = page.get_by_test_id("import-preview")
     expect(page.get_by_test_id("import-names")).to_have_text("Süß")
-    page.get_by_text("Amounts that are worth a look (2)").click()
+    page.get_by_text("Amounts to check (2)").click()
     expect(preview).to_contain_text("2-3 dashes → 3 dash = 2.7 ml (2,700 µl)")
     expect(preview).to_contain_text("of 2 to 3 the upper end is taken")
     merchant.shoot("menu-upload-messy")
     page.get_by_label("shot (1 line)").fill("4 cl")
-    page.get_by_role("button", name="Read the file again").click()
+    page.get_by_role("button", name="Update preview").click()
     expect(page.get_by_test_id("import-sizes")).to_have_count(0)
-    page.get_by_role("button", name="Leave out the drinks at fault").click()
+    page.get_by_role("button", name="Skip drinks with errors").click()
     expect(page.get_by_test_id("import-left-out")).to_contain_text("Chilcano")
     assert not merchant.overflows_sideways()
-    page.get_by_role("button", name="Publish this menu").click()
-    expect(page.get_by_text("The menu is published.")).to_be_visible()
+    page.get_by_role("button", name="Publish menu").click()
+    expect(page.get_by_text("Menu published.")).to_be_visible()
     page.goto(f"/bars/{slug}")
     expect(page.get_by_test_id("drink")).to_have_count(2)
 
@@ -313,26 +313,28 @@ def test_a_drink_gets_a_picture_and_what_cannot_be_undone_is_asked_first(
     sign_in(page, bar.merchant_email)
     page.goto(f"/work/{bar.slug}/drinks")
     page.get_by_role("link", name="Edit Americano").click()
-    page.get_by_role("button", name="Picture, glass and allergens").click()
+    page.get_by_role("button", name="Photo, glass and allergens").click()
     file = {"name": "red.png", "mimeType": "image/png", "buffer": picture_of("red")}
-    page.get_by_label("Choose a picture").set_input_files(file)
+    page.get_by_label("Upload photo").set_input_files(file)
     shown = page.get_by_role("img", name="Americano")
     expect(shown).to_be_visible()
     assert shown.evaluate("image => image.decode().then(() => image.naturalWidth)") > 0
     merchant.shoot("drink-with-picture")
-    page.get_by_role("button", name="Remove the picture").click()
-    page.get_by_role("button", name="Keep it as it is").click()
+    page.get_by_role("button", name="Remove photo").click()
+    page.get_by_role("button", name="Go back").click()
     expect(shown).to_be_visible()
-    page.get_by_role("button", name="Remove the picture").click()
-    page.get_by_role("button", name="Remove it").click()
+    page.get_by_role("button", name="Remove photo").click()
+    page.get_by_role("button", name="Yes, remove").click()
     expect(shown).to_have_count(0)
     page.keyboard.press("Escape")
-    page.get_by_role("navigation", name="Tabs").get_by_role("link", name="Tables").click()
+    page.get_by_role("navigation", name="Bottom navigation").get_by_role(
+        "link", name="Tables"
+    ).click()
     page.get_by_label("New table").fill("Terrace")
     page.get_by_role("button", name="Add table").click()
     page.get_by_role("button", name="Remove Terrace").click()
     merchant.shoot("table-removal")
-    page.get_by_role("button", name="Remove the table").click()
+    page.get_by_role("button", name="Remove table").click()
     expect(page.get_by_test_id("table").filter(has_text="Terrace")).to_have_count(0)
     assert merchant.complaints == []
 
@@ -425,7 +427,7 @@ def test_every_route_opens_for_a_merchant(
         page.goto(path)
         content = page.get_by_role("main")
         expect(content).to_have_text(re.compile(r".{20}", re.DOTALL), timeout=PAGE_TIMEOUT_MS)
-        skeleton = page.get_by_role("status", name=re.compile("^(Loading|Looking)"))
+        skeleton = page.get_by_role("status", name=re.compile("^Loading"))
         expect(skeleton).to_have_count(0, timeout=PAGE_TIMEOUT_MS)
         if page.get_by_text("That didn’t work").count() > 0:
             faults.append(f"{path} shows an error")
@@ -442,14 +444,14 @@ def test_a_paused_bar_says_so_at_once_and_keeps_the_cart(visit: Visit, bar: Bar)
     add_to_order(guest.page, next(iter(bar.products)))
     open_board(merchant, bar)
     merchant.page.get_by_role("button", name="Pause ordering").click()
-    expect(merchant.page.get_by_role("button", name="Take orders again")).to_be_visible()
+    expect(merchant.page.get_by_role("button", name="Resume ordering")).to_be_visible()
     merchant.shoot("board-paused")
-    expect(guest.page.get_by_text("The bar takes no orders right now")).to_be_visible(
+    expect(guest.page.get_by_text("The bar isn’t taking orders right now")).to_be_visible(
         timeout=LIVE_TIMEOUT_MS
     )
     guest.shoot("menu-paused")
     guest.page.goto(f"/bars/{bar.slug}/cart")
-    expect(guest.page.get_by_text("Your drinks stay here until it does")).to_be_visible()
+    expect(guest.page.get_by_text("We’ve saved your drinks for later")).to_be_visible()
     guest.shoot("cart-paused")
-    merchant.page.get_by_role("button", name="Take orders again").click()
+    merchant.page.get_by_role("button", name="Resume ordering").click()
     expect(merchant.page.get_by_role("button", name="Pause ordering")).to_be_visible()

@@ -25,20 +25,20 @@ def look_at(person: Person, name: str) -> None:
 def offer_choices(owner: Person) -> None:
     page = owner.page
     page.goto(f"/work/{SLUG}/drinks")
-    page.get_by_role("link", name="Choices on Daiquiri").click()
+    page.get_by_role("link", name="Modifiers for Daiquiri").click()
     for group, option, price, kind in (
         ("Size", "Double", "4", "scale"),
         ("Rum", "Aged", "1,50", "replace"),
         ("Alcohol", "None", "-5", "remove"),
     ):
-        page.get_by_role("button", name="Add a group").click()
-        page.get_by_label("Name of the group").last.fill(group)
+        page.get_by_role("button", name="Add modifier group").click()
+        page.get_by_label("Group name").last.fill(group)
         page.get_by_label("Option", exact=True).last.fill(option)
-        page.get_by_label("Extra (").last.fill(price)
-        page.get_by_role("button", name="Change the recipe").last.click()
-        page.get_by_label("What changes").last.select_option(kind)
+        page.get_by_label("Upcharge (").last.fill(price)
+        page.get_by_role("button", name="Add recipe change").last.click()
+        page.get_by_label("Change type").last.select_option(kind)
         page.get_by_label("Ingredient", exact=True).last.select_option("White rum")
-    page.get_by_label("In its place").select_option("Aged rum")
+    page.get_by_label("Replace with").select_option("Aged rum")
     page.locator("summary", has_text="Aged rum").click()
     page.get_by_role("checkbox", name="sulphites").check()
     page.get_by_role("button", name="Save").click()
@@ -50,14 +50,14 @@ def begin_happy_hour(owner: Person) -> None:
     page = owner.page
     page.goto(f"/work/{SLUG}/drinks/prices")
     page.get_by_role("button", name="Happy hour").click()
-    page.get_by_label("Per cent", exact=True).fill("25")
+    page.get_by_label("Percentage", exact=True).fill("25")
     for day in ("Sat", "Sun"):
         page.get_by_role("checkbox", name=day).check()
-    page.get_by_label("Ends at").fill("17:00")  # All around the clock.
+    page.get_by_label("End time").fill("17:00")  # All around the clock.
     page.get_by_role("button", name="Save").click()
-    expect(page.get_by_text("The prices are saved.").first).to_be_visible()
-    page.get_by_label("E-mail").fill(f"guest-1@{SLUG}.example")
-    page.get_by_role("button", name="Add the member").click()
+    expect(page.get_by_text("Prices saved.").first).to_be_visible()
+    page.get_by_label("Email").fill(f"guest-1@{SLUG}.example")
+    page.get_by_role("button", name="Add member").click()
     expect(page.get_by_role("button", name="Remove guest-1@")).to_be_visible()
     look_at(owner, "prices")
 
@@ -65,8 +65,8 @@ def begin_happy_hour(owner: Person) -> None:
 def choose(guest: Person) -> None:
     page = guest.page
     page.goto(f"/bars/{SLUG}")
-    row = page.get_by_test_id("drink").filter(has_text="Your choice: Size")
-    expect(row).to_contain_text("Happy hour, instead of €10.50")
+    row = page.get_by_test_id("drink").filter(has_text="Options: Size")
+    expect(row).to_contain_text("Happy hour, normally €10.50")
     look_at(guest, "menu")
     row.get_by_role("button").first.click()
     sheet = page.get_by_role("dialog")
@@ -106,10 +106,10 @@ def test_a_double_is_chosen_never_costs_more_than_was_shown_and_is_mixed_as_chos
 
         page.route("**/bars/*/orders", end_it_meanwhile, times=1)
         page.get_by_role("button", name="Place order").click()
-        expect(page.get_by_text("This costs more now than you saw.")).to_be_visible()
+        expect(page.get_by_text("The price has gone up")).to_be_visible()
         expect(page.get_by_test_id("cart-line")).to_contain_text("€15.00")
         page.get_by_role("button", name="Place order").click()
-        expect(page.get_by_label("What you ordered")).to_contain_text("Members, instead of €16.00")
+        expect(page.get_by_label("Order summary")).to_contain_text("Members, normally €16.00")
         look_at(guest, "order")
 
         owner.page.goto(f"/work/{SLUG}")
@@ -126,6 +126,6 @@ def test_a_double_is_chosen_never_costs_more_than_was_shown_and_is_mixed_as_chos
         with Client(cluster.urls["node-2"]) as there:
             there.expect(200, "GET", f"/bars/{SLUG}/menu?consistency=linearizable")
         owner.page.goto(f"/work/{SLUG}/reports")
-        expect(owner.page.get_by_text("Options added €5.50")).to_be_visible()
+        expect(owner.page.get_by_text("Modifiers added €5.50")).to_be_visible()
         look_at(owner, "report")
         assert owner.complaints == []

@@ -23,7 +23,7 @@ def bar(cluster: Cluster) -> Bar:
 
 def sign_in(page: Page, email: str) -> None:
     page.goto("/sign-in")
-    page.get_by_label("E-mail").fill(email)
+    page.get_by_label("Email").fill(email)
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Sign in").click()
     page.wait_for_url(lambda url: "/sign-in" not in url)
@@ -65,14 +65,14 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         say(page, 2, "juice of half a lemon", "Amalfi lemon")
         # A phone forgets the page while its owner looks something up.
         page.reload()
-        expect(page.get_by_text("This was not saved yet.")).to_be_visible(timeout=PAGE_TIMEOUT_MS)
+        expect(page.get_by_text("You have unsaved changes.")).to_be_visible(timeout=PAGE_TIMEOUT_MS)
         expect(page.get_by_test_id("recipe-line").nth(1)).to_contain_text(
             "New ingredient", timeout=PAGE_TIMEOUT_MS
         )
         owner.shoot("drink-typed-in")
         assert not owner.overflows_sideways()
         assert owner.small_targets() == []
-        page.get_by_role("button", name="Put it on the menu").click()
+        page.get_by_role("button", name="Add to menu").click()
         expect(page.get_by_test_id("bar-drink").filter(has_text="Enzoni")).to_be_visible(
             timeout=PAGE_TIMEOUT_MS
         )
@@ -80,19 +80,19 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
 
         # The lemons are counted from now on.
         page.goto(f"/work/{bar.slug}/stock")
-        page.get_by_role("button", name="Change Amalfi lemon").click()
-        page.get_by_text("sold out when it is used up").click()
+        page.get_by_role("button", name="Edit Amalfi lemon").click()
+        page.get_by_text("sells out automatically").click()
         page.get_by_role("button", name="Save name and unit").click()
-        page.get_by_label("How much").fill("6")
+        page.get_by_label("Quantity").fill("6")
         page.get_by_label("Note").fill("from the market")
-        page.get_by_role("button", name="Add to the stock").click()
+        page.get_by_role("button", name="Receive stock").click()
         row = page.get_by_test_id("ingredient").filter(has_text="Amalfi lemon")
         expect(row.get_by_test_id("available")).to_have_text("6 pieces", timeout=PAGE_TIMEOUT_MS)
-        page.get_by_role("button", name="Change Amalfi lemon").click()
-        page.get_by_role("link", name="What came and went").click()
+        page.get_by_role("button", name="Edit Amalfi lemon").click()
+        page.get_by_role("link", name="Stock history").click()
         expect(page.get_by_test_id("movement")).to_have_count(1, timeout=PAGE_TIMEOUT_MS)
         expect(page.get_by_test_id("movement")).to_contain_text(
-            "Came in: from the market", timeout=PAGE_TIMEOUT_MS
+            "Received: from the market", timeout=PAGE_TIMEOUT_MS
         )
         owner.shoot("movements")
 
@@ -104,7 +104,7 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         row = page.get_by_test_id("bar-drink").filter(has_text="Enzoni")
         expect(row).to_contain_text("11.00", timeout=PAGE_TIMEOUT_MS)
         page.get_by_role("link", name="Edit Enzoni").click()
-        page.get_by_role("button", name="Earlier recipes").click()
+        page.get_by_role("button", name="Recipe history").click()
         expect(page.get_by_test_id("earlier-recipe")).to_contain_text(
             "3 cl Campari", timeout=PAGE_TIMEOUT_MS
         )

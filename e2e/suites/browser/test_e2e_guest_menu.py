@@ -74,7 +74,7 @@ def speak(page: Page, language: str) -> None:
 
 def sign_in(page: Page, email: str) -> None:
     page.goto("/sign-in")
-    page.get_by_label("E-mail").fill(email)
+    page.get_by_label("Email").fill(email)
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Sign in").click()
     page.wait_for_url(lambda url: "/sign-in" not in url)
@@ -208,9 +208,9 @@ def test_an_earlier_order_comes_again_without_what_is_gone(
     page.get_by_role("link", name="View order").click()
     page.get_by_role("button", name="Place order").click()
     page.wait_for_url(re.compile(r"/orders/[0-9a-f-]{36}$"))
-    expect(page.get_by_test_id("place")).to_have_text("Yours is next")
+    expect(page.get_by_test_id("place")).to_have_text("You’re next")
     page.get_by_role("button", name="Cancel this order").click()
-    page.get_by_role("button", name="Cancel the order").click()
+    page.get_by_role("button", name="Yes, cancel order").click()
     expect(page.get_by_test_id("order-status")).to_have_attribute("data-status", "cancelled")
     with Client(cluster.urls["node-1"]) as owner:
         owner.sign_in(email=bar.merchant_email, password=PASSWORD)
@@ -219,11 +219,11 @@ def test_an_earlier_order_comes_again_without_what_is_gone(
         match = {"If-Match": f'"{version}"'}
         owner.expect(200, "PATCH", product, json={"eighty_sixed": True}, headers=match)
     page.goto("/orders")
-    page.get_by_role("button", name="Again").click()
+    page.get_by_role("button", name="Reorder").click()
     page.wait_for_url(re.compile(r"/cart$"))
     expect(page.get_by_test_id("cart-line")).to_have_count(1)
     expect(page.get_by_test_id("cart-line")).to_contain_text("Martini")
-    expect(page.get_by_text("not to be had right now: Gimlet")).to_be_visible()
+    expect(page.get_by_text("unavailable drinks: Gimlet")).to_be_visible()
     assert guest.complaints == []
 
 
@@ -290,10 +290,10 @@ def test_a_search_from_the_middle_of_a_long_menu_shows_the_best_first(long_page:
     long_page.locator("nav button", has_text="Chapter 7").click()
     search = long_page.locator("input[type=search]")
     search.press_sequentially("gin")
-    found = long_page.locator("[aria-label='Found drinks']").get_by_test_id("drink")
+    found = long_page.locator("[aria-label='Search results']").get_by_test_id("drink")
     expect(found.first).to_contain_text("Gin")
     expect(found.first).to_be_in_viewport(ratio=1)
     search.fill("xyzzy")
-    long_page.get_by_text("Show the whole menu").click()
+    long_page.get_by_text("Show full menu").click()
     expect(search).to_have_value("")
     expect(long_page.get_by_test_id("drink").first).to_be_in_viewport()

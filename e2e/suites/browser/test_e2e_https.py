@@ -118,7 +118,7 @@ def test_a_guest_who_types_no_https_signs_in_by_it_and_stays(
     page.goto("/register")
     assert page.url.startswith(f"https://{HOST}:{site_port}/")
     page.get_by_label("Your name").fill("Ann")
-    page.get_by_label("E-mail").fill("ann@example.org")
+    page.get_by_label("Email").fill("ann@example.org")
     page.get_by_label("Password").fill("a night to remember")
     page.get_by_role("button", name="Create account").click()
     page.wait_for_url(lambda now: "/register" not in now)

@@ -97,10 +97,10 @@ def test_an_order_without_a_network_waits_and_arrives_once(guest: Person, bar: B
     page.context.set_offline(True)
     expect(page.get_by_test_id("connection-banner")).to_be_visible()
     page.get_by_role("button", name="Place order").click()
-    expect(page.get_by_test_id("waiting-order")).to_contain_text("waits for the network")
+    expect(page.get_by_test_id("waiting-order")).to_contain_text("waiting for a connection")
     guest.shoot("offline-order")
     page.reload()
-    expect(page.get_by_test_id("waiting-order")).to_contain_text("waits for the network")
+    expect(page.get_by_test_id("waiting-order")).to_contain_text("waiting for a connection")
 
     another = page.context.new_page()
     page.close()
@@ -110,7 +110,7 @@ def test_an_order_without_a_network_waits_and_arrives_once(guest: Person, bar: B
     expect(another.get_by_test_id("history-order")).to_have_count(1, timeout=RECOVERY_TIMEOUT_MS)
     expect(another.get_by_test_id("waiting-strip")).to_have_count(0)
     another.goto(f"/bars/{bar.slug}/cart")
-    expect(another.get_by_text("Nothing in your order yet")).to_be_visible()
+    expect(another.get_by_text("Your order is empty")).to_be_visible()
     another.goto("/orders")
     expect(another.get_by_test_id("history-order")).to_have_count(1)
 

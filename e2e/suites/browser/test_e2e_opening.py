@@ -31,15 +31,15 @@ def open_bar(owner: Person, thumb: Thumb) -> None:
     thumb.read()
     thumb.tap(page.get_by_role("radio", name=re.compile("Run a bar")))
     thumb.type(page.get_by_label("Your name"), "Ming")
-    thumb.type(page.get_by_label("E-mail"), "ming@opening.example")
+    thumb.type(page.get_by_label("Email"), "ming@opening.example")
     thumb.type(page.get_by_label("Password"), PASSWORD)
     thumb.tap(page.get_by_role("button", name="Create account"))
-    thumb.type(page.get_by_label("Name of the bar"), "阿明的酒吧")
+    thumb.type(page.get_by_label("Bar name"), "阿明的酒吧")
     expect(page.get_by_text("/bars/a-ming-de-jiu-ba")).to_be_visible(timeout=PAGE_TIMEOUT_MS)
     thumb.read()
     photograph(owner, "opening-1-bar")
-    thumb.tap(page.get_by_role("button", name="Open the bar"))
-    expect(page.get_by_role("link", name="Tick some classics")).to_be_visible()
+    thumb.tap(page.get_by_role("button", name="Create bar"))
+    expect(page.get_by_role("link", name="Start with the classics")).to_be_visible()
 
 
 def fill_menu(owner: Person, thumb: Thumb) -> None:
@@ -47,18 +47,18 @@ def fill_menu(owner: Person, thumb: Thumb) -> None:
     page = owner.page
     thumb.read()
     photograph(owner, "opening-2-empty")
-    thumb.tap(page.get_by_role("link", name="Tick some classics"))
+    thumb.tap(page.get_by_role("link", name="Start with the classics"))
     expect(page.get_by_role("checkbox")).to_have_count(20)
     thumb.read()
     for drink in ("Negroni", "Daiquiri", "Margarita", "Mojito", "Moscow Mule"):
         thumb.tap(page.get_by_role("checkbox", name=drink))
-    thumb.type(page.get_by_label("Each costs"), "9.50")
+    thumb.type(page.get_by_label("Price per drink"), "9.50")
     photograph(owner, "opening-3-classics")
-    thumb.tap(page.get_by_role("button", name="Put 5 on the menu"))
+    thumb.tap(page.get_by_role("button", name="Add 5 to menu"))
     expect(page.get_by_role("heading", name="Your bar is open")).to_be_visible()
     thumb.read()
-    thumb.tap(page.get_by_role("button", name="Show a code to scan"))
-    expect(page.get_by_role("img", name=re.compile("Code to scan"))).to_be_visible()
+    thumb.tap(page.get_by_role("button", name="Show QR code"))
+    expect(page.get_by_role("img", name=re.compile("QR code for"))).to_be_visible()
     photograph(owner, "opening-4-open")
 
 
@@ -68,7 +68,7 @@ def order(guest: Person, thumb: Thumb, address: str) -> None:
     page.goto(address)
     thumb.read()
     thumb.type(page.get_by_label("Your name"), "Noor")
-    thumb.tap(page.get_by_role("button", name="See the menu and order"))
+    thumb.tap(page.get_by_role("button", name="Start ordering"))
     thumb.tap(page.get_by_role("button", name="Add Negroni", exact=True))
     thumb.read()
     photograph(guest, "opening-5-menu")
@@ -92,7 +92,7 @@ def test_a_bar_serves_its_first_guest_within_five_minutes(
     slug = "a-ming-de-jiu-ba"
     [table] = owner.page.request.get(f"/api/v1/bars/{slug}/tables").json()["items"]
     order(guest, guests, f"/bars/{slug}/tables/{table['id']}#{table['code']}")
-    owners.tap(owner.page.get_by_role("link", name="To the board"))
+    owners.tap(owner.page.get_by_role("link", name="Go to board"))
     expect(owner.page.get_by_test_id("board-order")).to_contain_text("Negroni")
     photograph(owner, "opening-6-board")
     machine_s = time.monotonic() - began

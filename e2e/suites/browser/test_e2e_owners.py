@@ -55,7 +55,7 @@ def arrive(cluster: Cluster, bar: Bar, tmp_path: Path, artifacts_dir: Path) -> I
             page = person.page
             page.set_default_timeout(PAGE_TIMEOUT_MS)
             page.goto("/sign-in")
-            page.get_by_label("E-mail").fill(bar.merchant_email)
+            page.get_by_label("Email").fill(bar.merchant_email)
             page.get_by_label("Password").fill(PASSWORD)
             page.get_by_role("button", name="Sign in").click()
             page.wait_for_url(lambda url: "/sign-in" not in url)
@@ -79,26 +79,26 @@ def test_two_people_count_one_shelf_by_camera_and_no_network_loses_a_bottle(
     other.goto(f"/work/{bar.slug}/stocktake")
 
     # The camera sees a bottle that nobody has named yet: one choice, and it is the gin.
-    page.get_by_role("button", name="Find by barcode").click()
-    expect_text(page, f"Nobody has scanned {GIN_BARCODE} here before.")
+    page.get_by_role("button", name="Scan barcode").click()
+    expect_text(page, f"Barcode {GIN_BARCODE} is new.")
     page.get_by_role("button", name="Gin", exact=True).click()
     expect_text(page, "Gin. 0 of 11 counted.")
     page.get_by_role("button", name="700 ml").click()
     page.get_by_role("slider", name="Open bottle of Gin").press("Home")
-    page.get_by_role("button", name="A tenth more of Gin").click()
+    page.get_by_role("button", name="Increase Gin by a tenth").click()
     expect(page.get_by_test_id("tenths")).to_have_text("1/10")
     first.shoot("stocktake")
     assert not first.overflows_sideways()
     assert first.small_targets() == []
 
     page.context.set_offline(True)
-    page.get_by_role("button", name="Save, next").click()
-    expect_text(page, "1 waits for the bar.")
+    page.get_by_role("button", name="Save and next").click()
+    expect_text(page, "1 waiting to sync.")
     page.context.set_offline(False)
     expect_text(other, "1 of 11 counted.")
 
     # Known now, on the other phone, too.
-    other.get_by_role("button", name="Find by barcode").click()
+    other.get_by_role("button", name="Scan barcode").click()
     expect_text(other, "Gin. 1 of 11 counted.")
     expect(other.get_by_test_id("tenths")).to_have_text("1/10")
     assert second.complaints == []
@@ -124,12 +124,12 @@ def test_reports_say_what_is_to_be_seen_and_a_spreadsheet_opens_them(
     owner = arrive("node-2")
     page = owner.page
     page.goto(f"/work/{bar.slug}/reports")
-    expect_text(page, "was the busiest hour")
-    expect_text(page, "Negroni sold best: 4 of 4 drinks")
+    expect_text(page, "Busiest hour:")
+    expect_text(page, "Top seller: Negroni, 4 of 4 drinks")
     best_sellers = page.get_by_role("region", name="Best sellers")
-    best_sellers.get_by_text("The numbers").click()
+    best_sellers.get_by_text("View data").click()
     with page.expect_download() as download:
-        best_sellers.get_by_role("button", name="Sales by drink as a CSV file").click()
+        best_sellers.get_by_role("button", name="Export CSV: Sales by drink").click()
     file = download.value.path().read_bytes()
     assert file.startswith(b"\xef\xbb\xbf"), "Excel takes it for another encoding"
     assert b'"Negroni","Stirred",4,46,""' in file
@@ -145,26 +145,26 @@ def test_the_settings_colour_the_menu_and_say_which_machine_is_away(
     owner = arrive("node-1")
     page = owner.page
     page.goto(f"/work/{bar.slug}/settings")
-    expect_text(page, "All 3 machines work. Any one may fail, and nobody notices.")
+    expect_text(page, "All 3 servers are online. Any one can fail without stopping orders.")
     page.get_by_label("Colour", exact=True).fill("#1f5f3a")
     page.get_by_role("button", name="Use this colour").click()
-    expect_text(page, "The menu has its colour.")
+    expect_text(page, "Colour saved.")
     owner.shoot("settings")
     assert not owner.overflows_sideways()
     assert owner.small_targets() == []
 
-    page.get_by_role("link", name="Translate names").click()
+    page.get_by_role("link", name="Edit translations").click()
     page.get_by_label("Translate into").select_option("es")
-    page.get_by_label("Gin, translated").fill("Ginebra")
-    page.get_by_role("button", name="Save 1 name").click()
-    expect_text(page, "The names are on the menu.")
+    page.get_by_label("Translation of Gin").fill("Ginebra")
+    page.get_by_role("button", name="Save 1 translation").click()
+    expect_text(page, "Translations saved.")
     page.reload()
     page.get_by_label("Translate into").select_option("es")
-    expect(page.get_by_label("Gin, translated")).to_have_value("Ginebra")
+    expect(page.get_by_label("Translation of Gin")).to_have_value("Ginebra")
 
     cluster.kill("node-3")
     page.goto(f"/work/{bar.slug}/alerts")
-    expect_text(page, "One of 3 machines has been away since")
-    expect_text(page, "The bar works on, but don’t switch off another.")
+    expect_text(page, "One of 3 servers has been offline since")
+    expect_text(page, "Ordering still works, but don’t turn off another server.")
     cluster.start("node-3")
     cluster.wait_ready("node-3")

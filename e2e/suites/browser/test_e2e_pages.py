@@ -101,5 +101,5 @@ def test_a_bottle_is_counted_by_keyboard_with_the_focus_in_sight(
     page.goto(f"/work/{busy.bar.slug}/stocktake")
     progress = page.get_by_text("of 11 counted")
     before = progress.inner_text()
-    press(page, "Save, next")
+    press(page, "Save and next")
     expect(progress).not_to_have_text(before)

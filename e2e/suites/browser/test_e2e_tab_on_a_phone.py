@@ -16,7 +16,7 @@ def test_cash_taken_offline_is_booked_once_and_the_guest_gets_the_receipt(
         evening.order("guest-0", Negroni=2, Daiquiri=1)
         guest = evening.phone("guest-0", "/orders").page
         tap(guest, "Your tab")
-        expect_words(guest.get_by_test_id("bill"), "2 × Negroni €23.00", "To pay €33.50")
+        expect_words(guest.get_by_test_id("bill"), "2 × Negroni €23.00", "Amount due €33.50")
         page = evening.phone(BARTENDER, evening.work).page
         tap(page, "Open tabs")
         open_tab(page, 1)
@@ -24,14 +24,16 @@ def test_cash_taken_offline_is_booked_once_and_the_guest_gets_the_receipt(
 
         page.context.set_offline(True)
         tap(page, "Take €33.50 in cash")
-        expect_words(page.get_by_role("dialog"), "Change due €16.50", "Kept on this device")
+        expect_words(page.get_by_role("dialog"), "Change due €16.50", "Saved on this device")
         tap(page, "Done")
-        expect_words(page.get_by_test_id("tab"), "Payment not booked yet €0.00")
+        expect_words(page.get_by_test_id("tab"), "Payment not recorded yet €0.00")
         assert evening.receipts() == []
 
         page.context.set_offline(False)
-        expect_words(page.get_by_role("main"), "Everything is paid")
+        expect_words(page.get_by_role("main"), "All tabs are settled")
         expect(page.get_by_test_id("outbox")).to_have_count(0)
         guest.get_by_role("button", name="Receipt 1").click()
-        expect_words(guest.get_by_role("dialog"), "VAT 19% on €28.15 net €5.35", "Given €50.00")
+        expect_words(
+            guest.get_by_role("dialog"), "VAT 19% on €28.15 net €5.35", "Cash tendered €50.00"
+        )
         assert evening.receipts() == [("cash", 3350)]

@@ -86,7 +86,7 @@ def visit(chromium: Browser) -> Person:
     )
     page = person.page
     page.goto("/sign-in", timeout=RECOVERY_TIMEOUT_MS)
-    page.get_by_label("E-mail").fill("guest-0@node-off.example")
+    page.get_by_label("Email").fill("guest-0@node-off.example")
     page.get_by_label("Password").fill(PASSWORD)
     page.get_by_role("button", name="Sign in").click()
     page.wait_for_url(lambda url: "/sign-in" not in url)

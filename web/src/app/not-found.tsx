@@ -10,11 +10,11 @@ export function NotFound() {
         title={t`This glass is empty`}
         action={
           <ButtonLink look="primary" to="/">
-            {t`To the menu`}
+            {t`Go to menu`}
           </ButtonLink>
         }
       >
-        <p>{t`There is no page at this address.`}</p>
+        <p>{t`Check the link and try again.`}</p>
       </EmptyState>
     </Page>
   );

@@ -9,14 +9,14 @@ export function OwnersOnly({ bar, children }: { bar: string; children: ReactNode
   if (useIsOwner(bar)) return children;
   return (
     <EmptyState
-      title={t`This is for the owners`}
+      title={t`Owners only`}
       action={
         <ButtonLink look="primary" to="/work/$bar" params={{ bar }}>
-          {t`To the board`}
+          {t`Go to board`}
         </ButtonLink>
       }
     >
-      <p>{t`Ask an owner of the bar to do it, or to make you one. The page “Staff” says who they are.`}</p>
+      <p>{t`Ask an owner to do this, or to make you an owner. Owners are listed on the Staff page.`}</p>
     </EmptyState>
   );
 }

@@ -26,11 +26,11 @@ export function RequireSession({ only, children }: RequireSessionProps) {
           title={t`This side of the bar is for staff`}
           action={
             <ButtonLink look="primary" to="/">
-              {t`Back to the menu`}
+              {t`Back to menu`}
             </ButtonLink>
           }
         >
-          <p>{t`You are signed in as a guest. To run a bar, register another account for it.`}</p>
+          <p>{t`You’re signed in as a guest. To run a bar, create a separate account.`}</p>
         </EmptyState>
       </Page>
     );

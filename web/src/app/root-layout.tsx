@@ -53,7 +53,7 @@ export function RootLayout() {
   return (
     <>
       <a className="skip-link" href="#main">
-        {t`Skip to the content`}
+        {t`Skip to content`}
       </a>
       <SiteHeader />
       {waiting !== null && (

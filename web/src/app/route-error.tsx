@@ -6,7 +6,7 @@ import { ErrorState } from "~/components/states";
  * page asks for files that are gone, and loading it anew helps. */
 export function RouteError({ error }: { error: unknown }) {
   return (
-    <Page title={t`Oh no`}>
+    <Page title={t`Something went wrong`}>
       <ErrorState error={error} onRetry={() => location.reload()} />
     </Page>
   );

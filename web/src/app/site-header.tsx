@@ -37,7 +37,7 @@ export function SiteHeader() {
             </Suspense>
           )}
           {account?.role === "merchant" && (
-            <Link to="/profile" className={styles.who} aria-label={t`Profile of ${account.display_name}`}>
+            <Link to="/profile" className={styles.who} aria-label={t`Profile: ${account.display_name}`}>
               <Icon name="person" />
             </Link>
           )}
@@ -45,7 +45,7 @@ export function SiteHeader() {
           <button
             type="button"
             className={styles.theme}
-            aria-label={theme === "dark" ? t`Use the light theme` : t`Use the dark theme`}
+            aria-label={theme === "dark" ? t`Switch to light mode` : t`Switch to dark mode`}
             onClick={toggleTheme}
           >
             <Icon name={theme === "dark" ? "sun" : "moon"} />

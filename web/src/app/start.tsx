@@ -6,7 +6,7 @@ import { prepareDialogs } from "~/components/dialog";
 import { awaitEarlyMenu } from "~/features/menu/api";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
-import { currentLanguage, loadWords, onLanguageChosen, startLanguage, withWords } from "~/lib/language";
+import { loadWords, onLanguageChosen, startLanguage, withWords } from "~/lib/language";
 import { workOffline } from "~/lib/offline";
 import { readStored } from "~/lib/storage";
 import "~/styles/tokens.css";
@@ -38,8 +38,7 @@ function prepareRest(): void {
 }
 
 function prepareProblems(): void {
-  if (currentLanguage() === "en") return;
   void withWords(() => import("~/features/problems/words"))()
     .then(({ tellProblemsInOwnWords }) => tellProblemsInOwnWords())
-    .catch(() => undefined); // Problems are then told in English.
+    .catch(() => undefined); // Errors then show the server's text.
 }

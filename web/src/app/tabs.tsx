@@ -8,7 +8,7 @@ import styles from "./tabs.module.css";
 export function Tabs() {
   const destinations = useDestinations();
   return (
-    <nav aria-label={t`Tabs`} className={styles.tabs}>
+    <nav aria-label={t`Bottom navigation`} className={styles.tabs}>
       {destinations.map(({ label, icon, link }) => (
         <Link key={label} {...link} className={styles.tab}>
           <Icon name={icon} sizePx={22} />

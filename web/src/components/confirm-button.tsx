@@ -53,7 +53,7 @@ export function ConfirmButton({
               {answer}
             </Button>
             <Button look="quiet" wide onClick={() => setIsAsking(false)}>
-              {t`Keep it as it is`}
+              {t`Go back`}
             </Button>
           </div>
         </Dialog>

@@ -26,7 +26,7 @@ function useShownSince(): number {
 export function ConnectionAge() {
   const since = useShownSince();
   const now = useNow(15_000);
-  if (!Number.isFinite(since) || now - since < RECENT_MS) return t`Reconnecting… This may be a little old.`;
+  if (!Number.isFinite(since) || now - since < RECENT_MS) return t`Reconnecting… This page may be out of date.`;
   const when = formatRelative(new Date(since).toISOString(), now);
-  return t`No connection. Last news: ${when}.`;
+  return t`You’re offline. Last updated ${when}.`;
 }

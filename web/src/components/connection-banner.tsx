@@ -3,7 +3,7 @@ import { lazy, Suspense } from "react";
 import { useIsConnectionLost } from "~/lib/connection";
 import styles from "./connection-banner.module.css";
 
-const describeLoss = () => t`Reconnecting… This may be a little old.`;
+const describeLoss = () => t`Reconnecting… This page may be out of date.`;
 
 // Needed when there may be no network to load it from: the service worker has it, or it is done without.
 const Age = lazy(() =>

@@ -13,5 +13,5 @@ export function Reduced({ price, currency, quantity = 1 }: ReducedProps) {
   const { price_rule: rule, regular_price_minor: regularMinor } = price;
   if (rule === undefined || regularMinor === undefined) return null;
   const regular = formatMoney(regularMinor * quantity, currency);
-  return <span className={styles.reduced}>{t`${rule}, instead of ${regular}`}</span>;
+  return <span className={styles.reduced}>{t`${rule}, normally ${regular}`}</span>;
 }

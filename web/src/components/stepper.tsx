@@ -16,7 +16,7 @@ export function Stepper({ label, value, min, max, onChange }: StepperProps) {
     <div className={styles.stepper} role="group" aria-label={t`Quantity of ${label}`}>
       <button
         type="button"
-        aria-label={value <= 1 && min === 0 ? t`Remove ${label}` : t`One ${label} less`}
+        aria-label={value <= 1 && min === 0 ? t`Remove ${label}` : t`Decrease ${label}`}
         disabled={value <= min}
         onClick={() => onChange(value - 1)}
       >
@@ -27,7 +27,7 @@ export function Stepper({ label, value, min, max, onChange }: StepperProps) {
       </output>
       <button
         type="button"
-        aria-label={t`One ${label} more`}
+        aria-label={t`Increase ${label}`}
         disabled={value >= max}
         onClick={() => onChange(value + 1)}
       >

@@ -43,7 +43,7 @@ export class ConnectionLost extends Error {
   override readonly name = "ConnectionLost";
 
   constructor() {
-    super(t`The bar cannot be reached right now.`);
+    super(t`Can’t connect to the bar right now.`);
   }
 }
 
@@ -57,9 +57,7 @@ export class ChangedMeanwhile extends Error {
     /** The fields that both have changed. */
     readonly fields: readonly string[],
   ) {
-    super(
-      t`Somebody else has changed the same meanwhile. Save again to replace theirs with yours, or close this to keep theirs.`,
-    );
+    super(t`Someone else has just changed this. Save again to overwrite their changes, or close to keep them.`);
   }
 }
 
@@ -89,7 +87,7 @@ export function parseProblem(status: number, body: unknown, headers?: Headers): 
   return new ApiProblem(
     status,
     typeof document.code === "string" ? document.code : `http_${status}`,
-    typeof text === "string" ? quoteLiterals(text) : t`The bar answered with an error (${status}).`,
+    typeof text === "string" ? quoteLiterals(text) : t`The server returned an error (${status}).`,
     parseFieldProblems(document.errors),
     document,
     1_000 * (Number(headers?.get("Retry-After")) || 0),
@@ -107,7 +105,7 @@ export function translateProblems(wordsForCode: typeof translate): void {
 export function describeError(error: unknown): string {
   if (error instanceof ApiProblem) return translate(error) ?? error.message;
   if (error instanceof ConnectionLost || error instanceof ChangedMeanwhile) return error.message;
-  return t`Something on this page went wrong. Reloading it usually helps.`;
+  return t`Something went wrong. Try reloading the page.`;
 }
 
 /** Whether the answer was `code`. */

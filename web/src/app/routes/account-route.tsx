@@ -32,7 +32,7 @@ export function SignInRoute() {
       title={t`Welcome back`}
       eyebrow={
         search.next !== undefined &&
-        (search.next.endsWith("/cart") ? t`Sign in to go on. Your order is kept.` : t`Sign in to go on.`)
+        (search.next.endsWith("/cart") ? t`Sign in to continue. We’ve saved your order.` : t`Sign in to continue.`)
       }
       width="narrow"
     >
@@ -53,7 +53,7 @@ export function RegisterRoute() {
   const search = registerRoute.useSearch();
   const goOn = useGoOn(search.next);
   return (
-    <Page title={t`Pull up a stool`} eyebrow={t`An account remembers your orders and calls your name.`} width="narrow">
+    <Page title={t`Pull up a stool`} eyebrow={t`Create an account to save your order history.`} width="narrow">
       <RegisterForm onDone={goOn} />
       <p className="aside">
         <Trans>

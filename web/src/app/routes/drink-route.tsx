@@ -19,14 +19,14 @@ export function NewDrinkRoute() {
 
 export function DrinkRoute() {
   const { productId } = drinkRoute.useParams();
-  return <EditorPage title={t`Change a drink`} productId={productId} />;
+  return <EditorPage title={t`Edit drink`} productId={productId} />;
 }
 
 export function ArrangeRoute() {
   const { bar } = barRoute.useParams();
   const navigate = useNavigate();
   return (
-    <OwnersPage title={t`Sections and order`}>
+    <OwnersPage title={t`Arrange menu`}>
       <ArrangeView bar={bar} onSaved={() => void navigate({ to: "/work/$bar/drinks", params: { bar } })} />
     </OwnersPage>
   );
@@ -35,7 +35,7 @@ export function ArrangeRoute() {
 export function ChoicesRoute() {
   const { bar, productId } = choicesRoute.useParams();
   return (
-    <OwnersPage title={t`Choices`}>
+    <OwnersPage title={t`Modifiers`}>
       <ChoicesView bar={bar} productId={productId} />
     </OwnersPage>
   );
@@ -44,7 +44,7 @@ export function ChoicesRoute() {
 export function PricesRoute() {
   const { bar } = barRoute.useParams();
   return (
-    <OwnersPage title={t`Happy hour and prices`}>
+    <OwnersPage title={t`Happy hour and pricing`}>
       <PricesView bar={bar} />
     </OwnersPage>
   );

@@ -29,13 +29,13 @@ function Actions({ bar }: { bar: string }) {
         {t`New drink`}
       </ButtonLink>
       <ButtonLink to="/work/$bar/drinks/order" params={{ bar }}>
-        {t`Sections and order`}
+        {t`Arrange menu`}
       </ButtonLink>
       <ButtonLink to="/work/$bar/drinks/prices" params={{ bar }}>
-        {t`Happy hour and prices`}
+        {t`Happy hour and pricing`}
       </ButtonLink>
       <ButtonLink to="/work/$bar/menu" params={{ bar }}>
-        {t`Upload or download`}
+        {t`Import or export`}
       </ButtonLink>
     </div>
   );

@@ -20,7 +20,7 @@ export function OpenRoute() {
     <Page title={t`Your bar is open`} width="narrow">
       <OwnersOnly bar={bar}>
         <div className="stack">
-          <p>{t`Guests can order now. They scan a code with their phone and type their name; no account, no app.`}</p>
+          <p>{t`Guests can now order by scanning a QR code and entering their name. They don’t need an account or an app.`}</p>
           <FirstCode bar={bar} />
           <p>
             <Trans>
@@ -28,11 +28,11 @@ export function OpenRoute() {
             </Trans>
           </p>
           <div>
-            <CopyButton text={`${location.origin}/bars/${bar}`} label={t`Copy address`} done={t`Address copied.`} />
+            <CopyButton text={`${location.origin}/bars/${bar}`} label={t`Copy link`} done={t`Link copied.`} />
           </div>
-          <p>{t`Their orders arrive on your board by themselves.`}</p>
+          <p>{t`New orders appear on your board automatically.`}</p>
           <ButtonLink large wide to="/work/$bar" params={{ bar }}>
-            {t`To the board`}
+            {t`Go to board`}
           </ButtonLink>
         </div>
       </OwnersOnly>

@@ -15,7 +15,7 @@ export function ReportsRoute() {
       width="middle"
       actions={
         <ButtonLink to="/work/$bar" params={{ bar }}>
-          {t`To the board`}
+          {t`Go to board`}
         </ButtonLink>
       }
     >

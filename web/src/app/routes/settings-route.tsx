@@ -18,7 +18,7 @@ export function SettingsRoute() {
       width="narrow"
       actions={
         <ButtonLink to="/work/$bar" params={{ bar }}>
-          {t`To the board`}
+          {t`Go to board`}
         </ButtonLink>
       }
     >
@@ -38,11 +38,11 @@ export function TranslationsRoute() {
   const { bar } = route.useParams();
   return (
     <Page
-      title={t`Names in other languages`}
+      title={t`Translations`}
       width="middle"
       actions={
         <ButtonLink to="/work/$bar/settings" params={{ bar }}>
-          {t`To the settings`}
+          {t`Go to settings`}
         </ButtonLink>
       }
     >

@@ -27,11 +27,11 @@ export function AuditRoute() {
   const { bar } = staffRoute.useParams();
   return (
     <Page
-      title={t`Who changed what`}
+      title={t`Activity log`}
       width="middle"
       actions={
         <ButtonLink to="/work/$bar/staff" params={{ bar }}>
-          {t`To the staff`}
+          {t`Back to staff`}
         </ButtonLink>
       }
     >

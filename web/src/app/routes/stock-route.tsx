@@ -17,13 +17,13 @@ export function StockRoute() {
   const actions = (
     <nav aria-label={t`Stock`} className="cluster">
       <ButtonLink to="/work/$bar/stocktake" params={params}>
-        {t`Count`}
+        {t`Stocktake`}
       </ButtonLink>
       <ButtonLink to="/work/$bar/shopping" params={params}>
-        {t`To buy`}
+        {t`Shopping list`}
       </ButtonLink>
       <ButtonLink to="/work/$bar/past-stock" params={params}>
-        {t`Look back`}
+        {t`Stock by date`}
       </ButtonLink>
     </nav>
   );
@@ -37,7 +37,7 @@ export function StockRoute() {
 export function MovementsRoute() {
   const { bar, ingredientId } = movementsRoute.useParams();
   return (
-    <Page title={t`What came and went`} width="middle" actions={<ToStock bar={bar} />}>
+    <Page title={t`Stock history`} width="middle" actions={<ToStock bar={bar} />}>
       <MovementsView bar={bar} ingredientId={ingredientId} />
     </Page>
   );
@@ -64,7 +64,7 @@ export function ShoppingRoute() {
 export function PastStockRoute() {
   const { bar } = route.useParams();
   return (
-    <Page title={t`Stock in the past`} width="middle" actions={<ToStock bar={bar} />}>
+    <Page title={t`Stock by date`} width="middle" actions={<ToStock bar={bar} />}>
       <PastView bar={bar} />
     </Page>
   );
@@ -73,7 +73,7 @@ export function PastStockRoute() {
 function ToStock({ bar }: { bar: string }) {
   return (
     <ButtonLink to="/work/$bar/stock" params={{ bar }}>
-      {t`To the stock`}
+      {t`Back to stock`}
     </ButtonLink>
   );
 }

@@ -60,7 +60,7 @@ export function TabsRoute() {
       actions={<ButtonLink to="/work/$bar/till" params={{ bar }}>{t`Till`}</ButtonLink>}
     >
       <div className="stack">
-        {query.data?.is_on === false && <Notice tone="plain">{t`This bar keeps no tabs.`}</Notice>}
+        {query.data?.is_on === false && <Notice tone="plain">{t`This bar doesn’t use tabs.`}</Notice>}
         <Loaded query={query}>{(terms) => <TabsView bar={bar} terms={terms} />}</Loaded>
       </div>
     </Page>
@@ -103,7 +103,7 @@ export function TabSettingsRoute() {
     <Page
       title={t`Tabs and till`}
       width="narrow"
-      actions={<ButtonLink to="/work/$bar/settings" params={{ bar }}>{t`To the settings`}</ButtonLink>}
+      actions={<ButtonLink to="/work/$bar/settings" params={{ bar }}>{t`Go to settings`}</ButtonLink>}
     >
       <OwnersOnly bar={bar}>
         <Loaded query={query}>{({ currency }) => <TabSettingsView key={bar} bar={bar} currency={currency} />}</Loaded>

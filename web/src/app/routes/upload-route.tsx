@@ -12,7 +12,7 @@ export function UploadRoute() {
   const { bar } = route.useParams();
   return (
     <Page
-      title={t`The menu as a file`}
+      title={t`Menu import and export`}
       width="middle"
       actions={
         <ButtonLink to="/work/$bar/drinks" params={{ bar }}>

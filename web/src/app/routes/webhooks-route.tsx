@@ -15,7 +15,7 @@ export function WebhooksRoute() {
       width="middle"
       actions={
         <ButtonLink to="/work/$bar/staff" params={{ bar }}>
-          {t`To the staff`}
+          {t`Back to staff`}
         </ButtonLink>
       }
     >

@@ -81,16 +81,16 @@ function StaffOnly() {
       </>
     );
   return (
-    <Page title={t`Not your bar`}>
+    <Page title={t`No access`}>
       <EmptyState
         title={t`You don’t work at this bar`}
         action={
           <ButtonLink look="primary" to="/work">
-            {t`To my bar`}
+            {t`Go to my bar`}
           </ButtonLink>
         }
       >
-        <p>{t`Only its staff see its board and its stock.`}</p>
+        <p>{t`Only this bar’s staff can see its orders and stock.`}</p>
       </EmptyState>
     </Page>
   );
@@ -106,11 +106,11 @@ export function BoardRoute() {
       {isOwner && <ClusterLine />}
       {open > 0 && (
         <ButtonLink look="quiet" to="/work/$bar/alerts" params={{ bar }} data-testid="alert-count">
-          {plural(open, { one: "# ingredient runs low", other: "# ingredients run low" })}
+          {plural(open, { one: "# ingredient is low", other: "# ingredients are low" })}
         </ButtonLink>
       )}
       <ButtonLink look="quiet" to="/bars/$bar/pickup" params={{ bar }} target="_blank">
-        {t`Guests’ screen`}
+        {t`Pickup screen`}
       </ButtonLink>
       {isOwner && (
         <ButtonLink look="quiet" to="/work/$bar/reports" params={{ bar }}>

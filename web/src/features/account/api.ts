@@ -53,7 +53,7 @@ export function useSignOut() {
     onError: () => {
       endSession();
       closeSessionLater();
-      showToast(t`Signed out here. The session ends as soon as this page reaches the bar.`);
+      showToast(t`Signed out on this device. Your session will end once you’re back online.`);
     },
   });
 }

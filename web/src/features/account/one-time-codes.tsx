@@ -28,15 +28,15 @@ export function OneTimeCodes({ isOn }: { isOn: boolean }) {
 
   return (
     <form className={styles.form} onSubmit={submit}>
-      <h2>{t`One-time codes`}</h2>
+      <h2>{t`Two-factor authentication`}</h2>
       <p className={styles.identity}>
         {isOn
-          ? t`Signing in takes a code of your authenticator.`
-          : t`A stolen password alone opens nothing if signing in also takes a code of your phone.`}
+          ? t`You need a code from your authenticator app to sign in.`
+          : t`Protect your account by requiring a code from your phone when you sign in.`}
       </p>
       {isOn && activate.data !== undefined && (
         <Notice tone="good">
-          <p>{t`Write these down: each signs you in once without your phone. They are shown only now.`}</p>
+          <p>{t`Save these recovery codes. Each one signs you in once without your phone. They won’t be shown again.`}</p>
           <ul className={styles.codes}>
             {activate.data.recovery_codes.map((one) => (
               <li key={one}>{one}</li>
@@ -51,15 +51,15 @@ export function OneTimeCodes({ isOn }: { isOn: boolean }) {
             src={offer.data.qr}
             width={200}
             height={200}
-            alt={t`Code to scan with your authenticator`}
+            alt={t`QR code for your authenticator app`}
           />
           <p className={styles.identity}>
             <Trans>
-              Or type this into it: <strong className={styles.agent}>{offer.data.secret}</strong>
+              Or enter this key in the app: <strong className={styles.agent}>{offer.data.secret}</strong>
             </Trans>
           </p>
           <Field
-            label={t`Code that it shows`}
+            label={t`Code from the app`}
             name="code"
             inputMode="numeric"
             autoComplete="one-time-code"
@@ -81,7 +81,7 @@ export function OneTimeCodes({ isOn }: { isOn: boolean }) {
       )}
       {error !== null && <Notice tone="bad">{describeError(error)}</Notice>}
       <Button type="submit" disabled={offer.isPending || activate.isPending || end.isPending}>
-        {isOffered ? t`Switch codes on` : isOn ? t`Switch codes off` : t`Set up codes`}
+        {isOffered ? t`Turn on verification` : isOn ? t`Turn off verification` : t`Set up verification`}
       </Button>
     </form>
   );

@@ -18,22 +18,22 @@ export function ProfileForm({ account }: { account: Account }) {
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    rename.mutate(displayName.trim(), { onSuccess: () => showToast(t`Your name is saved.`) });
+    rename.mutate(displayName.trim(), { onSuccess: () => showToast(t`Name saved.`) });
   };
 
   return (
     <div className={styles.profile}>
       <p className={styles.identity}>
         {account.email === ""
-          ? t`Signed in as ${account.display_name}, for this evening.`
+          ? t`Signed in as ${account.display_name} for tonight.`
           : account.role === "merchant"
-            ? t`Signed in as ${account.email}, who runs a bar.`
+            ? t`Signed in as ${account.email} (bar account).`
             : t`Signed in as ${account.email}.`}
       </p>
       <form className={styles.form} onSubmit={submit}>
         <Field
           label={t`Your name`}
-          hint={t`The bar calls it when your drink is ready.`}
+          hint={t`We’ll call this name when your drink is ready.`}
           name="display_name"
           autoComplete="nickname"
           required
@@ -68,9 +68,9 @@ function AllergensForm({ avoided }: { avoided: readonly string[] }) {
     avoid.isPending && avoid.variables.allergen === one ? avoid.variables.isAvoided : avoided.includes(one);
   return (
     <fieldset className={styles.allergens} disabled={avoid.isPending}>
-      <legend>{t`What you must not have`}</legend>
+      <legend>{t`Allergies`}</legend>
       <p className={styles.identity}>
-        {t`Drinks with it are marked on every menu. Tell the bar as well: kitchens make mistakes.`}
+        {t`We’ll flag drinks that contain these on every menu. Always tell the bar about your allergies too.`}
       </p>
       {ALLERGENS.map((allergen) => (
         <label key={allergen}>

@@ -29,7 +29,7 @@ export function RegisterForm({ onDone }: { onDone(role: Role): void }) {
     <form className={styles.form} onSubmit={submit}>
       <Field
         label={t`Your name`}
-        hint={t`The bar calls it when your drink is ready.`}
+        hint={t`We’ll call this name when your drink is ready.`}
         name="display_name"
         autoComplete="nickname"
         required
@@ -39,14 +39,16 @@ export function RegisterForm({ onDone }: { onDone(role: Role): void }) {
         onChange={(event) => setDisplayName(event.currentTarget.value)}
       />
       <Field
-        label={t`E-mail`}
+        label={t`Email`}
         type="email"
         name="email"
         autoComplete="username"
         required
         maxLength={254}
         value={email}
-        error={isEmailTaken ? t`This e-mail already has an account. Sign in instead.` : problem?.messageAt("/email")}
+        error={
+          isEmailTaken ? t`An account with this email already exists. Sign in instead.` : problem?.messageAt("/email")
+        }
         onChange={(event) => setEmail(event.currentTarget.value)}
       />
       <Field
@@ -63,7 +65,7 @@ export function RegisterForm({ onDone }: { onDone(role: Role): void }) {
         onChange={(event) => setPassword(event.currentTarget.value)}
       />
       <Choice
-        legend={t`I am here to`}
+        legend={t`I want to`}
         name="role"
         value={role}
         onChange={setRole}

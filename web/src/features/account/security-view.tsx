@@ -38,7 +38,7 @@ function PasswordForm() {
         onSuccess: () => {
           setCurrent("");
           setNext("");
-          showToast(t`Your password is changed. You are signed out everywhere else.`);
+          showToast(t`Password changed. You’ve been signed out on all other devices.`);
         },
       },
     );
@@ -58,7 +58,7 @@ function PasswordForm() {
       />
       <Field
         label={t`New password`}
-        hint={t`At least eight characters.`}
+        hint={t`At least 8 characters.`}
         type="password"
         name="new_password"
         autoComplete="new-password"
@@ -92,7 +92,7 @@ function Deletion() {
       <summary>{t`Delete your account`}</summary>
       <form className={styles.form} onSubmit={submit}>
         <p>
-          {t`Your name, your e-mail address and everything that protects the account are deleted for good. The bars keep what you ordered, without your name.`}
+          {t`Your name, email address and sign-in details will be permanently deleted. Bars keep your past orders, without your name.`}
         </p>
         <Field
           label={t`Current password`}
@@ -106,7 +106,7 @@ function Deletion() {
         />
         {deletion.isError && wrong === undefined && <Notice tone="bad">{describeError(deletion.error)}</Notice>}
         <Button type="submit" look="danger" disabled={deletion.isPending || password === ""}>
-          {deletion.isPending ? t`Deleting…` : t`Delete for good`}
+          {deletion.isPending ? t`Deleting…` : t`Delete permanently`}
         </Button>
       </form>
     </details>
@@ -120,16 +120,16 @@ function Sessions() {
   const now = useNow(60_000);
   return (
     <section className={styles.form}>
-      <h2>{t`Where you are signed in`}</h2>
+      <h2>{t`Signed-in devices`}</h2>
       <ul className={styles.sessions}>
         {sessions.data?.map((session) => (
           <li key={session.id} className={styles.session} data-testid="session">
             <span>
-              <span className={styles.agent}>{session.user_agent || t`Unknown program`}</span>
+              <span className={styles.agent}>{session.user_agent || t`Unknown device`}</span>
               <span className={styles.identity}>
                 {session.is_current
-                  ? t`This browser, since ${formatRelative(session.created_at, now)}`
-                  : t`since ${formatRelative(session.created_at, now)}`}
+                  ? t`This browser, signed in ${formatRelative(session.created_at, now)}`
+                  : t`signed in ${formatRelative(session.created_at, now)}`}
               </span>
             </span>
             {!session.is_current && (

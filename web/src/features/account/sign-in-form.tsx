@@ -8,8 +8,8 @@ import { useSignIn } from "./api";
 import styles from "./account.module.css";
 
 function describe(error: unknown): string {
-  if (isProblem(error, "invalid_credentials")) return t`That e-mail and password don’t belong together.`;
-  if (error instanceof ApiProblem && error.status === 429) return t`Too many tries. Wait a little, then try again.`;
+  if (isProblem(error, "invalid_credentials")) return t`Incorrect email or password.`;
+  if (error instanceof ApiProblem && error.status === 429) return t`Too many attempts. Wait a moment and try again.`;
   return describeError(error);
 }
 
@@ -34,7 +34,7 @@ export function SignInForm({ onDone }: { onDone(): void }) {
   return (
     <form className={styles.form} onSubmit={submit}>
       <Field
-        label={t`E-mail`}
+        label={t`Email`}
         type="email"
         name="email"
         autoComplete="username"
@@ -53,8 +53,8 @@ export function SignInForm({ onDone }: { onDone(): void }) {
       />
       {asksForCode && (
         <Field
-          label={t`One-time code`}
-          hint={t`From your authenticator, or one of your recovery codes.`}
+          label={t`Verification code`}
+          hint={t`Use your authenticator app or a recovery code.`}
           name="code"
           autoComplete="one-time-code"
           required

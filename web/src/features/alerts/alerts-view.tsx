@@ -18,21 +18,19 @@ const STATES = {
 export function AlertsView({ bar }: { bar: string }) {
   const alerts = useAlerts(bar, true);
   const now = useNow(30_000);
-  if (alerts.isPending) return <Skeleton rows={3} label={t`Loading the alerts`} />;
+  if (alerts.isPending) return <Skeleton rows={3} label={t`Loading alerts`} />;
   if (alerts.data === undefined) return <ErrorState error={alerts.error} onRetry={() => void alerts.refetch()} />;
   if (alerts.data.length === 0) {
     return (
       <EmptyState
-        title={t`Nothing runs low`}
+        title={t`No low-stock alerts`}
         action={
           <ButtonLink to="/work/$bar/stock" params={{ bar }}>
-            {t`Look at the stock`}
+            {t`View stock`}
           </ButtonLink>
         }
       >
-        <p>
-          {t`When an ingredient runs low, or an order has to be refused because something is missing, you read it here at once.`}
-        </p>
+        <p>{t`You’ll get an alert here when an ingredient runs low or there isn’t enough for an order.`}</p>
       </EmptyState>
     );
   }
@@ -40,7 +38,7 @@ export function AlertsView({ bar }: { bar: string }) {
   const past = alerts.data.filter(({ state }) => state === "resolved");
   return (
     <>
-      {current.length === 0 && <p className={styles.calm}>{t`Nothing runs low right now.`}</p>}
+      {current.length === 0 && <p className={styles.calm}>{t`Nothing is running low.`}</p>}
       <ul className={styles.alerts}>
         {current.map((alert) => (
           <AlertRow key={alert.id} alert={alert} bar={bar} now={now} />
@@ -48,7 +46,7 @@ export function AlertsView({ bar }: { bar: string }) {
       </ul>
       {past.length > 0 && (
         <details className={styles.past}>
-          <summary>{t`Earlier alerts (${past.length})`}</summary>
+          <summary>{t`Past alerts (${past.length})`}</summary>
           <ul className={styles.alerts}>
             {past.map((alert) => (
               <AlertRow key={alert.id} alert={alert} bar={bar} now={now} />
@@ -63,11 +61,11 @@ export function AlertsView({ bar }: { bar: string }) {
 function describeAlert({ reason, available, threshold }: Alert): string {
   const left = formatQuantity(available);
   if (threshold === null)
-    return reason === "shortage" ? t`An order had to be refused: ${left} left` : t`Runs low: ${left} left`;
+    return reason === "shortage" ? t`Not enough for an order: ${left} left` : t`Low stock: ${left} left`;
   const wanted = formatQuantity(threshold);
   return reason === "shortage"
-    ? t`An order had to be refused: ${left} left, and you wanted to know at ${wanted}`
-    : t`Runs low: ${left} left, and you wanted to know at ${wanted}`;
+    ? t`Not enough for an order: ${left} left (alert at ${wanted})`
+    : t`Low stock: ${left} left (alert at ${wanted})`;
 }
 
 function AlertRow({ alert, bar, now }: { alert: Alert; bar: string; now: number }) {

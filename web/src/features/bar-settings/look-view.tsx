@@ -20,16 +20,16 @@ const FIRST_COLOR = "#7c2230"; // What the picker begins with: the site's own ac
 /** What makes the menu this bar's, and readable for its guests. */
 export function LookView({ bar }: { bar: string }) {
   const { data, isPending, error, refetch } = useBar(bar);
-  if (isPending) return <Skeleton rows={4} label={t`Loading the look`} />;
+  if (isPending) return <Skeleton rows={4} label={t`Loading branding`} />;
   if (data === undefined) return <ErrorState error={error} onRetry={() => void refetch()} />;
   return (
     <>
       <LookPanel bar={data} />
       <section className={settings.panel} aria-labelledby="names">
-        <h2 id="names">{t`Your menu in other languages`}</h2>
-        <p>{t`Guests read the page in their language, and names of drinks, sections and ingredients as you translate them.`}</p>
+        <h2 id="names">{t`Languages`}</h2>
+        <p>{t`Guests see the site in their own language. Add translations for your drinks, sections and ingredients.`}</p>
         <ButtonLink to="/work/$bar/translations" params={{ bar }}>
-          {t`Translate names`}
+          {t`Edit translations`}
         </ButtonLink>
       </section>
     </>
@@ -47,14 +47,14 @@ function LookPanel({ bar }: { bar: Bar }) {
       {
         onSuccess: () => {
           setPicked(null);
-          showToast(t`The menu has its colour.`);
+          showToast(t`Colour saved.`);
         },
       },
     );
   const id = useId();
   return (
     <section className={settings.panel} aria-labelledby="look">
-      <h2 id="look">{t`The look of your menu`}</h2>
+      <h2 id="look">{t`Branding`}</h2>
       <MenuPreview bar={bar} color={picked ?? saved} />
       <div className={styles.color}>
         <label htmlFor={id}>{t`Colour`}</label>
@@ -71,17 +71,17 @@ function LookPanel({ bar }: { bar: Bar }) {
         )}
         {saved !== null && picked === null && (
           <Button look="quiet" disabled={change.isPending} onClick={() => save("")}>
-            {t`Back to the usual colours`}
+            {t`Reset colour`}
           </Button>
         )}
       </div>
-      <p className={styles.hint}>{t`Where text would be hard to read on it, a lighter or darker shade is used.`}</p>
+      <p className={styles.hint}>{t`The shade is adjusted where needed to keep text readable.`}</p>
       <PictureChoice bar={bar} kind="logo" />
       <PictureChoice bar={bar} kind="photograph" />
       <Select
-        label={t`The language that you write the menu in`}
+        label={t`Menu language`}
         value={bar.look.language ?? ""}
-        options={[["", t`Not said`], ...LANGUAGES.map((language) => [language, LANGUAGE_NAMES[language]] as const)]}
+        options={[["", t`Not set`], ...LANGUAGES.map((language) => [language, LANGUAGE_NAMES[language]] as const)]}
         onChange={(language) => change.mutate({ language: language as (typeof LANGUAGES)[number] | "" })}
       />
       {change.isError && <Notice tone="bad">{describeError(change.error)}</Notice>}
@@ -91,14 +91,14 @@ function LookPanel({ bar }: { bar: Bar }) {
 
 const PICTURE_WORDS = {
   logo: {
-    choose: () => t`Choose a logo`,
-    remove: () => t`Remove the logo`,
-    question: () => t`Remove the logo?`,
+    choose: () => t`Upload logo`,
+    remove: () => t`Remove logo`,
+    question: () => t`Remove logo?`,
   },
   photograph: {
-    choose: () => t`Choose a photograph of the bar`,
-    remove: () => t`Remove the photograph`,
-    question: () => t`Remove the photograph?`,
+    choose: () => t`Upload cover photo`,
+    remove: () => t`Remove cover photo`,
+    question: () => t`Remove cover photo?`,
   },
 } as const satisfies Record<PictureRole, Record<string, () => string>>;
 
@@ -108,7 +108,7 @@ function PictureChoice({ bar, kind }: { bar: Bar; kind: PictureRole }) {
   return (
     <div className={styles.picture}>
       <FileField
-        label={change.isPending ? t`Sending the picture…` : words.choose()}
+        label={change.isPending ? t`Uploading…` : words.choose()}
         accept="image/jpeg,image/png,image/webp"
         disabled={change.isPending}
         onFile={(file) => change.mutate(file)}
@@ -119,10 +119,10 @@ function PictureChoice({ bar, kind }: { bar: Bar; kind: PictureRole }) {
           label={words.remove()}
           disabled={change.isPending}
           question={words.question()}
-          answer={t`Remove it`}
+          answer={t`Yes, remove`}
           onConfirm={() => change.mutate(null)}
         >
-          {t`It is not kept anywhere.`}
+          {t`This can’t be undone.`}
         </ConfirmButton>
       )}
       {change.isError && <Notice tone="bad">{describeError(change.error)}</Notice>}

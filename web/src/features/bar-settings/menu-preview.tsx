@@ -29,7 +29,7 @@ export function MenuPreview({ bar, color }: { bar: Bar; color: string | null }) 
   const { logo, photograph } = bar.look;
   return (
     <figure className={styles.preview} style={tokensOf(color)} data-testid="menu-preview">
-      <figcaption className={styles.hint}>{t`How guests see it`}</figcaption>
+      <figcaption className={styles.hint}>{t`Guest preview`}</figcaption>
       <div className={styles.card}>
         {photograph !== null && <img src={photograph.medium} alt="" className={styles.photograph} />}
         <div className={styles.title}>

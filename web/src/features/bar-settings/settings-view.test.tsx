@@ -40,11 +40,11 @@ it("says what becomes of the night, and since when", async () => {
       </QueryClientProvider>,
     ),
   );
-  expect(text("night-in-words")).toContain("Orders after midnight count to the new day");
+  expect(text("night-in-words")).toContain("Orders after midnight count towards the next day");
   const select = place.querySelector("select");
   if (select === null) throw new Error("there is nothing to choose");
   fireEvent.change(select, { target: { value: "05:00" } });
-  await waitFor(() => expect(text("night-in-words")).toMatch(/^Orders until 0?5:00.* count to the evening before/));
+  await waitFor(() => expect(text("night-in-words")).toMatch(/^Orders before 0?5:00.* count towards the previous day/));
   expect(sent).toHaveBeenCalledWith("PATCH", { day_begins_at: "05:00" });
   expect(text("night-from")).toContain("January 1");
   void act(() => page.unmount());

@@ -13,7 +13,7 @@ export function SettingsView({ bar }: { bar: string }) {
   const { data, isPending, error, refetch } = useBar(bar);
   const set = useChangeBar(bar);
   const now = useNow(60_000);
-  if (isPending) return <Skeleton rows={4} label={t`Loading the settings`} />;
+  if (isPending) return <Skeleton rows={4} label={t`Loading settings`} />;
   if (data === undefined) return <ErrorState error={error} onRetry={() => void refetch()} />;
   const time = formatTimeOfDay(data.day_begins_at);
   const isMidnight = data.day_begins_at === "00:00";
@@ -24,21 +24,21 @@ export function SettingsView({ bar }: { bar: string }) {
   return (
     <div className="stack">
       <section className={styles.panel} aria-labelledby="night">
-        <h2 id="night">{t`The end of the night`}</h2>
+        <h2 id="night">{t`Business day`}</h2>
         <Select
-          label={t`A new day begins at`}
+          label={t`Business day starts at`}
           value={data.day_begins_at}
           options={dayBegins(data.day_begins_at)}
           onChange={change}
         />
         <p data-testid="night-in-words">
           {isMidnight
-            ? t`Orders after midnight count to the new day. If you serve past midnight, choose an hour at which everybody has gone home. Order numbers start at 1 again at midnight, and reports add up the orders of one day.`
-            : t`Orders until ${time} count to the evening before. Order numbers start at 1 again at ${time}, and reports add up the orders of one day.`}
+            ? t`Orders after midnight count towards the next day. If you serve past midnight, choose a time after closing. Order numbers reset to 1 at midnight, and reports are grouped by business day.`
+            : t`Orders before ${time} count towards the previous day. Order numbers reset to 1 at ${time}, and reports are grouped by business day.`}
         </p>
         {from !== null && (
           <p role="status" data-testid="night-from">
-            {t`This counts from ${from} on. The days before it stay as they are.`}
+            {t`Takes effect from ${from}. Earlier days won’t change.`}
           </p>
         )}
       </section>
@@ -47,7 +47,7 @@ export function SettingsView({ bar }: { bar: string }) {
         <dl className={styles.facts}>
           <dt>{t`Name`}</dt>
           <dd>{data.name}</dd>
-          <dt>{t`Address`}</dt>
+          <dt>{t`Web address`}</dt>
           <dd>{`/bars/${data.slug}`}</dd>
           <dt>{t`Currency`}</dt>
           <dd>{data.currency}</dd>

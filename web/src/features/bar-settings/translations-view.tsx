@@ -29,14 +29,14 @@ export function TranslationsView({ bar }: { bar: string }) {
     const choices = [...groups, ...groups.flatMap(({ options }) => options)].map(({ name }) => name);
     return [...new Set([...sections.map(({ name }) => name), ...ingredients, ...choices])];
   }, [menu.data]);
-  if (menu.isPending || translations.isPending) return <Skeleton rows={6} label={t`Loading the names`} />;
+  if (menu.isPending || translations.isPending) return <Skeleton rows={6} label={t`Loading translations`} />;
   if (menu.data === undefined) return <ErrorState error={menu.error} onRetry={() => void menu.refetch()} />;
   if (translations.data === undefined)
     return <ErrorState error={translations.error} onRetry={() => void translations.refetch()} />;
   if (texts.length === 0)
     return (
       <EmptyState title={t`Nothing to translate yet`}>
-        <p>{t`Names come here as soon as there are drinks on the menu.`}</p>
+        <p>{t`Add drinks to your menu, then translate them here.`}</p>
       </EmptyState>
     );
   const chosen = locale ?? others[0] ?? "en";
@@ -79,7 +79,7 @@ function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
           {
             onSuccess: () => {
               setTyped({});
-              showToast(t`The names are on the menu.`);
+              showToast(t`Translations saved.`);
             },
           },
         );
@@ -89,14 +89,14 @@ function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
         {missing === 0
           ? t`Everything is translated.`
           : plural(missing, {
-              one: "# name is missing. Guests read yours in its place.",
-              other: "# names are missing. Guests read yours in their place.",
+              one: "# translation is missing. Guests see the original name.",
+              other: "# translations are missing. Guests see the original names.",
             })}
       </p>
       <table className={styles.names}>
         <thead>
           <tr>
-            <th scope="col">{t`On your menu`}</th>
+            <th scope="col">{t`Original`}</th>
             <th scope="col">{t`Translation`}</th>
           </tr>
         </thead>
@@ -107,7 +107,7 @@ function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
               <td>
                 <input
                   lang={locale}
-                  aria-label={t`${text}, translated`}
+                  aria-label={t`Translation of ${text}`}
                   maxLength={NAME_LENGTH_MAX}
                   value={shown(text)}
                   onChange={(event) => setTyped({ ...typed, [text]: event.currentTarget.value })}
@@ -121,7 +121,7 @@ function NamesForm({ bar, locale, texts, items }: NamesFormProps) {
       {count > 0 && (
         <div className={styles.save}>
           <Button type="submit" look="primary" large wide disabled={save.isPending}>
-            {plural(count, { one: "Save # name", other: "Save # names" })}
+            {plural(count, { one: "Save # translation", other: "Save # translations" })}
           </Button>
         </div>
       )}

@@ -115,7 +115,7 @@ async function addTranslations(bar: string, texts: ReturnType<typeof classicsTex
 
 async function readPrice(bar: string, price: string): Promise<number> {
   const { price_minor: minor, errors } = await unwrap(readRecipe({ path: { bar }, body: { price, recipe: [] } }));
-  if (minor === null) throw new UnreadablePrice(price, parseFieldProblems(errors)[0]?.message ?? t`is no price`);
+  if (minor === null) throw new UnreadablePrice(price, parseFieldProblems(errors)[0]?.message ?? t`is not valid`);
   return minor;
 }
 

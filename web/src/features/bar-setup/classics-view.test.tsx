@@ -77,7 +77,7 @@ it("puts what was ticked on the menu, at one price or at their own", async () =>
   tick("Negroni");
   tick("Daiquiri");
   type("input[required]", "9,50");
-  type("[aria-label^='Price of Daiquiri']", "12");
+  type("[aria-label^='Custom price for Daiquiri']", "12");
   void act(() => place.querySelector("form")?.requestSubmit());
   await waitFor(() => expect(onDone).toHaveBeenCalled());
   expect(drinksSent()).toEqual([

@@ -23,7 +23,7 @@ interface ClassicsViewProps {
 /** Twenty drinks that everybody knows, in the language of the menu: tick, name a price, done. */
 export function ClassicsView({ bar, onDone }: ClassicsViewProps) {
   const kept = useKept(bar);
-  if (kept.isPending) return <Skeleton rows={6} label={t`Loading what the bar has`} />;
+  if (kept.isPending) return <Skeleton rows={6} label={t`Loading menu and stock`} />;
   if (kept.data === undefined) return <ErrorState error={kept.error} onRetry={() => void kept.refetch()} />;
   return <ClassicsForm bar={bar} kept={kept.data} onDone={onDone} />;
 }
@@ -61,10 +61,10 @@ function ClassicsForm({
   return (
     <form className={styles.form} onSubmit={submit}>
       <p className={styles.lead}>
-        {t`Tick what you can mix tonight. Recipes and ingredients come along, and you can change all of it later.`}
+        {t`Select the drinks you serve. Recipes and ingredients are included, and you can edit them later.`}
       </p>
       <Button onClick={() => setTicked(ticked.size === free.length ? new Set() : new Set(free))}>
-        {ticked.size === free.length ? t`Untick all` : t`Tick all ${free.length}`}
+        {ticked.size === free.length ? t`Deselect all` : t`Select all ${free.length}`}
       </Button>
       {SECTIONS.map((section) => (
         <fieldset key={section} className={styles.section}>
@@ -87,7 +87,7 @@ function ClassicsForm({
                     {name}
                     <span className={styles.ingredients}>
                       {isThere
-                        ? t`On your menu already`
+                        ? t`Already on your menu`
                         : joinNames(Object.keys(recipe).map((one) => nameIn(language, one)))}
                     </span>
                   </span>
@@ -95,7 +95,7 @@ function ClassicsForm({
                 {ticked.has(classic) && (
                   <input
                     className={styles.price}
-                    aria-label={t`Price of ${name}, if it is another`}
+                    aria-label={t`Custom price for ${name}`}
                     inputMode="decimal"
                     maxLength={32}
                     autoComplete="off"
@@ -117,7 +117,7 @@ function ClassicsForm({
         )}
         <div className={styles.all}>
           <label>
-            <span>{t`Each costs (${kept.currency})`}</span>
+            <span>{t`Price per drink (${kept.currency})`}</span>
             <input
               className={styles.price}
               inputMode="decimal"
@@ -129,7 +129,7 @@ function ClassicsForm({
             />
           </label>
           <Button type="submit" look="primary" large disabled={add.isPending || ticked.size === 0}>
-            {add.isPending ? t`Adding…` : t`Put ${ticked.size} on the menu`}
+            {add.isPending ? t`Adding…` : t`Add ${ticked.size} to menu`}
           </Button>
         </div>
       </div>

@@ -31,7 +31,7 @@ export function CreateBarForm() {
   return (
     <form className={styles.form} onSubmit={submit}>
       <Field
-        label={t`Name of the bar`}
+        label={t`Bar name`}
         placeholder={t`The Late Lime`}
         required
         maxLength={120}
@@ -42,7 +42,7 @@ export function CreateBarForm() {
       />
       {ownAddress !== null && (
         <Field
-          label={t`Address`}
+          label={t`Web address`}
           required
           maxLength={40}
           value={ownAddress}
@@ -56,16 +56,16 @@ export function CreateBarForm() {
       {free !== undefined && (
         <p className={styles.address} role="status">
           <span>
-            {isTaken && t`Another bar has this address.`}{" "}
+            {isTaken && t`This web address is already taken.`}{" "}
             <Trans>
-              Guests will find it at{" "}
+              Your menu will be at{" "}
               <strong>
                 {location.host}/bars/{free}
               </strong>
             </Trans>
           </span>
           {ownAddress === null && (
-            <Button look="quiet" aria-label={t`Change the address`} onClick={() => setOwnAddress(free)}>
+            <Button look="quiet" aria-label={t`Change web address`} onClick={() => setOwnAddress(free)}>
               {t`Change`}
             </Button>
           )}
@@ -76,7 +76,7 @@ export function CreateBarForm() {
         <Notice tone="bad">{describeError(open.error)}</Notice>
       )}
       <Button type="submit" look="primary" large wide disabled={open.isPending}>
-        {open.isPending ? t`Opening…` : t`Open the bar`}
+        {open.isPending ? t`Creating…` : t`Create bar`}
       </Button>
     </form>
   );

@@ -82,7 +82,7 @@ function CurrencyDialog({
           </li>
         ))}
       </ul>
-      {found.length === 0 && <p role="status">{t`No currency is called that. Every one of ISO 4217 is here.`}</p>}
+      {found.length === 0 && <p role="status">{t`No matching currency. Try its three-letter code.`}</p>}
     </Dialog>
   );
 }

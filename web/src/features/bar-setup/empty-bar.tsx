@@ -8,25 +8,25 @@ export function EmptyBar({ bar, isOwner }: { bar: string; isOwner: boolean }) {
   if (!isOwner)
     return (
       <EmptyState title={t`No drinks yet`}>
-        <p>{t`An owner of the bar can put some on the menu.`}</p>
+        <p>{t`An owner can add drinks to the menu.`}</p>
       </EmptyState>
     );
   const params = { bar };
   return (
     <div className={styles.ways}>
-      <p className={styles.lead}>{t`What do you serve? As soon as there is one drink here, guests can order.`}</p>
+      <p className={styles.lead}>{t`Add your first drink and guests can start ordering.`}</p>
       <ButtonLink look="primary" large wide to="/work/$bar/classics" params={params}>
-        {t`Tick some classics`}
+        {t`Start with the classics`}
       </ButtonLink>
-      <p className={styles.note}>{t`Twenty cocktails with their recipes. The quickest way.`}</p>
+      <p className={styles.note}>{t`The quickest start: twenty cocktails, recipes included.`}</p>
       <ButtonLink large wide to="/work/$bar/drinks/new" params={params}>
-        {t`Type in a drink`}
+        {t`Create a drink`}
       </ButtonLink>
       <p className={styles.note}>{t`Your own recipe and price.`}</p>
       <ButtonLink large wide to="/work/$bar/menu" params={params}>
-        {t`Upload a menu`}
+        {t`Import a menu`}
       </ButtonLink>
-      <p className={styles.note}>{t`A file that you have: a spreadsheet, or the export of another program.`}</p>
+      <p className={styles.note}>{t`Use a spreadsheet or an export from another app.`}</p>
     </div>
   );
 }

@@ -24,17 +24,17 @@ export function UncountedStock({ bar }: { bar: string }) {
       <Notice tone="warn">
         <p>
           <Trans>
-            <strong>Do you have all of this?</strong> {names}. Nothing of it has been counted, so guests see drinks with
-            it as sold out.
+            <strong>Are these in stock?</strong> {names}. They haven’t been counted yet, so drinks that use them show as
+            sold out.
           </Trans>
         </p>
         {haveAll.isError && <p>{describeError(haveAll.error)}</p>}
         <p className="cluster">
           <Button look="primary" disabled={haveAll.isPending} onClick={() => haveAll.mutate(uncounted)}>
-            {t`Yes, all of it`}
+            {t`Yes, all in stock`}
           </Button>
           <ButtonLink to="/work/$bar/stocktake" params={{ bar }}>
-            {t`Count it`}
+            {t`Count stock`}
           </ButtonLink>
         </p>
       </Notice>

@@ -83,10 +83,10 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
           <p role="status" className={styles.news}>
             {news}
           </p>
-          <nav className={styles.links} aria-label={t`About this bar`}>
+          <nav className={styles.links} aria-label={t`Manage bar`}>
             {links}
             <Button look="quiet" data-key="?" aria-haspopup="dialog" onClick={() => setShowsKeys(true)}>
-              {t`Keys`}
+              {t`Shortcuts`}
             </Button>
             <OptionsButton bar={bar} orders={orders.data ?? NOTHING} />
           </nav>
@@ -94,8 +94,8 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
         <p role="status" aria-live="polite" className="visually-hidden">
           {arrivals.size > 0 ? plural(arrivals.size, { one: "# new order", other: "# new orders" }) : ""}
         </p>
-        {isMuted && <Notice tone="plain">{t`Touch the page once, and new orders chime.`}</Notice>}
-        {orders.isPending && <Skeleton rows={4} label={t`Loading the board`} />}
+        {isMuted && <Notice tone="plain">{t`Tap anywhere to turn on sound for new orders.`}</Notice>}
+        {orders.isPending && <Skeleton rows={4} label={t`Loading board`} />}
         {orders.isError && orders.data === undefined && (
           <ErrorState error={orders.error} onRetry={() => void orders.refetch()} />
         )}

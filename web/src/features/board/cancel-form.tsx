@@ -29,7 +29,7 @@ export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
     <div className={styles.form}>
       <Field
         label={t`Reason`}
-        hint={t`The guest reads it.`}
+        hint={t`The guest will see this.`}
         maxLength={REASON_LENGTH_MAX}
         value={reason}
         onChange={(event) => setReason(event.currentTarget.value)}
@@ -43,13 +43,13 @@ export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
       </div>
       {isBegun && (
         <Choice
-          legend={t`What became of the ingredients?`}
+          legend={t`What happened to the ingredients?`}
           name="disposition"
           value={disposition}
           onChange={setDisposition}
           options={[
-            ["waste", t`Wasted`, t`already mixed: take it off the stock`],
-            ["release", t`Untouched`, t`back to the stock`],
+            ["waste", t`Wasted`, t`already made, deduct from stock`],
+            ["release", t`Not used`, t`return to stock`],
           ]}
         />
       )}
@@ -62,7 +62,7 @@ export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
         {t`${verb} order ${number}`}
       </Button>
       <Button look="quiet" wide onClick={onClose}>
-        {t`Keep it`}
+        {t`Keep order`}
       </Button>
     </div>
   );

@@ -19,15 +19,15 @@ export const COLUMNS: readonly Column[] = [
 ];
 
 export function titleOf({ phase }: Column): string {
-  return { waiting: t({ message: "New", context: "Orders" }), making: t`Making`, ready: t`Ready` }[phase];
+  return { waiting: t({ message: "New", context: "Orders" }), making: t`In progress`, ready: t`Ready` }[phase];
 }
 
 /** What stands in a column without orders. */
 export function emptyTextOf({ phase }: Column): string {
   return {
-    waiting: t`Nobody is waiting. New orders appear here by themselves.`,
-    making: t`Nothing in the shaker.`,
-    ready: t`Nothing to hand over.`,
+    waiting: t`No new orders. They’ll appear here automatically.`,
+    making: t`No orders in progress.`,
+    ready: t`No orders waiting for pickup.`,
   }[phase];
 }
 
@@ -46,10 +46,6 @@ export function urgencyOf(order: Pick<Order, "placed_at">, nowMs: number): Urgen
   const ageMs = nowMs - Date.parse(order.placed_at);
   if (ageMs >= LATE_MS) return "late";
   return ageMs >= WAITING_MS ? "waiting" : "fresh";
-}
-
-export function urgencyWords(urgency: Urgency): string {
-  return { fresh: "", waiting: t`waiting`, late: t`late` }[urgency];
 }
 
 const minutes = localized(

@@ -5,22 +5,22 @@ import styles from "./dialogs.module.css";
 
 /** Every key of the board, and what it does. */
 const keys = (): [keys: string[], meaning: string][] => [
-  [["↓", "J"], t`The next order`],
-  [["↑", "K"], t`The order before`],
-  [["→", "←"], t`The next column, the column before`],
-  [[t({ message: "Enter", comment: "The key" })], t`Take the order on: start, ready, handed over`],
-  [[t({ message: "Backspace", comment: "The key" })], t`Take the last step back`],
-  [["R"], t`Recipes of the order`],
-  [["O"], t`More about the order: accept, refuse, print`],
-  [["P"], t`Print its ticket`],
-  [["T"], t`What is to be made in all; Enter marks the orders`],
-  [["M"], t`Take the marked orders on`],
-  [["?"], t`These keys`],
+  [["↓", "J"], t`Next order`],
+  [["↑", "K"], t`Previous order`],
+  [["→", "←"], t`Next or previous column`],
+  [[t({ message: "Enter", comment: "The key" })], t`Bump order: start, ready, picked up`],
+  [[t({ message: "Backspace", comment: "The key" })], t`Undo last action`],
+  [["R"], t`Show recipes`],
+  [["O"], t`Order details: accept, reject, print`],
+  [["P"], t`Print ticket`],
+  [["T"], t`All-day counts (Enter selects the orders)`],
+  [["M"], t`Bump selected orders`],
+  [["?"], t`Show shortcuts`],
 ];
 
 export function KeysDialog({ onClose }: { onClose(): void }) {
   return (
-    <Dialog title={t`Keys of the board`} onClose={onClose}>
+    <Dialog title={t`Keyboard shortcuts`} onClose={onClose}>
       <dl className={styles.keys}>
         {keys().map(([names, meaning]) => (
           <div key={meaning}>
@@ -33,7 +33,7 @@ export function KeysDialog({ onClose }: { onClose(): void }) {
           </div>
         ))}
       </dl>
-      <Button look="primary" large wide onClick={onClose}>{t`Back to the board`}</Button>
+      <Button look="primary" large wide onClick={onClose}>{t`Back to board`}</Button>
     </Dialog>
   );
 }

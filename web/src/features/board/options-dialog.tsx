@@ -37,29 +37,29 @@ function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
   const { density, hasKeys, chimes, staysAwake } = useDeviceSettings();
   const isOwner = useIsOwner(bar);
   return (
-    <Dialog title={t`Options of the board`} onClose={onClose}>
+    <Dialog title={t`Board options`} onClose={onClose}>
       <div className={styles.form}>
         <h3>{t`On this device`}</h3>
         <Select
-          label={t`Room for each order`}
+          label={t`Ticket size`}
           value={density}
           options={[
-            ["auto", t`By the number of orders`],
-            ["roomy", t`Much`],
-            ["close", t`Less`],
-            ["tight", t`Little`],
+            ["auto", t`Automatic`],
+            ["roomy", t`Large`],
+            ["close", t`Medium`],
+            ["tight", t`Small`],
           ]}
           onChange={(value) => changeDeviceSettings({ density: parseSettings({ density: value }).density })}
         />
         <Switch
-          label={t`Letters and arrows move orders`}
-          hint={t`Press ? on the board to see the keys.`}
+          label={t`Use keyboard shortcuts`}
+          hint={t`Press ? on the board to see all shortcuts.`}
           isOn={hasKeys}
           onChange={(isOn) => changeDeviceSettings({ hasKeys: isOn })}
         />
         <PedalChoice />
         <Switch
-          label={t`Chime for each new order`}
+          label={t`Play a sound for new orders`}
           isOn={chimes}
           onChange={(isOn) => {
             changeDeviceSettings({ chimes: isOn });
@@ -67,8 +67,8 @@ function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
           }}
         />
         <Switch
-          label={t`Keep the screen on`}
-          hint={canStayAwake() ? undefined : t`Browsers do this only for pages that come by HTTPS.`}
+          label={t`Keep screen on`}
+          hint={canStayAwake() ? undefined : t`Requires a secure (HTTPS) connection.`}
           isOn={staysAwake && canStayAwake()}
           isDisabled={!canStayAwake()}
           onChange={(isOn) => changeDeviceSettings({ staysAwake: isOn })}

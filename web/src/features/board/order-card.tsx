@@ -7,7 +7,7 @@ import type { OrderNames } from "~/lib/order-names";
 import { nextOf, textsOf } from "~/lib/order-status";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Move, Order } from "./api";
-import { formatWait, urgencyOf, urgencyWords, type Column, type Urgency } from "./columns";
+import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
 import { OrderDialog } from "./order-dialog";
 import styles from "./card.module.css";
 
@@ -53,7 +53,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
         <h3 className={`${styles.number} number`}>
           <button
             type="button"
-            aria-label={t`More about order ${number}`}
+            aria-label={t`Details for order ${number}`}
             aria-haspopup="dialog"
             data-key="o"
             onClick={() => setIsOpen(true)}
@@ -67,7 +67,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
       <Drinks order={order} board={board} />
       <Steps order={order} column={column} board={board} />
       {/* A key without a button in sight: the dialog has it. */}
-      <button type="button" hidden aria-label={t`Print a ticket`} data-key="p" onClick={() => onPrint(order)} />
+      <button type="button" hidden aria-label={t`Print ticket`} data-key="p" onClick={() => onPrint(order)} />
       {isOpen && <OrderDialog order={order} onMove={onMove} onPrint={onPrint} onClose={() => setIsOpen(false)} />}
     </li>
   );
@@ -113,14 +113,14 @@ function Who({ order: { customer_name: name, table_name: table, status } }: { or
 
 const SHAPES: Record<Urgency, IconName | null> = { fresh: null, waiting: "clock", late: "warning" };
 
-/** The colour is only the third sign: the shape and the word say the same. */
+/** Shows the age of the order. The icon repeats what the colour says, for people who cannot tell colours apart. */
 function Wait({ urgency, time }: { urgency: Urgency; time: string }) {
   const shape = SHAPES[urgency];
   return (
     <span className={`${styles.wait} number`}>
       {shape !== null && <Icon name={shape} sizePx={18} />}
       <span>
-        {time} <span className={styles.urgency}>{urgencyWords(urgency)}</span>
+        {urgency !== "fresh" && <span className={styles.urgency}>{t`Waiting`}</span>} {time}
       </span>
     </span>
   );

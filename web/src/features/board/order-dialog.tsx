@@ -55,17 +55,17 @@ export function OrderDialog({ order, onMove, onPrint, onClose }: OrderDialogProp
               onPrint(order);
             }}
           >
-            {t`Print a ticket`}
+            {t`Print ticket`}
           </Button>
           {status === "ready" ? (
             <ConfirmButton
               label={t`Not picked up`}
               description={t`Order ${number} was not picked up`}
-              question={t`Give up order ${number}?`}
-              answer={t`Nobody fetched it`}
+              question={t`Mark order ${number} as not picked up?`}
+              answer={t`Confirm no-show`}
               onConfirm={() => move({ order, to: "abandoned" })}
             >
-              {t`It leaves the board unpaid, and what is in the glass stays used.`}
+              {t`The order is removed from the board and any unpaid amount is dropped. Its ingredients aren’t returned to stock.`}
             </ConfirmButton>
           ) : (
             <Button look="danger" aria-label={t`${exit} order ${number}`} onClick={() => setIsCancelling(true)}>

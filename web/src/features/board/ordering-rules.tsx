@@ -24,15 +24,15 @@ export function OrderingRules({ bar }: { bar: string }) {
 
   return (
     <>
-      <h3>{t`How orders come in`}</h3>
+      <h3>{t`Incoming orders`}</h3>
       <Switch
-        label={t`Accept every order at once`}
+        label={t`Accept orders automatically`}
         isOn={data.auto_accept}
         onChange={(isOn) => change({ auto_accept: isOn })}
       />
       {!data.auto_accept && (
         <Select
-          label={t`Cancel orders that nobody accepts within`}
+          label={t`Cancel orders not accepted within`}
           value={String(waitMinutes)}
           options={withCurrent(WAITS_MINUTES, waitMinutes).map((minutes) => [
             String(minutes),
@@ -42,11 +42,11 @@ export function OrderingRules({ bar }: { bar: string }) {
         />
       )}
       <Select
-        label={t`Open orders of one guest`}
+        label={t`Open orders per guest`}
         value={String(data.open_orders_max)}
         options={withCurrent(OPEN_ORDERS, data.open_orders_max).map((orders) => [
           String(orders),
-          orders === 0 ? t`as many as they like` : t`at most ${orders}`,
+          orders === 0 ? t`No limit` : t`Up to ${orders}`,
         ])}
         onChange={(orders) => change({ open_orders_max: Number(orders) })}
       />

@@ -19,9 +19,9 @@ export function OrderingSwitch({ bar }: { bar: string }) {
     );
   return (
     <div className={styles.ordering} data-testid="ordering">
-      {isPaused && <Notice tone="warn">{t`Ordering is paused. Guests see the menu and cannot order.`}</Notice>}
+      {isPaused && <Notice tone="warn">{t`Ordering is paused. Guests can see the menu but can’t order.`}</Notice>}
       <Button look={isPaused ? "primary" : undefined} disabled={set.isPending} onClick={toggle}>
-        {isPaused ? t`Take orders again` : t`Pause ordering`}
+        {isPaused ? t`Resume ordering` : t`Pause ordering`}
       </Button>
     </div>
   );

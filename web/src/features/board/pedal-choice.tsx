@@ -33,18 +33,18 @@ export function PedalChoice() {
     <div className={styles.form}>
       <p>
         {pedal === null
-          ? t`A foot pedal can take the oldest order on: it is ready, or the next one is begun.`
-          : t`The foot pedal (key “${pedal}”) takes the oldest order on: it is ready, or the next one is begun.`}
+          ? t`Use a foot pedal to mark the oldest order ready or start the next one.`
+          : t`The foot pedal (key “${pedal}”) marks the oldest order ready or starts the next one.`}
       </p>
       <div className={styles.reasons}>
-        <Button onClick={listen}>{isListening ? t`Step on the pedal now …` : t`Learn the pedal’s key`}</Button>
+        <Button onClick={listen}>{isListening ? t`Press the pedal now…` : t`Set up foot pedal`}</Button>
         {pedal !== null && (
-          <Button look="quiet" onClick={() => changeDeviceSettings({ pedal: null })}>{t`Forget the pedal`}</Button>
+          <Button look="quiet" onClick={() => changeDeviceSettings({ pedal: null })}>{t`Remove pedal`}</Button>
         )}
       </div>
       <p role="status">
         {refused !== null &&
-          t`The key “${refused}” means something else here. Let the pedal send another one, such as F9 or Page Down.`}
+          t`The “${refused}” key is already in use. Set the pedal to another key, such as F9 or Page Down.`}
       </p>
     </div>
   );

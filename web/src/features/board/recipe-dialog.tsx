@@ -47,7 +47,7 @@ export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialog
       <div className={styles.recipe} data-testid="recipe">
         {own !== null && <p lang={own.lang}>{own.text}</p>}
         {lines.length > 1 && (
-          <div className={styles.others} role="group" aria-label={t`Drinks of this order`}>
+          <div className={styles.others} role="group" aria-label={t`Drinks in this order`}>
             {lines.map((other, index) => (
               <Button key={index} aria-pressed={index === shown} onClick={() => setShown(index)}>
                 {t`${other.quantity} × ${withChoices(names.drink(other.product_id, other.name).text, other.choices, names)}`}
@@ -60,12 +60,12 @@ export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialog
         {substitutions !== undefined && substitutions.length > 0 && (
           <p className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</p>
         )}
-        {recipes.isPending && <Skeleton rows={3} label={t`Loading the recipe`} />}
+        {recipes.isPending && <Skeleton rows={3} label={t`Loading recipe`} />}
         {recipes.isError && recipes.data === undefined && (
           <ErrorState error={recipes.error} onRetry={() => void recipes.refetch()} />
         )}
         {recipes.data !== undefined && product === undefined && (
-          <Notice tone="warn">{t`This drink is not on the menu any more.`}</Notice>
+          <Notice tone="warn">{t`This drink is no longer on the menu.`}</Notice>
         )}
         {recipes.data !== undefined && product !== undefined && (
           <>
@@ -106,7 +106,7 @@ function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
           </li>
         ))}
       </ul>
-      {product.recipe.length === 0 && <p>{t`Nobody has written down how this one is made.`}</p>}
+      {product.recipe.length === 0 && <p>{t`This drink has no recipe yet.`}</p>}
       {glass !== "" && <p>{t`Glass: ${glass}`}</p>}
       {method !== "" && <p className={styles.method}>{method}</p>}
     </>
@@ -120,8 +120,7 @@ function SellOut({ bar, product, name }: { bar: string; product: Product; name: 
     sellOut.mutate(
       { product, isSoldOut: becomesSoldOut },
       {
-        onSuccess: () =>
-          showToast(becomesSoldOut ? t`${name} is sold out for tonight.` : t`${name} is back on the menu.`),
+        onSuccess: () => showToast(becomesSoldOut ? t`${name} is marked sold out.` : t`${name} is available again.`),
         onError: (error) => showToast(describeError(error), { isBad: true }),
       },
     );
@@ -133,7 +132,7 @@ function SellOut({ bar, product, name }: { bar: string; product: Product; name: 
       look={isSoldOut ? "primary" : "secondary"}
       onClick={() => set(!isSoldOut)}
     >
-      {isSoldOut ? t`Back on the menu` : t`Sold out tonight`}
+      {isSoldOut ? t`Mark available` : t`Mark sold out`}
     </Button>
   );
 }

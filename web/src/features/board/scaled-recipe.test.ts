@@ -25,8 +25,8 @@ it("says what goes into several drinks at once, and what does instead", () => {
     ["cachaca", "Cachaça"],
   ]);
   expect(scaledRecipe(recipe, 3, names).map(({ amount, name, detail }) => [amount, name, detail])).toEqual([
-    ["67.5 ml", "White rum", "or instead: Cachaça"],
+    ["67.5 ml", "White rum", "substitutes: Cachaça"],
     ["0.3 pieces", "Lime", ""],
-    ["3 sprigs", "Mint", "as garnish · if there is any"],
+    ["3 sprigs", "Mint", "as garnish · if available"],
   ]);
 });

@@ -22,13 +22,13 @@ export function scaledRecipe(
     const others = joinNames(substitutes.flatMap((other) => names.get(other) ?? []).map(say));
     const details = [
       garnish ? t`as garnish` : "",
-      optional ? t`if there is any` : "",
-      others === "" ? "" : t`or instead: ${others}`,
+      optional ? t`if available` : "",
+      others === "" ? "" : t`substitutes: ${others}`,
     ];
     return {
       id,
       amount: formatQuantity({ amount: String(Number(amount) * quantity), unit }),
-      name: names.get(id) ?? t`an ingredient that is gone`,
+      name: names.get(id) ?? t`unknown ingredient`,
       detail: details.filter((detail) => detail !== "").join(" · "),
     };
   });

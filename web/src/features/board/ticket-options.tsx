@@ -13,7 +13,7 @@ export function TicketOptions({ orders }: { orders: readonly Order[] }) {
     <>
       <h3>{t`Tickets`}</h3>
       <Select
-        label={t`Width of the paper`}
+        label={t`Paper width`}
         value={paper}
         options={[
           ["58", t`58 mm`],
@@ -22,11 +22,11 @@ export function TicketOptions({ orders }: { orders: readonly Order[] }) {
         onChange={(value) => changeDeviceSettings({ paper: value === "58" ? "58" : "80" })}
       />
       <Switch
-        label={t`Print each order that is accepted`}
+        label={t`Print accepted orders automatically`}
         hint={
           <Trans>
-            The browser asks each time. Chromium and Chrome print at once, on the printer that this device uses by
-            itself, when they are started with <code>--kiosk-printing</code>. Switch this on for one device only.
+            Your browser will ask before each print. To print straight to the default printer, start Chrome or Chromium
+            with <code>--kiosk-printing</code>. Turn this on for one device only.
           </Trans>
         }
         isOn={printsTickets}

@@ -25,7 +25,7 @@ export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
   }));
   const toFetch = shared.map((total) => ({ ...total, name: names.ingredient(total.name).text }));
   return (
-    <section className={styles.bar} aria-label={t`To make in all`} data-testid="totals">
+    <section className={styles.bar} aria-label={t`All-day counts`} data-testid="totals">
       {batchSteps(marked).map((moves) => (
         <Button key={moves[0]?.to} look="primary" data-key="m" onClick={() => onMove(...moves)}>
           {describeStep(moves)}
@@ -47,7 +47,7 @@ export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
 function describeStep(moves: readonly Move[]): string {
   return moves[0]?.to === "preparing"
     ? plural(moves.length, { one: "Start # order", other: "Start # orders" })
-    : plural(moves.length, { one: "# order is ready", other: "# orders are ready" });
+    : plural(moves.length, { one: "Mark # order ready", other: "Mark # orders ready" });
 }
 
 function Row({ label, totals, batch }: { label: string; totals: readonly Total[]; batch: Batch }) {

@@ -24,7 +24,7 @@ export function useMoves(bar: string) {
   const undo = async () => {
     const step = done.current.pop();
     if (step === undefined) {
-      setNews(t`There is nothing to take back.`);
+      setNews(t`Nothing to undo.`);
       return;
     }
     const { moved, failed } = await settle(step, ({ id, number, version }) =>
@@ -72,13 +72,13 @@ function describeDone(moved: readonly Order[]): string {
 function describeUndone(moved: readonly Order[]): string {
   const number = moved[0]?.number ?? 0;
   return moved.length === 1
-    ? t`Order ${number} is back where it was.`
-    : plural(moved.length, { one: "# order is back where it was.", other: "# orders are back where they were." });
+    ? t`Order ${number} moved back.`
+    : plural(moved.length, { one: "# order moved back.", other: "# orders moved back." });
 }
 
 function explain(error: unknown, number: number): void {
   const isStale = isProblem(error, "stale_version", "invalid_transition");
-  showToast(isStale ? t`Order ${number} has moved meanwhile. The board is up to date again.` : describeError(error), {
+  showToast(isStale ? t`Order ${number} was already updated. The board has been refreshed.` : describeError(error), {
     isBad: true,
   });
 }

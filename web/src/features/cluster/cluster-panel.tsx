@@ -11,13 +11,13 @@ const MINUTE_MS = 60_000;
 export function ClusterPanel() {
   const upkeep = useUpkeep();
   const now = useNow(MINUTE_MS);
-  if (upkeep.isPending) return <Skeleton rows={2} label={t`Loading the state of the machines`} />;
+  if (upkeep.isPending) return <Skeleton rows={2} label={t`Loading server status`} />;
   if (upkeep.data === undefined) return <ErrorState error={upkeep.error} onRetry={() => void upkeep.refetch()} />;
   if (upkeep.data === null) return null;
   const told = [tellMachines(upkeep.data, now), tellBackups(upkeep.data, now)];
   return (
     <section className={styles.panel} aria-labelledby="machines" data-testid="machines">
-      <h2 id="machines">{t`The machines`}</h2>
+      <h2 id="machines">{t`Server status`}</h2>
       {told.map(({ tone, text }) => (
         <Notice key={text} tone={tone}>
           {text}
@@ -28,7 +28,7 @@ export function ClusterPanel() {
           {upkeep.data.machines.map(({ name, answers }) => (
             <li key={name}>
               <span>{name}</span>
-              <Pill tone={answers ? "good" : "bad"}>{answers ? t`works` : t`away`}</Pill>
+              <Pill tone={answers ? "good" : "bad"}>{answers ? t`online` : t`offline`}</Pill>
             </li>
           ))}
         </ul>

@@ -17,24 +17,29 @@ const HEALTHY: Upkeep = {
 const tell = (upkeep: Partial<Upkeep>) => tellMachines({ ...HEALTHY, ...upkeep }, NOW);
 
 it("says in one sentence whether another machine may be switched off", () => {
-  expect(tell({})).toEqual({ tone: "good", text: "All 3 machines work. Any one may fail, and nobody notices." });
+  expect(tell({})).toEqual({
+    tone: "good",
+    text: "All 3 servers are online. Any one can fail without stopping orders.",
+  });
   const machines = [machine("bar"), machine("cellar", new Date(2026, 11, 20, 21, 14)), machine("office")];
   const { tone, text } = tell({ machines, may_fail: 0 });
   expect(tone).toBe("bad");
-  expect(text).toMatch(/^One of 3 machines has been away since .*9?:?14.*: cellar\. The bar works on, but don’t/);
+  expect(text).toMatch(/^One of 3 servers has been offline since .*9?:?14.*: cellar\. Ordering still works, but don’t/);
 });
 
 it("does not say that the bar works where nobody can order", () => {
   const machines = [machine("bar"), machine("cellar", new Date(0)), machine("office", new Date(0))];
   const { tone, text } = tell({ machines, may_fail: 0, takes_orders: false });
   expect(tone).toBe("bad");
-  expect(text).toBe("2 of 3 machines are away: cellar, office. Nobody can order until one of them is on again.");
+  expect(text).toBe("2 of 3 servers are offline: cellar, office. Ordering is down until one of them is back online.");
   expect(tell({ takes_orders: false }).text).toContain("in a moment");
 });
 
 it("tells a missed backup from one that was tried out", () => {
   const backups = { last_at: new Date(NOW - 60_000).toISOString(), is_late: false, log_behind_since: null };
   expect(tellBackups({ ...HEALTHY, backups }, NOW).tone).toBe("good");
-  expect(tellBackups({ ...HEALTHY, backups: { ...backups, is_late: true } }, NOW).text).toContain("a night was missed");
-  expect(tellBackups(HEALTHY, NOW).text).toContain("No backups are kept");
+  expect(tellBackups({ ...HEALTHY, backups: { ...backups, is_late: true } }, NOW).text).toContain(
+    "A nightly backup was missed",
+  );
+  expect(tellBackups(HEALTHY, NOW).text).toContain("Backups are off");
 });

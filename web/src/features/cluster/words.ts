@@ -22,11 +22,11 @@ function tellAway(machines: Upkeep["machines"], nowMs: number): string {
   const all = machines.length;
   if (away.length === 1 && first !== undefined && first.silent_since !== null) {
     const since = formatSince(first.silent_since, nowMs);
-    return t`One of ${all} machines has been away since ${since}: ${names}.`;
+    return t`One of ${all} servers has been offline since ${since}: ${names}.`;
   }
   return plural(away.length, {
-    one: `# of ${all} machines is away: ${names}.`,
-    other: `# of ${all} machines are away: ${names}.`,
+    one: `# of ${all} servers is offline: ${names}.`,
+    other: `# of ${all} servers are offline: ${names}.`,
   });
 }
 
@@ -35,41 +35,43 @@ export function tellMachines({ machines, may_fail: mayFail, takes_orders: takesO
   const isWhole = machines.every(({ answers }) => answers);
   if (!takesOrders) {
     const text = isWhole
-      ? t`The machines are agreeing on who leads. Orders are taken again in a moment.`
-      : t`${tellAway(machines, nowMs)} Nobody can order until one of them is on again.`;
+      ? t`Switching servers. Ordering will resume in a moment.`
+      : t`${tellAway(machines, nowMs)} Ordering is down until one of them is back online.`;
     return { tone: "bad", text };
   }
   if (machines.length === 1)
-    return { tone: "good", text: t`The bar runs on one machine, and it works. While that is off, the bar is closed.` };
+    return { tone: "good", text: t`Your only server is online. Ordering will stop if it goes offline.` };
   const advice =
     mayFail === 0
-      ? t`The bar works on, but don’t switch off another.`
+      ? t`Ordering still works, but don’t turn off another server.`
       : plural(mayFail, {
-          one: "The bar works on, also if one more fails.",
-          other: "The bar works on, also if # more fail.",
+          one: "Ordering will keep working even if one more fails.",
+          other: "Ordering will keep working even if # more fail.",
         });
   if (!isWhole) return { tone: mayFail === 0 ? "bad" : "warn", text: t`${tellAway(machines, nowMs)} ${advice}` };
   const all = machines.length;
-  if (mayFail === 0) return { tone: "warn", text: t`All ${all} machines work, but none may be switched off.` };
+  if (mayFail === 0)
+    return { tone: "warn", text: t`All ${all} servers are online. Ordering will stop if one goes offline.` };
   return {
     tone: "good",
     text: plural(mayFail, {
-      one: `All ${all} machines work. Any one may fail, and nobody notices.`,
-      other: `All ${all} machines work. Any # may fail, and nobody notices.`,
+      one: `All ${all} servers are online. Any one can fail without stopping orders.`,
+      other: `All ${all} servers are online. Any # can fail without stopping orders.`,
     }),
   };
 }
 
 /** Whether the bar would come back if all machines were lost. */
 export function tellBackups({ backups }: Upkeep, nowMs: number): Told {
-  if (backups === null) return { tone: "warn", text: t`No backups are kept. If all machines are lost, so is the bar.` };
+  if (backups === null)
+    return { tone: "warn", text: t`Backups are off. If you lose all servers, you lose all your data.` };
   const { last_at: lastAt, is_late: isLate, log_behind_since: behindSince } = backups;
-  if (lastAt === null) return { tone: "warn", text: t`The first backup is still to be made.` };
+  if (lastAt === null) return { tone: "warn", text: t`The first backup hasn’t run yet.` };
   const last = formatSince(lastAt, nowMs);
-  if (isLate) return { tone: "bad", text: t`The last backup is from ${last}: a night was missed.` };
+  if (isLate) return { tone: "bad", text: t`Last backup: ${last}. A nightly backup was missed.` };
   if (behindSince !== null) {
     const since = formatSince(behindSince, nowMs);
-    return { tone: "warn", text: t`Orders since ${since} are not in a backup yet.` };
+    return { tone: "warn", text: t`Orders since ${since} haven’t been backed up yet.` };
   }
-  return { tone: "good", text: t`The last backup is from ${last}, and it was tried out.` };
+  return { tone: "good", text: t`Last backup: ${last} (verified).` };
 }

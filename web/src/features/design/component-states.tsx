@@ -17,7 +17,7 @@ export function ComponentStates() {
       <Buttons />
       <Fields />
       <section aria-labelledby="states">
-        <h2 id="states">What a page says of itself</h2>
+        <h2 id="states">Page states</h2>
         <p className="cluster">
           {TONES.map((tone) => (
             <Pill key={tone} tone={tone}>
@@ -32,9 +32,9 @@ export function ComponentStates() {
             </Notice>
           ))}
         </div>
-        <Skeleton rows={2} label="An example of what is coming" />
-        <EmptyState title="Nothing here yet" action={<Button look="primary">Begin</Button>}>
-          <p>It says why, and what to do about it.</p>
+        <Skeleton rows={2} label="Loading example" />
+        <EmptyState title="Nothing here yet" action={<Button look="primary">Get started</Button>}>
+          <p>Explain why the page is empty and what to do next.</p>
         </EmptyState>
         <ErrorState error={new ConnectionLost()} onRetry={() => undefined} />
       </section>
@@ -59,9 +59,9 @@ function Buttons() {
         <Button onClick={() => showToast("Done.", { action: { label: "Undo", onPress: () => undefined } })}>
           Show a message
         </Button>
-        <Button onClick={() => showToast("That didn’t work", { isBad: true })}>Show a bad one</Button>
-        <ConfirmButton label="Ask first" question="Really?" answer="Do it" onConfirm={() => showToast("Done.")}>
-          It says what will be gone.
+        <Button onClick={() => showToast("That didn’t work", { isBad: true })}>Show an error</Button>
+        <ConfirmButton label="Ask first" question="Are you sure?" answer="Confirm" onConfirm={() => showToast("Done.")}>
+          Explain what will be deleted.
         </ConfirmButton>
       </p>
     </section>
@@ -77,16 +77,16 @@ function Fields() {
       <h2 id="fields">Fields</h2>
       <Field label="With a hint" hint="What is expected." />
       <Field label="With an error" error="What is wrong, and what is allowed." defaultValue="?" />
-      <Field label="Out of use" disabled />
+      <Field label="Disabled" disabled />
       <SuggestField
-        label="With what there is already"
+        label="With suggestions"
         value={typed}
         onChange={setTyped}
         options={["Gin", "Ginger beer", "Grenadine"]}
       />
       <TextArea label="A few sentences" rows={2} />
       <Select
-        label="One of many"
+        label="Dropdown"
         value={size}
         options={[
           ["small", "Small"],
@@ -95,7 +95,7 @@ function Fields() {
         onChange={(value) => setSize(value as typeof size)}
       />
       <Choice
-        legend="One of a few"
+        legend="Radio buttons"
         name="size"
         value={size}
         options={[

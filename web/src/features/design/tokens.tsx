@@ -50,7 +50,7 @@ export function Tokens() {
         ))}
       </ul>
       <p className={styles.display}>A drink has a name worth reading</p>
-      <p>All else is said plainly, in the typeface of the device.</p>
+      <p>Body text uses the system font.</p>
     </section>
   );
 }

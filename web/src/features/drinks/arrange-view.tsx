@@ -16,7 +16,7 @@ interface ArrangeViewProps {
 /** The order in which guests read the menu, and what its sections are called. */
 export function ArrangeView({ bar, onSaved }: ArrangeViewProps) {
   const drinks = useDrinks(bar);
-  if (drinks.isPending) return <Skeleton rows={6} label={t`Loading the drinks`} />;
+  if (drinks.isPending) return <Skeleton rows={6} label={t`Loading drinks`} />;
   if (drinks.data === undefined) return <ErrorState error={drinks.error} onRetry={() => void drinks.refetch()} />;
   if (drinks.data.products.every(({ status }) => status === "archived")) {
     return (
@@ -24,11 +24,11 @@ export function ArrangeView({ bar, onSaved }: ArrangeViewProps) {
         title={t`No drinks yet`}
         action={
           <ButtonLink look="primary" to="/work/$bar/drinks" params={{ bar }}>
-            {t`To the drinks`}
+            {t`Back to drinks`}
           </ButtonLink>
         }
       >
-        <p>{t`As soon as there are some, you can put them in order here.`}</p>
+        <p>{t`Add some drinks, then arrange them here.`}</p>
       </EmptyState>
     );
   }
@@ -42,14 +42,14 @@ function Arranging({ bar, products, onSaved }: ArrangeViewProps & { products: Pr
   const save = () =>
     arrange.mutate(arrangedSections(sections), {
       onSuccess: () => {
-        showToast(t`The menu is in its new order.`);
+        showToast(t`Menu layout saved.`);
         onSaved();
       },
     });
   return (
     <div className={styles.sections}>
       <p className={styles.hint}>
-        {t`Type into a heading to rename a section. Arrows move a drink or a whole section. A drink at the edge of its section goes on into the next one.`}
+        {t`Edit a heading to rename its section. Use the arrows to move a drink or a section. Moving a drink past the end of a section puts it in the next one.`}
       </p>
       {sections.map((section, index) => (
         <SectionRows key={section.key} section={section} index={index} count={sections.length} onChange={setSections} />
@@ -63,7 +63,7 @@ function Arranging({ bar, products, onSaved }: ArrangeViewProps & { products: Pr
           disabled={arrange.isPending || sections.some(({ name }) => name.trim() === "")}
           onClick={save}
         >
-          {arrange.isPending ? t`Saving…` : t`Save the order`}
+          {arrange.isPending ? t`Saving…` : t`Save layout`}
         </Button>
       </div>
     </div>
@@ -94,7 +94,7 @@ function SectionRows({ section, index, count, onChange }: SectionRowsProps) {
         <input
           id={id}
           className={styles.name}
-          aria-label={t`Name of the section`}
+          aria-label={t`Section name`}
           maxLength={80}
           value={name}
           onChange={(event) => {

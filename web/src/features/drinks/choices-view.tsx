@@ -43,7 +43,7 @@ export function ChoicesView({ bar, productId }: { bar: string; productId: string
   const product = kept.data?.products.find(({ id }) => id === productId);
   if (kept.data !== undefined && choices.data !== undefined && product !== undefined)
     return <ChoicesForm key={productId} bar={bar} product={product} kept={kept.data} saved={choices.data} />;
-  if (kept.isFetching || choices.isPending) return <Skeleton rows={4} label={t`Loading the drinks`} />;
+  if (kept.isFetching || choices.isPending) return <Skeleton rows={4} label={t`Loading drinks`} />;
   return (
     <ErrorState
       error={choices.error ?? kept.error}
@@ -93,22 +93,22 @@ function ChoicesForm({
       <h2>{product.name}</h2>
       <p
         className={styles.muted}
-      >{t`A double, another spirit, no egg: price and stock follow what the guest chooses. Defaults need no tap.`}</p>
+      >{t`Offer options such as a double, a different spirit or no egg. Price and stock adjust to match. Defaults are preselected.`}</p>
       {partsOf(groups, "choices", errorsOf(save.error), setGroups).map((part) => (
         <GroupFields key={part.number} part={part} pantry={pantry} />
       ))}
       <Button
         disabled={groups.length >= GROUPS_MAX}
         onClick={() => setGroups([...groups, NEW_GROUP])}
-      >{t`Add a group`}</Button>
+      >{t`Add modifier group`}</Button>
       {groups.length === 0 ? (
         <CopyFrom products={kept.products} currency={currency} onCopy={setGroups} />
       ) : (
         <section>
-          <h2>{t`What the ingredients contain`}</h2>
+          <h2>{t`Ingredient ABV and allergens`}</h2>
           <p
             className={styles.muted}
-          >{t`Said once for all drinks. Strength and allergens follow a choice when they are known of everything in the glass.`}</p>
+          >{t`Shared by all drinks. Fill in every ingredient so that ABV and allergens update when a guest picks a modifier.`}</p>
           {inGlass.map((name) => (
             <ContentsFields
               key={name}
@@ -143,7 +143,12 @@ function CopyFrom({
   );
   if (others.length === 0) return null;
   return (
-    <Select label={t`Or copy them from`} value="" options={[["", "…"], ...others]} onChange={(id) => copy.mutate(id)} />
+    <Select
+      label={t`Or copy modifiers from`}
+      value=""
+      options={[["", "…"], ...others]}
+      onChange={(id) => copy.mutate(id)}
+    />
   );
 }
 
@@ -169,11 +174,11 @@ function ContentsFields({
   return (
     <details onInvalid={(event) => event.currentTarget.toggleAttribute("open", true)}>
       <summary>
-        <strong>{name}</strong> <span className={styles.muted}>{said.filter(Boolean).join(" · ") || t`not said`}</span>
+        <strong>{name}</strong> <span className={styles.muted}>{said.filter(Boolean).join(" · ") || t`not set`}</span>
       </summary>
       <div className={styles.card}>
         <Field
-          label={t`Alcohol (%)`}
+          label={t`ABV (%)`}
           type="number"
           min={0}
           max={100}

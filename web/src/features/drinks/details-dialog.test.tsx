@@ -124,7 +124,7 @@ it("says so where both have changed the same, keeps what was typed, and saves it
   void dialog.tick("milk");
   void dialog.submit();
   await waitFor(() => expect(dialog.place.textContent).toContain("Allergens: eggs, nuts"));
-  expect(dialog.place.textContent).toContain("Somebody else has changed the same meanwhile.");
+  expect(dialog.place.textContent).toContain("Someone else has just changed this.");
   expect(stored.allergens).toEqual(["eggs", "nuts"]);
   void dialog.tick("nuts");
   void dialog.submit();

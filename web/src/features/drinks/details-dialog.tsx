@@ -58,7 +58,7 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           onChange={(event) => edit({ glass: event.currentTarget.value })}
         />
         <Field
-          label={t`How it is made`}
+          label={t`Method`}
           maxLength={80}
           value={typed.method}
           placeholder={t`shake, strain`}
@@ -66,14 +66,14 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           onChange={(event) => edit({ method: event.currentTarget.value })}
         />
         <Field
-          label={t`Alcohol (%)`}
+          label={t`ABV (%)`}
           inputMode="decimal"
           pattern="\d{1,3}([.,]\d)?"
           value={typed.abv}
-          hint={t`0 for a drink without alcohol`}
+          hint={t`Enter 0 for alcohol-free drinks`}
           error={
             // The server's bound is in thousandths.
-            problem?.messageAt("/abv_permille") === undefined ? undefined : t`From 0 to 100 %.`
+            problem?.messageAt("/abv_permille") === undefined ? undefined : t`Enter a value from 0 to 100.`
           }
           onChange={(event) => edit({ abv: event.currentTarget.value })}
         />
@@ -81,7 +81,7 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           label={t`Tags`}
           value={typed.tags}
           placeholder={t`sour, classic`}
-          hint={t`Separated by commas`}
+          hint={t`Separate with commas`}
           error={problem?.errors.find(({ pointer }) => pointer.startsWith("/tags"))?.message}
           onChange={(event) => edit({ tags: event.currentTarget.value })}
         />
@@ -133,7 +133,7 @@ function PictureField({ bar, product }: { bar: string; product: Product }) {
         <img className={styles.picture} src={image.medium} width={image.width} height={image.height} alt={name} />
       )}
       <FileField
-        label={change.isPending ? t`Sending the picture…` : t`Choose a picture`}
+        label={change.isPending ? t`Uploading…` : t`Upload photo`}
         accept="image/jpeg,image/png,image/webp"
         disabled={change.isPending}
         onFile={(file) => change.mutate({ product, file })}
@@ -141,13 +141,13 @@ function PictureField({ bar, product }: { bar: string; product: Product }) {
       {image !== null && (
         <ConfirmButton
           look="quiet"
-          label={t`Remove the picture`}
+          label={t`Remove photo`}
           disabled={change.isPending}
-          question={t`Remove the picture?`}
-          answer={t`Remove it`}
+          question={t`Remove photo?`}
+          answer={t`Yes, remove`}
           onConfirm={() => change.mutate({ product, file: null })}
         >
-          {t`It is not kept anywhere. Guests see a drawn glass instead.`}
+          {t`This can’t be undone. Guests will see an illustration instead.`}
         </ConfirmButton>
       )}
       {change.isError && <Notice tone="bad">{describeError(change.error)}</Notice>}

@@ -44,8 +44,8 @@ export function describeDetails(product: Product, fields: readonly string[]): st
   const { glass, method, abv, tags, allergens } = detailsOf(product);
   const texts = new Map([
     ["glass", t`Glass: ${glass || t`none`}`],
-    ["method", t`How it is made: ${method || t`not said`}`],
-    ["abv_permille", t`Alcohol: ${abv === "" ? t`not said` : `${abv} %`}`],
+    ["method", t`Method: ${method || t`not set`}`],
+    ["abv_permille", t`ABV: ${abv === "" ? t`not set` : `${abv} %`}`],
     ["tags", t`Tags: ${tags || t`none`}`],
     ["allergens", t`Allergens: ${joinNames(allergens.map(nameAllergen)) || t`none`}`],
   ]);

@@ -107,9 +107,9 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
       {isOld && (
         <Notice tone="accent">
           <div className={styles.old}>
-            <span>{t`This was not saved yet.`}</span>
+            <span>{t`You have unsaved changes.`}</span>
             <Button look="quiet" onClick={forget}>
-              {t`Start anew`}
+              {t`Discard draft`}
             </Button>
           </div>
         </Notice>
@@ -168,7 +168,7 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
         />
       )}
       <TextArea
-        label={t`What guests read about it`}
+        label={t`Description`}
         rows={3}
         maxLength={2000}
         placeholder={t`Optional`}
@@ -178,13 +178,13 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
       />
       {opened !== undefined && (
         <Choice
-          legend={t`Guests`}
+          legend={t`Visibility`}
           name="status"
           value={typed.status}
           onChange={(status) => edit({ status })}
           options={[
-            ["active", t`See it`],
-            ["hidden", t`Don’t see it`],
+            ["active", t`Visible`],
+            ["hidden", t`Hidden`],
             ["archived", t`Archived`],
           ]}
         />
@@ -192,7 +192,7 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
       {reading !== undefined && <Earnings bar={bar} reading={reading} />}
       {save.isError && <SaveFailure error={save.error} names={names} />}
       <Button type="submit" look="primary" large wide disabled={save.isPending || (opened !== undefined && !isTouched)}>
-        {save.isPending ? t`Saving…` : opened === undefined ? t`Put it on the menu` : t`Save`}
+        {save.isPending ? t`Saving…` : opened === undefined ? t`Add to menu` : t`Save`}
       </Button>
     </form>
   );

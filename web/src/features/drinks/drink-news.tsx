@@ -20,11 +20,11 @@ export function Earnings({ bar, reading }: { bar: string; reading: Reading }) {
     <p className={styles.earnings} role="status" data-testid="earnings">
       {cost === null ? (
         <Trans>
-          What it earns is known once{" "}
+          To see the margin, go to{" "}
           <Link to="/work/$bar/stock" params={{ bar }}>
-            the stock
+            Stock
           </Link>{" "}
-          has a price for {joinNames(unpriced)}.
+          and enter a cost for {joinNames(unpriced)}.
         </Trans>
       ) : (
         describeCost(formatMoney(cost, currency), margin === null ? null : formatMoney(margin, currency))
@@ -34,7 +34,7 @@ export function Earnings({ bar, reading }: { bar: string; reading: Reading }) {
 }
 
 function describeCost(cost: string, margin: string | null): string {
-  return margin === null ? t`Costs ${cost} to make.` : t`Costs ${cost} to make, earns ${margin}.`;
+  return margin === null ? t`Cost ${cost}.` : t`Cost ${cost}, margin ${margin}.`;
 }
 
 /** Why it was not saved, and what somebody else has made of it meanwhile. */
@@ -42,7 +42,7 @@ export function SaveFailure({ error, names }: { error: unknown; names: Names }) 
   const theirs = error instanceof ChangedMeanwhile ? describeDrink(error.current as Product, error.fields, names) : [];
   return (
     <Notice tone="bad">
-      <p>{t`${describeError(error)} What you typed is still here.`}</p>
+      <p>{t`${describeError(error)} Your changes are still here.`}</p>
       <ul>
         {theirs.map((text) => (
           <li key={text}>{text}</li>

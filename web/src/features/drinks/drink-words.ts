@@ -6,13 +6,13 @@ import type { Product } from "./api";
 import type { Names } from "./typed";
 
 function describeStatus(status: Product["status"]): string {
-  const words = { active: t`guests see it`, hidden: t`guests don’t see it`, archived: t`archived` };
+  const words = { active: t`visible`, hidden: t`hidden`, archived: t`archived` };
   return words[status];
 }
 
 /** `30 ml Gin, 30 ml Campari`. */
 export function describeRecipe(recipe: Product["recipe"], names: Names): string {
-  const parts = recipe.map((line) => `${formatQuantity(line)} ${names.get(line.ingredient_id) ?? t`something new`}`);
+  const parts = recipe.map((line) => `${formatQuantity(line)} ${names.get(line.ingredient_id) ?? t`new ingredient`}`);
   return joinNames(parts) || t`nothing`;
 }
 
@@ -22,8 +22,8 @@ export function describeDrink(product: Product, fields: readonly string[], names
     ["name", t`Name: ${product.name}`],
     ["section", t`Section: ${product.section}`],
     ["price_minor", t`Price: ${formatMoney(product.price_minor, product.currency)}`],
-    ["description", t`What guests read: ${product.description || t`nothing`}`],
-    ["status", t`Guests: ${describeStatus(product.status)}`],
+    ["description", t`Description: ${product.description || t`nothing`}`],
+    ["status", t`Visibility: ${describeStatus(product.status)}`],
     ["recipe", t`Recipe: ${describeRecipe(product.recipe, names)}`],
   ]);
   return fields.flatMap((field) => texts.get(field) ?? []);

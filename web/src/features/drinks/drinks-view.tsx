@@ -23,7 +23,7 @@ interface DrinksViewProps {
 /** Everything that the bar sells: what can be made, what it earns, and in which order guests read it. */
 export function DrinksView({ bar, isOwner, empty }: DrinksViewProps) {
   const drinks = useDrinks(bar);
-  if (drinks.isPending) return <Skeleton rows={6} label={t`Loading the drinks`} />;
+  if (drinks.isPending) return <Skeleton rows={6} label={t`Loading drinks`} />;
   if (drinks.data === undefined) return <ErrorState error={drinks.error} onRetry={() => void drinks.refetch()} />;
   const { report } = drinks.data;
   const products = drinks.data.products.filter(({ status }) => status !== "archived");
@@ -33,8 +33,8 @@ export function DrinksView({ bar, isOwner, empty }: DrinksViewProps) {
   const reports = new Map(report.products.map((one) => [one.product_id, one]));
   return (
     <>
-      <p role="status">{t`${report.makeable_count} of ${products.length} can be made now.`}</p>
-      <p className={styles.detail}>{t`A drink that is off tonight stays on the menu, and nobody can order it.`}</p>
+      <p role="status">{t`${report.makeable_count} of ${products.length} available now.`}</p>
+      <p className={styles.detail}>{t`Sold-out drinks stay on the menu but can’t be ordered.`}</p>
       <Unlocks report={report} />
       {sections.map((section) => (
         <section key={section.name} className={styles.section}>
@@ -68,10 +68,10 @@ function Archived({ bar, products }: { bar: string; products: Product[] }) {
             <span className={styles.name}>{product.name}</span>
             <Button
               disabled={change.isPending}
-              aria-label={t`Bring back ${product.name}`}
+              aria-label={t`Restore ${product.name}`}
               onClick={() => change.mutate({ product, change: { status: "active" } }, { onError })}
             >
-              {t`Bring back`}
+              {t`Restore`}
             </Button>
           </li>
         ))}
@@ -84,7 +84,7 @@ function Unlocks({ report }: { report: Report }) {
   if (report.unlocks.length === 0) return null;
   return (
     <Notice tone="accent">
-      <p>{t`One more ingredient would make:`}</p>
+      <p>{t`One ingredient short:`}</p>
       <ul>
         {report.unlocks.slice(0, UNLOCKS_SHOWN_MAX).map((unlock) => (
           <li key={unlock.ingredient_id}>
@@ -114,7 +114,7 @@ function DrinkRow({ bar, product, report, isOwner }: DrinkRowProps) {
         <span className={styles.name}>{name}</span>
         <span className={styles.detail}>
           {formatMoney(product.price_minor, currency)}
-          {typeof margin === "number" && t`, earns ${formatMoney(margin, currency)}`}
+          {typeof margin === "number" && t`, margin ${formatMoney(margin, currency)}`}
           {typeof product.servings_left === "number" && t`, ${product.servings_left} left`}
         </span>
         {product.choice_groups !== undefined && (
@@ -124,7 +124,7 @@ function DrinkRow({ bar, product, report, isOwner }: DrinkRowProps) {
       </div>
       <span className={styles.actions}>
         {status !== "active" && <Pill tone="plain">{t`Hidden`}</Pill>}
-        {isOff && <Pill tone="bad">{t`Off tonight`}</Pill>}
+        {isOff && <Pill tone="bad">{t`Sold out`}</Pill>}
         {isOwner && (
           <ButtonLink
             look="quiet"
@@ -138,17 +138,17 @@ function DrinkRow({ bar, product, report, isOwner }: DrinkRowProps) {
         {isOwner && (
           <ButtonLink
             look="quiet"
-            aria-label={t`Choices on ${name}`}
+            aria-label={t`Modifiers for ${name}`}
             to="/work/$bar/drinks/$productId/choices"
             params={{ bar, productId: product.id }}
-          >{t`Choices`}</ButtonLink>
+          >{t`Modifiers`}</ButtonLink>
         )}
         <Button
           disabled={change.isPending}
-          aria-label={isOff ? t`Back on: ${name}` : t`Take ${name} off tonight`}
+          aria-label={isOff ? t`Mark available: ${name}` : t`Mark sold out: ${name}`}
           onClick={() => change.mutate({ product, change: { eighty_sixed: !isOff } }, { onError })}
         >
-          {isOff ? t`Back on` : t`Off tonight`}
+          {isOff ? t`Mark available` : t`Mark sold out`}
         </Button>
       </span>
     </li>
@@ -161,15 +161,15 @@ function UnpricedRow({ bar, product: { id, name }, isOwner }: DrinkRowProps) {
     <li className={styles.row} data-testid="bar-drink">
       <div className={styles.words}>
         <span className={styles.name}>{name}</span>
-        <span className={styles.detail}>{t`No price yet, so guests don’t see it.`}</span>
+        <span className={styles.detail}>{t`Hidden from guests until you set a price.`}</span>
       </div>
       {isOwner && (
         <ButtonLink
-          aria-label={t`Set a price for ${name}`}
+          aria-label={t`Set price for ${name}`}
           to="/work/$bar/drinks/$productId"
           params={{ bar, productId: id }}
         >
-          {t`Set a price`}
+          {t`Set price`}
         </ButtonLink>
       )}
     </li>
@@ -180,7 +180,7 @@ function describeMissing({ missing, stand_ins: standIns }: Report["products"][nu
   const instead = new Map(standIns.map((one) => [one.missing.ingredient_id, one.instead.name]));
   const names = missing.map(({ ingredient_id: id, name }) => {
     const other = instead.get(id);
-    return other === undefined ? name : t`${name} (${other} will do)`;
+    return other === undefined ? name : t`${name} (or ${other})`;
   });
-  return t`Lacks ${joinNames(names)}`;
+  return t`Out of ${joinNames(names)}`;
 }

@@ -115,7 +115,7 @@ it("keeps what was typed through a lost answer, and repeats it under the same ke
   void form.type("Name", "Sour");
   void form.type("Amount 1", "2 cl");
   await form.save();
-  await waitFor(() => expect(form.place.textContent).toContain("What you typed is still here."));
+  await waitFor(() => expect(form.place.textContent).toContain("Your changes are still here."));
   expect(form.field("Name")?.value).toBe("Sour");
   await form.save();
   void form.type("Name", "Sours");

@@ -18,13 +18,13 @@ interface EditorProps {
 /** A drink with its price and its recipe, typed in. */
 export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   const kept = useKept(bar);
-  if (kept.isPending) return <Skeleton rows={5} label={t`Loading what the bar has`} />;
+  if (kept.isPending) return <Skeleton rows={5} label={t`Loading menu and stock`} />;
   if (kept.data === undefined) return <ErrorState error={kept.error} onRetry={() => void kept.refetch()} />;
   const product = kept.data.products.find(({ id }) => id === productId);
   if (productId !== undefined && product === undefined)
     return (
-      <EmptyState title={t`No such drink`}>
-        <p>{t`It is not on this bar’s menu.`}</p>
+      <EmptyState title={t`Drink not found`}>
+        <p>{t`This drink isn’t on this bar’s menu.`}</p>
       </EmptyState>
     );
   return (
@@ -41,7 +41,7 @@ function More({ bar, product }: { bar: string; product: Product }) {
   return (
     <div className={styles.after}>
       <Button wide aria-haspopup="dialog" onClick={() => setIsOpen(true)}>
-        {t`Picture, glass and allergens`}
+        {t`Photo, glass and allergens`}
       </Button>
       {isOpen && <DetailsDialog bar={bar} product={product} onClose={() => setIsOpen(false)} />}
     </div>

@@ -30,15 +30,15 @@ export function GroupFields({ part, pantry }: { part: Part<TypedGroup>; pantry: 
   return (
     <fieldset className={styles.card} aria-label={t`Group ${number}`}>
       <Field
-        label={t`Name of the group`}
+        label={t`Group name`}
         placeholder={t`Size, spirit, ice…`}
         required
         maxLength={NAME_LENGTH_MAX}
         {...textOf(part, "name")}
       />
       <div className={styles.fields}>
-        <Field label={t`Choose at least`} type="number" required min={0} {...textOf(part, "min")} />
-        <Field label={t`Choose at most`} type="number" required min={1} {...textOf(part, "max")} />
+        <Field label={t`Min. selections`} type="number" required min={0} {...textOf(part, "min")} />
+        <Field label={t`Max. selections`} type="number" required min={1} {...textOf(part, "max")} />
       </div>
       {partsOf(value.options, "options", errorAt, (options) =>
         options.length === 0 ? part.onRemove() : onChange({ options }),
@@ -56,9 +56,9 @@ export function GroupFields({ part, pantry }: { part: Part<TypedGroup>; pantry: 
             disabled={value.options.length >= OPTIONS_MAX}
             onClick={() => onChange({ options: [...value.options, NEW_OPTION] })}
           >
-            {t`Add an option`}
+            {t`Add option`}
           </Button>
-          <Button look="quiet" onClick={part.onRemove}>{t`Remove the group`}</Button>
+          <Button look="quiet" onClick={part.onRemove}>{t`Remove group`}</Button>
         </div>
       </div>
     </fieldset>
@@ -67,11 +67,11 @@ export function GroupFields({ part, pantry }: { part: Part<TypedGroup>; pantry: 
 
 function describeSaved(option: KeptOptionAnswer, currency: string): string {
   const { available, servings_left: left, cost_minor: costMinor, allergens } = option;
-  if (!available) return t`Not offered now: something has run out, or it no longer fits the recipe.`;
+  if (!available) return t`Unavailable: an ingredient is out of stock, or this option no longer matches the recipe.`;
   const cost = formatMoney(costMinor ?? 0, currency);
   return [
     left ? t`Enough for ${left}` : "",
-    costMinor === null ? "" : t`Ingredients cost ${cost}`,
+    costMinor === null ? "" : t`Ingredient cost ${cost}`,
     describeAllergens(allergens, allergens),
   ]
     .filter(Boolean)
@@ -93,7 +93,7 @@ function OptionFields({
     <fieldset className={styles.part} aria-label={t`Option ${number}`}>
       <div className={styles.fields}>
         <Field label={t`Option`} required maxLength={NAME_LENGTH_MAX} {...textOf(part, "name")} />
-        <Field label={t`Extra (${currency})`} placeholder="± 0" {...textOf(part, "price")} />
+        <Field label={t`Upcharge (${currency})`} placeholder="± 0" {...textOf(part, "price")} />
       </div>
       {partsOf(value.changes, "changes", errorAt, (changes) => onChange({ changes })).map((change) => (
         <ChangeFields key={change.number} part={change} pantry={pantry} />
@@ -105,9 +105,9 @@ function OptionFields({
           disabled={value.changes.length >= CHANGES_MAX}
           onClick={() => onChange({ changes: [...value.changes, NEW_CHANGE] })}
         >
-          {t`Change the recipe`}
+          {t`Add recipe change`}
         </Button>
-        <Button look="quiet" onClick={part.onRemove}>{t`Remove the option`}</Button>
+        <Button look="quiet" onClick={part.onRemove}>{t`Remove option`}</Button>
       </div>
     </fieldset>
   );
@@ -126,37 +126,37 @@ function ChangeFields({ part, pantry }: { part: Part<TypedChange>; pantry: Pantr
     <>
       <div className={`${styles.fields} ${styles.change}`}>
         <Select
-          label={t`What changes`}
+          label={t`Change type`}
           value={kind}
           options={[
-            ["scale", t`More or less`],
+            ["scale", t`Adjust amount`],
             ["replace", t`Swap`],
-            ["add", t`Put in`],
+            ["add", t`Add`],
             ["remove", t`Leave out`],
-            ["", t`Nothing after all`],
+            ["", t`No change`],
           ]}
           onChange={(to) => (to === "" ? part.onRemove() : part.onChange({ kind: to as typeof kind }))}
         />
         <Select
           label={t`Ingredient`}
           value={ingredient}
-          options={optionsOf(from, ingredient, kind === "scale" ? t`The whole recipe` : undefined)}
+          options={optionsOf(from, ingredient, kind === "scale" ? t`Whole recipe` : undefined)}
           onChange={(name) => part.onChange({ ingredient: name })}
         />
         {kind === "replace" && (
           <Select
-            label={t`In its place`}
+            label={t`Replace with`}
             value={replacement}
             options={optionsOf(pantry.all, replacement)}
             onChange={(name) => part.onChange({ replacement: name })}
           />
         )}
-        {kind === "scale" && <Field label={t`Per cent`} type="number" required {...textOf(part, "percent")} />}
+        {kind === "scale" && <Field label={t`Percentage`} type="number" required {...textOf(part, "percent")} />}
         {(kind === "add" || kind === "replace") && (
           <Field
             label={t`Amount`}
             required={kind === "add"}
-            placeholder={kind === "add" ? "20 ml" : t`the same`}
+            placeholder={kind === "add" ? "20 ml" : t`unchanged`}
             {...textOf(part, "amount")}
           />
         )}

@@ -54,7 +54,7 @@ export function SaveRow({ error, isPending }: { error: unknown; isPending: boole
       {error !== null && (
         <Notice tone="bad">
           {fault ?? describeError(error)}{" "}
-          {isProblem(error, "stale_version") && t`Save again to put yours in its place.`}
+          {isProblem(error, "stale_version") && t`Save again to overwrite their changes.`}
         </Notice>
       )}
       <Button type="submit" look="primary" large wide disabled={isPending}>

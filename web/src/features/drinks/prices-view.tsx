@@ -29,7 +29,7 @@ export function PricesView({ bar }: { bar: string }) {
   });
   if (about.data === undefined || kept.data === undefined || rules.data === undefined) {
     const failed = [about, kept, rules].find(({ isError }) => isError);
-    if (failed === undefined) return <Skeleton rows={4} label={t`Loading the drinks`} />;
+    if (failed === undefined) return <Skeleton rows={4} label={t`Loading drinks`} />;
     return <ErrorState error={failed.error} onRetry={() => void failed.refetch()} />;
   }
   return (
@@ -62,7 +62,7 @@ function RulesForm({
       ),
     onSuccess: (now) => {
       setVersion(now.version);
-      showToast(t`The prices are saved.`);
+      showToast(t`Prices saved.`);
     },
   });
   const add = (name: string, audience: TypedRule["audience"]) => {
@@ -82,14 +82,14 @@ function RulesForm({
     >
       <p
         className={styles.muted}
-      >{t`Where several rules hold, the lowest price counts. Hours go by the bar’s clock (${timezone}).`}</p>
+      >{t`If several rules apply, the lowest price wins. Times are in the bar’s time zone (${timezone}).`}</p>
       {partsOf(rules, "rules", errorsOf(save.error), setRules).map((part) => (
         <RuleFields key={part.number} part={part} products={products} currency={currency} />
       ))}
       {rules.length < RULES_MAX && (
         <div className="cluster">
           <Button onClick={() => add(t`Happy hour`, "everyone")}>+ {t`Happy hour`}</Button>
-          <Button onClick={() => add(t`Members’ price`, "members")}>+ {t`Members’ price`}</Button>
+          <Button onClick={() => add(t`Member price`, "members")}>+ {t`Member price`}</Button>
           <Button onClick={() => add(t`Staff price`, "staff")}>+ {t`Staff price`}</Button>
         </div>
       )}
@@ -121,16 +121,16 @@ function Members({ bar }: { bar: string }) {
     >
       <h2>{t`Club members`}</h2>
       <Field
-        label={t`E-mail`}
+        label={t`Email`}
         type="email"
         required
         autoComplete="off"
-        hint={t`That of their account. They see their prices once they are signed in.`}
+        hint={t`Use the email on their account. Members see their prices when signed in.`}
         value={email}
         error={add.isError ? (errorsOf(add.error)("email") ?? describeError(add.error)) : undefined}
         onChange={(event) => setEmail(event.currentTarget.value)}
       />
-      <Button type="submit" disabled={add.isPending}>{t`Add the member`}</Button>
+      <Button type="submit" disabled={add.isPending}>{t`Add member`}</Button>
       {members.isError && <ErrorState error={members.error} onRetry={() => void members.refetch()} />}
       <ul>
         {members.data?.items.map(({ account_id: id, email: address }) => {

@@ -31,7 +31,7 @@ export function RecipeFields({ lines, ingredients, currency, newsOf, onChange }:
   return (
     <fieldset className={styles.recipe}>
       <legend>{t`Recipe`}</legend>
-      <p className={styles.hint}>{t`As you say it: 2 cl, a dash, juice of half a lime, 1 1/2 oz.`}</p>
+      <p className={styles.hint}>{t`For example: 2 cl, a dash, juice of half a lime, 1 1/2 oz.`}</p>
       <ol>
         {lines.map((line, index) => (
           <LineFields
@@ -91,14 +91,19 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
       <SuggestField
         label={t`Ingredient ${number}`}
         hasHiddenLabel
-        placeholder={number === 1 ? t`Gin` : t`Next ingredient`}
+        placeholder={number === 1 ? t`Gin` : t`Add ingredient`}
         maxLength={120}
         value={line.ingredient}
         options={ingredients}
         noteId={`${id}-note`}
         onChange={(ingredient) => onEdit({ ingredient })}
       />
-      <Button look="quiet" aria-label={t`More about ${name}`} aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
+      <Button
+        look="quiet"
+        aria-label={t`Options for ${name}`}
+        aria-expanded={isOpen}
+        onClick={() => setIsOpen(!isOpen)}
+      >
         ⋯
       </Button>
       <p id={`${id}-note`} className={isBad ? styles.error : styles.hint}>
@@ -126,8 +131,8 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
             {t`Remove`}
           </Button>
           <Field
-            label={t`Will do instead`}
-            hint={t`Separated by commas`}
+            label={t`Substitutes`}
+            hint={t`Separate with commas`}
             placeholder={t`Vodka, rum`}
             value={line.substitutes}
             autoComplete="off"

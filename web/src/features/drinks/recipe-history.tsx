@@ -25,9 +25,9 @@ export function RecipeHistory({ bar, product, names, onTake }: RecipeHistoryProp
   return (
     <div className={styles.history}>
       <Button look="quiet" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
-        {t`Earlier recipes`}
+        {t`Recipe history`}
       </Button>
-      {isOpen && recipes.isPending && <Skeleton rows={2} label={t`Loading earlier recipes`} />}
+      {isOpen && recipes.isPending && <Skeleton rows={2} label={t`Loading recipe history`} />}
       {isOpen && recipes.isError && <ErrorState error={recipes.error} onRetry={() => void recipes.refetch()} />}
       {isOpen && (
         <ul>
@@ -41,10 +41,10 @@ export function RecipeHistory({ bar, product, names, onTake }: RecipeHistoryProp
                 </p>
               </div>
               <Button
-                aria-label={t`Take the recipe of ${formatDay(at)}, ${formatClock(at)}`}
+                aria-label={t`Use recipe from ${formatDay(at)}, ${formatClock(at)}`}
                 onClick={() => onTake(recipe)}
               >
-                {t`Take it`}
+                {t`Use recipe`}
               </Button>
             </li>
           ))}

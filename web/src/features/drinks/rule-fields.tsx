@@ -43,25 +43,25 @@ export function RuleFields({
   const { value, number, errorAt, onChange } = part;
   return (
     <fieldset className={styles.card} aria-label={t`Rule ${number}`}>
-      <Field label={t`Name that guests see`} required maxLength={NAME_LENGTH_MAX} {...textOf(part, "name")} />
+      <Field label={t`Display name`} required maxLength={NAME_LENGTH_MAX} {...textOf(part, "name")} />
       <div className={styles.fields}>
         <Select
-          label={t`What changes`}
+          label={t`Discount type`}
           value={value.kind}
           options={[
-            ["percent_off", t`Per cent off`],
+            ["percent_off", t`Percentage off`],
             ["amount_off", t`Amount off`],
             ["fixed_price", t`Fixed price`],
           ]}
           onChange={(kind) => onChange({ kind: kind as TypedRule["kind"] })}
         />
         {value.kind === "percent_off" ? (
-          <Field label={t`Per cent`} type="number" required min={1} max={100} {...textOf(part, "percent")} />
+          <Field label={t`Percentage`} type="number" required min={1} max={100} {...textOf(part, "percent")} />
         ) : (
-          <Field label={t`Each drink (${currency})`} inputMode="decimal" required {...textOf(part, "price")} />
+          <Field label={t`Per drink (${currency})`} inputMode="decimal" required {...textOf(part, "price")} />
         )}
         <Select
-          label={t`For whom`}
+          label={t`Available to`}
           value={value.audience}
           options={[
             ["everyone", t`Everyone`],
@@ -72,7 +72,7 @@ export function RuleFields({
         />
       </div>
       <Covered part={part} products={products} />
-      {value.hours.length === 0 && <p className={styles.muted}>{t`At any time`}</p>}
+      {value.hours.length === 0 && <p className={styles.muted}>{t`Always active`}</p>}
       {partsOf(value.hours, "hours", errorAt, (hours) => onChange({ hours })).map((span) => (
         <HoursFields key={span.number} part={span} />
       ))}
@@ -81,7 +81,7 @@ export function RuleFields({
           disabled={value.hours.length >= HOURS_MAX}
           onClick={() => onChange({ hours: [...value.hours, AFTER_WORK] })}
         >{t`Add hours`}</Button>
-        <Button look="quiet" onClick={part.onRemove}>{t`Remove the rule`}</Button>
+        <Button look="quiet" onClick={part.onRemove}>{t`Remove rule`}</Button>
       </div>
     </fieldset>
   );
@@ -93,10 +93,12 @@ function Covered({ part: { value, onChange }, products }: { part: Part<TypedRule
   const sections = new Set([...listed.map(({ section }) => section), ...value.sections]);
   return (
     <details>
-      <summary>{joinNames([...value.sections, ...named.map(({ name }) => name)]) || t`For the whole menu`}</summary>
+      <summary>
+        {joinNames([...value.sections, ...named.map(({ name }) => name)]) || t`Applies to the whole menu`}
+      </summary>
       <div className={styles.form}>
         <ManyOf
-          legend={t`Sections of the menu`}
+          legend={t`Menu sections`}
           value={value.sections}
           options={[...sections].map((name) => [name, name])}
           onChange={(chosen) => onChange({ sections: chosen })}
@@ -117,15 +119,15 @@ function HoursFields({ part }: { part: Part<HoursAnswer> }) {
   return (
     <div className={styles.part}>
       <ManyOf<string>
-        legend={t`On these days`}
+        legend={t`Days`}
         value={part.value.days}
         options={named}
         onChange={(days) => days.length > 0 && part.onChange({ days })}
       />
       <div className={styles.fields}>
-        <Field label={t`Begins at`} type="time" required {...textOf(part, "from")} />
-        <Field label={t`Ends at`} type="time" required {...textOf(part, "until")} />
-        <Button look="quiet" onClick={part.onRemove}>{t`Remove the hours`}</Button>
+        <Field label={t`Start time`} type="time" required {...textOf(part, "from")} />
+        <Field label={t`End time`} type="time" required {...textOf(part, "until")} />
+        <Button look="quiet" onClick={part.onRemove}>{t`Remove hours`}</Button>
       </div>
     </div>
   );

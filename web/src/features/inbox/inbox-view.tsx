@@ -18,8 +18,8 @@ export function InboxView() {
   const { items, unread_count: unread } = inbox.data;
   if (items.length === 0) {
     return (
-      <EmptyState title={t`Nothing to tell`}>
-        <p>{t`When a bar accepts your order or has it ready, you read it here, wherever you were meanwhile.`}</p>
+      <EmptyState title={t`No notifications`}>
+        <p>{t`Updates on your orders will appear here.`}</p>
       </EmptyState>
     );
   }
@@ -28,7 +28,7 @@ export function InboxView() {
   return (
     <>
       <div className={styles.top}>
-        <p role="status">{unread === 0 ? t`You have read everything.` : t`${unread} unread`}</p>
+        <p role="status">{unread === 0 ? t`You’re all caught up.` : t`${unread} unread`}</p>
         {unread > 0 && (
           <Button disabled={markRead.isPending} onClick={() => read()}>
             {t`Mark all as read`}
@@ -80,18 +80,18 @@ function Subject({ one: { kind, bar, subject_id: id } }: { one: Notification }) 
   if (kind.startsWith("stock."))
     return (
       <ButtonLink to="/work/$bar/alerts" params={{ bar: bar.slug }}>
-        {t`See alerts`}
+        {t`View alerts`}
       </ButtonLink>
     );
   if (kind.startsWith("webhook."))
     return (
       <ButtonLink to="/work/$bar/webhooks" params={{ bar: bar.slug }}>
-        {t`See webhooks`}
+        {t`View webhooks`}
       </ButtonLink>
     );
   return (
     <ButtonLink to="/work/$bar/staff" params={{ bar: bar.slug }}>
-      {t`See staff`}
+      {t`View staff`}
     </ButtonLink>
   );
 }

@@ -15,8 +15,8 @@ const notification = (kind: string, subject: string, reason = ""): Notification 
 
 it.each([
   ["order.ready", "12", "", "Order 12 is ready"],
-  ["stock.low", "Gin", "threshold", "Gin runs low"],
-  ["stock.low", "Gin", "shortage", "An order was refused for want of Gin"],
+  ["stock.low", "Gin", "threshold", "Low stock: Gin"],
+  ["stock.low", "Gin", "shortage", "Not enough Gin for an order"],
   ["staff.joined", "Ada", "", "Ada joined the staff"],
   ["moon.rose", "Luna", "", "moon.rose: Luna"],
 ])("says %s of %s (%s) as “%s”", (kind, subject, reason, words) => {

@@ -7,8 +7,8 @@ export function describe({ kind, subject_name: subject, reason }: Notification):
   const status = ORDER_STATUSES.find((one) => kind === `order.${one}`);
   if (status !== undefined) return textsOf(status).news(subject);
   if (kind === "stock.low")
-    return reason === "shortage" ? t`An order was refused for want of ${subject}` : t`${subject} runs low`;
+    return reason === "shortage" ? t`Not enough ${subject} for an order` : t`Low stock: ${subject}`;
   if (kind === "staff.joined") return t`${subject} joined the staff`;
-  if (kind === "webhook.off") return t`${subject} took no events for too long: its webhook is off`;
+  if (kind === "webhook.off") return t`The webhook for ${subject} was disabled after repeated failures`;
   return `${kind}: ${subject}`;
 }

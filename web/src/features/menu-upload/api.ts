@@ -32,8 +32,7 @@ export const FILE_KINDS =
 
 /** Why a file cannot be a menu, before anything is sent; null where it may be one. */
 export function describeUnfit(file: Pick<File, "size">): string | null {
-  if (file.size > FILE_BYTES_MAX)
-    return t`That file is larger than 2 MB. Menus are smaller: leave out pictures, or split it.`;
+  if (file.size > FILE_BYTES_MAX) return t`That file is over the 2 MB limit. Remove any images or split it up.`;
   return file.size === 0 ? t`That file is empty.` : null;
 }
 

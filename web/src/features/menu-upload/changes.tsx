@@ -14,7 +14,7 @@ export function Changes({ changes }: { changes: readonly ProductChangeAnswer[] }
     <div className={styles.changes}>
       {changed.length > 0 && (
         <details className={styles.details} data-testid="import-changed">
-          <summary>{t`Drinks that change (${changed.length})`}</summary>
+          <summary>{t`Changed drinks (${changed.length})`}</summary>
           <ul>
             {changed.slice(0, SHOWN_MAX).map(({ product, fields }) => (
               <li key={product}>
@@ -33,20 +33,20 @@ export function Changes({ changes }: { changes: readonly ProductChangeAnswer[] }
               </li>
             ))}
           </ul>
-          {changed.length > SHOWN_MAX && <p>{t`The first ${SHOWN_MAX} are shown.`}</p>}
+          {changed.length > SHOWN_MAX && <p>{t`Showing the first ${SHOWN_MAX}.`}</p>}
         </details>
       )}
       {unchanged > 0 && (
         <p>
           {plural(unchanged, {
-            one: "One drink stays as in the file already.",
-            other: "# drinks stay as in the file already.",
+            one: "One drink is unchanged.",
+            other: "# drinks are unchanged.",
           })}
         </p>
       )}
       {kept.length > 0 && (
         <details className={styles.details}>
-          <summary>{t`Not in the file, and staying on the menu (${kept.length})`}</summary>
+          <summary>{t`Not in the file, kept on the menu (${kept.length})`}</summary>
           <p>
             {joinNames(
               kept.map(({ product }) => product),

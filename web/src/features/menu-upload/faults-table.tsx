@@ -21,7 +21,7 @@ export function FaultsTable({ caption, faults, testId }: FaultsTableProps) {
           <tr>
             <th scope="col">{t`Row`}</th>
             <th scope="col">{t`Column`}</th>
-            <th scope="col">{t`What is wrong`}</th>
+            <th scope="col">{t`Problem`}</th>
           </tr>
         </thead>
         <tbody>
@@ -34,7 +34,7 @@ export function FaultsTable({ caption, faults, testId }: FaultsTableProps) {
           ))}
         </tbody>
       </table>
-      {faults.length > ROWS_MAX && <p>{t`The first ${ROWS_MAX} of ${faults.length} are shown.`}</p>}
+      {faults.length > ROWS_MAX && <p>{t`Showing the first ${ROWS_MAX} of ${faults.length}.`}</p>}
     </div>
   );
 }

@@ -34,9 +34,9 @@ export function FileDrop({ isBusy, onFile }: FileDropProps) {
       }}
     >
       <Icon name="upload" sizePx={36} />
-      <strong>{isBusy ? t`Reading the file…` : t`Choose a menu file`}</strong>
+      <strong>{isBusy ? t`Reading file…` : t`Choose a menu file`}</strong>
       <span>
-        {t`A spreadsheet, CSV, JSON or saved recipes; or drop it here. You see what it does before anything changes.`}
+        {t`Or drop a spreadsheet, CSV, JSON or recipe file here. You’ll see a preview before anything changes.`}
       </span>
       <input
         id={id}

@@ -21,8 +21,8 @@ export function LettersForm({ codePage, names, onChoose }: LettersFormProps) {
       {codePage === null && (
         <p>
           <Trans>
-            <strong>Which language is this file in?</strong> It does not say how its letters were saved. Choose, and see
-            whether the names are right. Nothing is published by that.
+            <strong>Which language is this file in?</strong> We couldn’t detect its text encoding. Choose a language and
+            check that the names look right. Nothing is published yet.
           </Trans>
         </p>
       )}
@@ -41,7 +41,7 @@ export function LettersForm({ codePage, names, onChoose }: LettersFormProps) {
         </p>
       )}
       <Select
-        label={t`Language of the file`}
+        label={t`File language`}
         value={codePage ?? ""}
         options={codePage === null ? [["", t`Choose`], ...known] : known}
         onChange={(value) => {

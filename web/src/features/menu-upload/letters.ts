@@ -9,8 +9,8 @@ export type CodePage = NonNullable<NonNullable<UploadMenuData["query"]>["encodin
 export function listCodePages(): [CodePage, string][] {
   const words: Readonly<Record<CodePage, string>> = {
     "windows-1252": t`Western European languages`,
-    macintosh: t`Western European languages, saved on an old Mac`,
-    ibm850: t`Western European languages, saved by an old program`,
+    macintosh: t`Western European languages (classic Mac)`,
+    ibm850: t`Western European languages (DOS)`,
     "windows-1250": t`Czech, Polish, Hungarian, Croatian, Romanian`,
     "windows-1251": t`Russian, Ukrainian, Bulgarian, Serbian`,
     "windows-1253": t`Greek`,

@@ -52,7 +52,7 @@ export function LinesTable({ title, lines }: LinesTableProps) {
           </tbody>
         </table>
       </div>
-      {lines.length > ROWS_MAX && <p>{t`The first ${ROWS_MAX} are shown.`}</p>}
+      {lines.length > ROWS_MAX && <p>{t`Showing the first ${ROWS_MAX}.`}</p>}
     </details>
   );
 }

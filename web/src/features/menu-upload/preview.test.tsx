@@ -99,23 +99,23 @@ it("says how each amount was read, what is worth a look and what would change", 
   expect(text).toContain("of 1 to 2 the upper end is taken");
   expect(text).toContain("“2 shots”: a shot has no fixed size.");
   expect(text).toContain("price: 9.00 → 9.50");
-  expect(text).toContain("Not in the file, and staying on the menu (1)Martini");
+  expect(text).toContain("Not in the file, kept on the menu (1)Martini");
 });
 
 it("asks how large a shot is, and reads the file again by that", () => {
   const place = show(IMPORT, { ...AS_IT_IS, sizes: { part: "3 cl" } });
   const field = place.querySelector<HTMLInputElement>("[data-testid=import-sizes] input");
   expect(field?.placeholder).toBe("45 ml");
-  expect(button(place, "Read the file again")?.disabled).toBe(true);
+  expect(button(place, "Update preview")?.disabled).toBe(true);
   if (field !== null) fireEvent.input(field, { target: { value: "4 cl" } });
-  void act(() => button(place, "Read the file again")?.click());
+  void act(() => button(place, "Update preview")?.click());
   expect(onReadAgain).toHaveBeenCalledWith({ ...AS_IT_IS, sizes: { part: "3 cl", shot: "4 cl" } });
 });
 
 it("leaves out the drinks at fault only when told to, and never publishes a faulty file", () => {
   const place = show(IMPORT);
-  expect(button(place, "Publish this menu")).toBeUndefined();
-  void act(() => button(place, "Leave out the drinks at fault")?.click());
+  expect(button(place, "Publish menu")).toBeUndefined();
+  void act(() => button(place, "Skip drinks with errors")?.click());
   expect(onReadAgain).toHaveBeenCalledWith({ ...AS_IT_IS, leavesOutFaulty: true });
   const sound = {
     ...IMPORT,
@@ -125,8 +125,8 @@ it("leaves out the drinks at fault only when told to, and never publishes a faul
     products_left_out: ["Sour"],
   };
   const then = show(sound, { ...AS_IT_IS, leavesOutFaulty: true });
-  expect(then.textContent).toContain("Left out for what is wrong with them (1)Sour");
-  expect(button(then, "Publish this menu")).toBeDefined();
+  expect(then.textContent).toContain("Skipped because of errors (1)Sour");
+  expect(button(then, "Publish menu")).toBeDefined();
 });
 
 it("shows the names whose letters may be wrong, and reads the file again in another language", () => {

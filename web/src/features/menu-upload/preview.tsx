@@ -84,19 +84,19 @@ export function Preview({
           <Notice tone="bad">
             <Trans>
               <strong>
-                <Plural value={summary.errors} one="One row is wrong." other="# rows are wrong." />
+                <Plural value={summary.errors} one="One row has errors." other="# rows have errors." />
               </strong>{" "}
-              Nothing was changed. Correct the file and choose it again.
+              Nothing was changed. Fix the file and upload it again.
             </Trans>
           </Notice>
-          <FaultsTable caption={t`Rows at fault`} faults={errors} testId="import-errors" />
+          <FaultsTable caption={t`Rows with errors`} faults={errors} testId="import-errors" />
         </>
       )}
       {leftOut.length > 0 && (
         <details className={styles.details} data-testid="import-left-out">
-          <summary>{t`Left out for what is wrong with them (${productsLeftOut.length})`}</summary>
+          <summary>{t`Skipped because of errors (${productsLeftOut.length})`}</summary>
           <p>{joinNames(productsLeftOut)}</p>
-          <FaultsTable caption={t`Rows of drinks that are left out`} faults={leftOut} testId="import-left-out-rows" />
+          <FaultsTable caption={t`Skipped rows`} faults={leftOut} testId="import-left-out-rows" />
         </details>
       )}
       {isSound && withoutPrice.length > 0 && (
@@ -106,7 +106,7 @@ export function Preview({
               <strong>
                 <Plural value={withoutPrice.length} one="One drink has no price" other="# drinks have no price" />
               </strong>{" "}
-              and will wait off the menu until you set one under Drinks: {joinNames(withoutPrice, NAMES_MAX)}.
+              and will stay hidden until you set one under Drinks: {joinNames(withoutPrice, NAMES_MAX)}.
             </Trans>
           </p>
         </Notice>
@@ -117,20 +117,20 @@ export function Preview({
           <p>{joinNames(newIngredients, NAMES_MAX)}</p>
         </details>
       )}
-      <LinesTable title={t`Not part of the recipes, as no amount could be read`} lines={unread} />
-      <LinesTable title={t`Amounts that are worth a look`} lines={read.filter(({ notes }) => notes.length > 0)} />
-      <LinesTable title={t`All amounts as they were read`} lines={read} />
+      <LinesTable title={t`Skipped ingredients (amount not recognised)`} lines={unread} />
+      <LinesTable title={t`Amounts to check`} lines={read.filter(({ notes }) => notes.length > 0)} />
+      <LinesTable title={t`All imported amounts`} lines={read} />
       <Changes changes={preview.changes} />
       {error !== null && <Notice tone="bad">{describeError(error)}</Notice>}
       <div className={styles.actions}>
         {isSound && (
           <Button look="primary" large disabled={isCommitting || isReading} onClick={onCommit}>
-            {isCommitting ? t`Publishing…` : isReading ? t`Reading the file…` : t`Publish this menu`}
+            {isCommitting ? t`Publishing…` : isReading ? t`Reading file…` : t`Publish menu`}
           </Button>
         )}
         {!isSound && !options.leavesOutFaulty && (
           <Button onClick={() => onReadAgain({ ...options, leavesOutFaulty: true })}>
-            {t`Leave out the drinks at fault`}
+            {t`Skip drinks with errors`}
           </Button>
         )}
         <Button onClick={onDiscard} disabled={isCommitting}>

@@ -16,14 +16,14 @@ export function Published({ bar, menu }: { bar: string; menu: MenuImport }) {
     <div ref={ref}>
       <Notice tone="good">
         <p>
-          <strong>{t`The menu is published.`}</strong>{" "}
+          <strong>{t`Menu published.`}</strong>{" "}
           {unpriced > 0
             ? plural(unpriced, {
-                one: "One drink has no price yet: guests see it as soon as it has one.",
-                other: "# drinks have no price yet: guests see a drink as soon as it has one.",
+                one: "One drink is hidden until you set its price.",
+                other: "# drinks are hidden until you set their prices.",
               })
-            : t`Guests see it already.`}{" "}
-          {t`A drink stays sold out until what goes in it is in stock.`}
+            : t`Guests can see it now.`}{" "}
+          {t`Drinks show as sold out until their ingredients are in stock.`}
         </p>
         <p className={styles.actions}>
           {unpriced > 0 ? (
@@ -32,11 +32,11 @@ export function Published({ bar, menu }: { bar: string; menu: MenuImport }) {
             </ButtonLink>
           ) : (
             <ButtonLink to="/bars/$bar" params={{ bar }}>
-              {t`See it as a guest`}
+              {t`View as guest`}
             </ButtonLink>
           )}
           <ButtonLink to="/work/$bar/stock" params={{ bar }}>
-            {t`Fill the stock`}
+            {t`Add stock`}
           </ButtonLink>
         </p>
       </Notice>

@@ -29,5 +29,5 @@ it("says where to look", () => {
       ["/", "row 7: a quote is open"],
       ["/price", "row 9: is missing"],
     ),
-  ).toEqual(["The file is not a menu: a quote is open.", "That is in row 7.", "In row 9, price: is missing"]);
+  ).toEqual(["The file is not a menu: a quote is open.", "See row 7.", "In row 9, price: is missing"]);
 });

@@ -13,7 +13,7 @@ export function describeRefusal(error: unknown): string[] {
       const [, row = "1", text = message] = IN_ROW.exec(message) ?? [];
       const place = [row !== "1" && t`row ${row}`, pointer.slice(1)].filter(Boolean).join(", ");
       if (!summary.includes(text)) return place === "" ? text : t`In ${place}: ${text}`;
-      return row === "1" ? [] : t`That is in row ${row}.`;
+      return row === "1" ? [] : t`See row ${row}.`;
     }),
   ];
 }

@@ -22,9 +22,9 @@ export function SizesForm({ unsized, sizes, onSubmit }: SizesFormProps) {
   };
   return (
     <form className={styles.sizes} onSubmit={submit} aria-label={t`Sizes`} data-testid="import-sizes">
-      <h3>{t`How much are these at your bar?`}</h3>
+      <h3>{t`Set your pour sizes`}</h3>
       <p>
-        {t`The file uses measures that differ from bar to bar. Say what yours hold, and it is read again. What you leave empty stays refused.`}
+        {t`These measures vary from bar to bar. Enter your sizes, then update the preview. Measures left blank can’t be imported.`}
       </p>
       <div className={styles.sizeFields}>
         {unsized.map(({ measure, lines, suggestion }) => (
@@ -32,7 +32,7 @@ export function SizesForm({ unsized, sizes, onSubmit }: SizesFormProps) {
             key={measure}
             label={`${measure} (${plural(lines, { one: "# line", other: "# lines" })})`}
             placeholder={suggestion === null ? t`4 cl` : `${suggestion.amount} ${suggestion.unit}`}
-            hint={suggestion === null ? undefined : t`Many bars take ${suggestion.amount} ${suggestion.unit}.`}
+            hint={suggestion === null ? undefined : t`Typically ${suggestion.amount} ${suggestion.unit}.`}
             maxLength={40}
             value={typed[measure] ?? ""}
             onChange={(event) => setTyped({ ...typed, [measure]: event.currentTarget.value })}
@@ -40,7 +40,7 @@ export function SizesForm({ unsized, sizes, onSubmit }: SizesFormProps) {
         ))}
       </div>
       <Button type="submit" disabled={!isAnswered}>
-        {t`Read the file again`}
+        {t`Update preview`}
       </Button>
     </form>
   );

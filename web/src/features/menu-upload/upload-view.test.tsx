@@ -73,9 +73,9 @@ it("asks for the language of a file whose letters are in doubt, and publishes no
   await shows("Are these names right? Ţerbet");
   void choose("windows-1254");
   await shows("Are these names right? Şerbet");
-  expect(place.textContent).toContain("Publish this menu");
+  expect(place.textContent).toContain("Publish menu");
   void choose("euc-kr");
   await shows("The file is not in this language.");
-  expect(place.textContent).not.toContain("Publish this menu");
+  expect(place.textContent).not.toContain("Publish menu");
   page.unmount();
 });

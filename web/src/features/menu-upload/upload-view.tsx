@@ -89,12 +89,12 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
       )}
       {!isPreviewing && <Downloads bar={bar} />}
       <section className={styles.formats}>
-        <h2>{t`How to write it`}</h2>
+        <h2>{t`File format`}</h2>
         <p>
-          {t`Recipes that you have elsewhere can be chosen as they are: the saved web page of a recipe, an export of Bar Assistant, drinks of TheCocktailDB. They come without prices.`}
+          {t`You can also import a saved recipe web page, a Bar Assistant export or drinks from TheCocktailDB. These don’t include prices.`}
         </p>
         <p>
-          {t`Your own menu is written in any spreadsheet. One row for each ingredient of a drink. The first row of a drink names its section and price; the rows below it may leave them empty. Amounts may be written as recipes write them: 1 1/2 oz, 2–3 dashes, juice of ½.`}
+          {t`Use any spreadsheet, with one row per ingredient. Put the section and price on each drink’s first row. Write amounts as you would in a recipe: 1 1/2 oz, 2–3 dashes, juice of ½.`}
         </p>
         {/* It scrolls sideways on a phone, so the keyboard must reach it. */}
         {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex */}
@@ -114,8 +114,8 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
 function Downloads({ bar }: { bar: string }) {
   return (
     <section className={styles.formats}>
-      <h2>{t`Download your menu`}</h2>
-      <p>{t`With all recipes. Change it in your spreadsheet, and choose it above.`}</p>
+      <h2>{t`Export your menu`}</h2>
+      <p>{t`Includes all recipes. Edit the file in a spreadsheet, then upload it above.`}</p>
       <p className={styles.actions}>
         <a href={exportAddress(bar, "xlsx")} download>
           {t`Spreadsheet (Excel)`}

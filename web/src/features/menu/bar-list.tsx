@@ -15,11 +15,11 @@ export function BarList() {
   if (only !== undefined && others.length === 0) return <Redirect to="/bars/$bar" params={{ bar: only.slug }} />;
   return (
     <Page title={t`Where are you tonight?`}>
-      {bars.isPending && <Skeleton rows={3} label={t`Loading the bars`} />}
+      {bars.isPending && <Skeleton rows={3} label={t`Loading bars`} />}
       {bars.isError && bars.data === undefined && <ErrorState error={bars.error} onRetry={() => void bars.refetch()} />}
       {bars.data?.length === 0 && (
-        <EmptyState title={t`No bar has opened yet`} action={<Link to="/work">{t`I run a bar: open mine`}</Link>}>
-          <p>{t`As soon as somebody opens one here, you can order from it.`}</p>
+        <EmptyState title={t`No bars yet`} action={<Link to="/work">{t`Set up my bar`}</Link>}>
+          <p>{t`Bars will appear here once they’re set up.`}</p>
         </EmptyState>
       )}
       <ul className={styles.bars}>

@@ -30,7 +30,7 @@ export function ChoiceGroup({
         const isChosen = chosen.includes(name);
         const fits = available && choosing.fits(group.name, name);
         const price = minor === 0 ? "" : (minor > 0 ? "+" : "") + formatMoney(minor, choosing.drink.currency);
-        const reason = available ? t`not with this choice` : t`Sold out`;
+        const reason = available ? t`unavailable with your selection` : t`Sold out`;
         return (
           <Chip
             key={name}

@@ -58,7 +58,7 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
           <span className={styles.ingredients} lang={ingredients.every(({ lang }) => lang === of) ? of : undefined}>
             {joinNames(ingredients.map(({ text }) => text))}
           </span>
-          {drink.choices !== undefined && <span className={styles.ingredients}>{t`Your choice: ${groups}`}</span>}
+          {drink.choices !== undefined && <span className={styles.ingredients}>{t`Options: ${groups}`}</span>}
           <Reduced price={drink} currency={drink.currency} />
           {warning !== "" && (
             <span className={styles.state}>

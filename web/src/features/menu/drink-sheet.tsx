@@ -92,7 +92,7 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
         <Reduced price={choosing.price} currency={drink.currency} />
         {description.text !== "" && <p lang={description.lang}>{description.text}</p>}
         <Facts drink={drink} />
-        {choosing.mustAsk && <p className={styles.allergens}>{t`Ask the bar about allergens in this choice`}</p>}
+        {choosing.mustAsk && <p className={styles.allergens}>{t`Ask the bar about allergens in these options`}</p>}
         {drink.ingredients.length > 0 && (
           <>
             <h3 className={styles.heading}>{t`What’s in it`}</h3>
@@ -116,7 +116,7 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
             <ChoiceGroup key={group.name} group={group} choosing={choosing} words={words} />
           ))}
           <Field
-            label={t`A word for the bartender`}
+            label={t`Note for the bartender`}
             placeholder={t`No straw, please`}
             maxLength={NOTE_LENGTH_MAX}
             value={note}
@@ -137,7 +137,7 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
 }
 
 function describeHindrance({ lacking }: Choosing, words: MenuWords): string {
-  if (lacking === undefined) return t`Not to be had this way`;
+  if (lacking === undefined) return t`This combination is unavailable`;
   const group = words.ingredient(lacking.name).text;
   return t`Choose: ${group}`;
 }
@@ -145,9 +145,9 @@ function describeHindrance({ lacking }: Choosing, words: MenuWords): string {
 const strength = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 1 }));
 
 function describeAlcohol(abvPermille: number): string {
-  if (abvPermille === 0) return t`Without alcohol`;
+  if (abvPermille === 0) return t`Alcohol-free`;
   const percent = strength().format(abvPermille / 1000);
-  return t`${percent} alcohol`;
+  return t`${percent} ABV`;
 }
 
 function Facts({ drink }: { drink: Drink }) {
@@ -162,7 +162,7 @@ function Facts({ drink }: { drink: Drink }) {
 }
 
 function describeAbsence({ eighty_sixed: isOff, servings_left: left }: Drink): string {
-  if (isOff) return t`The bar has taken it off for now.`;
-  if (left !== 0 && left !== null) return t`It is not served at this time.`;
-  return t`Something in it has run out. It comes back to the menu by itself when the bar has restocked.`;
+  if (isOff) return t`Temporarily unavailable.`;
+  if (left !== 0 && left !== null) return t`Not served at this time of day.`;
+  return t`An ingredient has run out. This drink will be back once the bar restocks.`;
 }

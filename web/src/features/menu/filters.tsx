@@ -22,7 +22,7 @@ export default function Filters({ bar, search, onChange }: FiltersProps) {
   return (
     <div id="menu-filters" role="group" aria-label={t`Show only`} className={styles.filters}>
       <Chip isOn={search.isAlcoholFree} onToggle={() => onChange({ ...search, isAlcoholFree: !search.isAlcoholFree })}>
-        {t`No alcohol`}
+        {t`Alcohol-free`}
       </Chip>
       <Chip isOn={search.isAvailable} onToggle={() => onChange({ ...search, isAvailable: !search.isAvailable })}>
         {t`Available now`}
@@ -51,7 +51,7 @@ export default function Filters({ bar, search, onChange }: FiltersProps) {
 
 function describeAvoided(allergen: Allergen): string {
   const name = nameAllergen(allergen);
-  return t`Without ${name}`;
+  return t`No ${name}`;
 }
 
 function valuesOf(chosen: readonly string[], facet: readonly { value: string }[] | undefined): string[] {

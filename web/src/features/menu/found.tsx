@@ -26,16 +26,11 @@ export default function Found({ bar, menu, search, row, onCount, onShowAll }: Fo
   const count = drinks.length;
   useEffect(() => onCount(count), [count, onCount]);
   if (count > 0 || isLooking)
-    return <DrinkList edition={JSON.stringify(search)} drinks={drinks} row={row} isFirst label={t`Found drinks`} />;
+    return <DrinkList edition={JSON.stringify(search)} drinks={drinks} row={row} isFirst label={t`Search results`} />;
   return (
-    <EmptyState
-      title={t`Nothing like that tonight`}
-      action={<Button onClick={onShowAll}>{t`Show the whole menu`}</Button>}
-    >
+    <EmptyState title={t`No drinks found`} action={<Button onClick={onShowAll}>{t`Show full menu`}</Button>}>
       <p>
-        {countFilters(search) > 0
-          ? t`No drink here fits all of that.`
-          : t`No drink here has “${words}” in its name or in the glass.`}
+        {countFilters(search) > 0 ? t`No drinks match your filters.` : t`No drinks or ingredients match “${words}”.`}
       </p>
     </EmptyState>
   );

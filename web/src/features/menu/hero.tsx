@@ -26,7 +26,7 @@ export function Hero({ bar, drinkCount }: { bar: BarAnswer; drinkCount: number }
         {plural(drinkCount, { one: "# drink, made to order", other: "# drinks, made to order" })}
       </p>
       {bar.ordering_state === "paused" && (
-        <Notice tone="warn">{t`The bar takes no orders right now. It will be back.`}</Notice>
+        <Notice tone="warn">{t`The bar isn’t taking orders right now. Check back soon.`}</Notice>
       )}
     </header>
   );

@@ -120,7 +120,7 @@ export function MenuView({ bar, menu, InCart, onAdd }: MenuViewProps) {
   if (menu.isPending)
     return (
       <div className={styles.loading}>
-        <Skeleton rows={7} label={t`Loading the menu`} />
+        <Skeleton rows={7} label={t`Loading menu`} />
       </div>
     );
   if (menu.data === undefined) return <ErrorState error={menu.error} onRetry={() => void menu.refetch()} />;
@@ -129,7 +129,7 @@ export function MenuView({ bar, menu, InCart, onAdd }: MenuViewProps) {
   if (total === 0) {
     return (
       <EmptyState title={t`${name} is still setting up`}>
-        <p>{t`There is nothing on the menu yet. This page fills by itself as soon as there is.`}</p>
+        <p>{t`There’s nothing on the menu yet. Drinks will appear here as they’re added.`}</p>
       </EmptyState>
     );
   }

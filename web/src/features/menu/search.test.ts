@@ -111,7 +111,7 @@ it("knows the whole menu from a search", () => {
 it.each([
   [true, null, null],
   [true, 12, null],
-  [true, 3, "Last 3"],
+  [true, 3, "Only 3 left"],
   [false, 0, "Sold out"],
 ])("says of a drink that is available: %s, servings: %s → %s", (available, servings, text) => {
   expect(describeAvailability({ available, servings_left: servings })).toBe(text);

@@ -35,7 +35,7 @@ const SERVINGS_SHOWN_MAX = 5;
 export function describeAvailability(drink: Pick<Drink, "available" | "servings_left">): string | null {
   if (!drink.available) return t`Sold out`;
   const servings = drink.servings_left;
-  return typeof servings === "number" && servings <= SERVINGS_SHOWN_MAX ? t`Last ${servings}` : null;
+  return typeof servings === "number" && servings <= SERVINGS_SHOWN_MAX ? t`Only ${servings} left` : null;
 }
 
 /** An id for a heading that a section link can point at. */

@@ -41,12 +41,12 @@ export function useOrderAgain() {
     },
     onSuccess: ({ order, slug, offered, missing }) => {
       const names = list().format(missing);
-      if (offered.length === 0) return showToast(t`Not to be had right now: ${names}`, { isBad: true });
+      if (offered.length === 0) return showToast(t`Currently unavailable: ${names}`, { isBad: true });
       for (const line of offered) {
         const { product_id: productId, name, quantity, note } = line;
         addToCart(order.bar_id, { productId, name, quantity, note, choices: wantedIn(line) });
       }
-      if (missing.length > 0) showToast(t`In your order, but for what is not to be had right now: ${names}`);
+      if (missing.length > 0) showToast(t`Added to your order, except for these unavailable drinks: ${names}`);
       return void navigate({ to: "/bars/$bar/cart", params: { bar: slug } });
     },
     onError: (error) => showToast(describeError(error), { isBad: true }),

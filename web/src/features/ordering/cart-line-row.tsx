@@ -55,13 +55,11 @@ export function CartLineRow({
         </span>
         {chosen !== "" && <span>{chosen}</span>}
         {!isGone && !isOffered(drink, line.choices) && (
-          <span className={styles.problem}>{t`Not to be had this way`}</span>
+          <span className={styles.problem}>{t`This combination is unavailable`}</span>
         )}
         {line.note !== "" && <span className={styles.note}>“{line.note}”</span>}
         {isGone && (
-          <span className={styles.problem}>
-            {drink === undefined ? t`No longer on the menu` : t`Sold out meanwhile`}
-          </span>
+          <span className={styles.problem}>{drink === undefined ? t`No longer on the menu` : t`Just sold out`}</span>
         )}
         {short.length > 0 && <span className={styles.problem}>{t`Not enough ${joinNames(lacking)}`}</span>}
         {children}

@@ -64,7 +64,7 @@ it("sends an order again by itself right after a reload", async () => {
 it("asks before it sends an older one, with the same key", async () => {
   const key = leaveUnanswered(5 * MINUTE_MS);
   page = visitCart(bar);
-  await page.has("We couldn’t find out whether the bar has this order.");
+  await page.has("We couldn’t confirm this order.");
   expect(keys).toEqual([]);
   await page.tap("Try again");
   await waitFor(() => expect(page?.address()).toBe("/orders/order-7"));
@@ -75,9 +75,9 @@ it("lets go of an order that nobody wants any more", async () => {
   leaveUnanswered(5 * MINUTE_MS);
   addToCart(bar, line("Martini"));
   page = visitCart(bar);
-  await page.has("What you have added since then waits for your next order.");
+  await page.has("Anything you’ve added since is saved for your next order.");
   await page.tap("Discard");
-  await page.tap("Discard it");
+  await page.tap("Yes, discard");
   await page.has("Place order");
   expect(cartOf(bar).get()).toEqual({ lines: [line("Martini")], submission: null });
   expect(keys).toEqual([]);
@@ -86,7 +86,7 @@ it("lets go of an order that nobody wants any more", async () => {
 it("never sends one again whose key the server may have forgotten", async () => {
   leaveUnanswered(24 * 60 * MINUTE_MS);
   page = visitCart(bar);
-  await page.has("It can’t be sent again.");
+  await page.has("This order can’t be resent.");
   expect(page.place.textContent).not.toContain("Try again");
   expect(page.place.querySelector("a[href='/orders']")).not.toBeNull();
 });

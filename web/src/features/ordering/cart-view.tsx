@@ -39,7 +39,7 @@ function warn(line: QuoteLineAnswer | undefined, avoided: readonly string[]): st
   return [
     describeAllergens(line.allergens, avoided),
     isReplaced ? t`Ask the bar what the substitute contains` : "",
-    line.allergens_incomplete === true ? t`Ask the bar about allergens in this choice` : "",
+    line.allergens_incomplete === true ? t`Ask the bar about allergens in these options` : "",
   ]
     .filter(Boolean)
     .join(". ");
@@ -81,18 +81,18 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
     if (placed !== undefined) void navigate({ to: "/orders/$orderId", params: { orderId: placed.id }, replace: true });
   }, [placed, navigate]);
 
-  if (placed !== undefined) return <Skeleton rows={2} label={t`Your order is placed`} />;
+  if (placed !== undefined) return <Skeleton rows={2} label={t`Order placed`} />;
   if (lines.length === 0) {
     return (
       <EmptyState
-        title={t`Nothing in your order yet`}
+        title={t`Your order is empty`}
         action={
           <ButtonLink look="primary" to="/bars/$bar" params={{ bar }}>
-            {t`Look at the menu`}
+            {t`Browse menu`}
           </ButtonLink>
         }
       >
-        <p>{t`Tap the plus beside a drink, and it waits here until you place the order.`}</p>
+        <p>{t`Tap + next to a drink to add it.`}</p>
       </EmptyState>
     );
   }
@@ -152,13 +152,14 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
       </p>
       <div className={styles.messages}>
         {addedCount > 0 && (
-          <Notice tone="accent">{t`What you have added since then waits for your next order.`}</Notice>
+          <Notice tone="accent">{t`Anything you’ve added since is saved for your next order.`}</Notice>
         )}
         {shortages.length > 0 && (
           <Notice tone="bad">
             <p>
               <Trans>
-                <strong>The bar can’t make all of this.</strong> Nothing was ordered. Take something out and try again.
+                <strong>The bar can’t make all of this.</strong> Your order hasn’t been placed. Remove an item and try
+                again.
               </Trans>
             </p>
             <ul className={styles.shortages} data-testid="shortages">
@@ -176,13 +177,11 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
           </Notice>
         )}
         {isPaused && (
-          <Notice tone="warn">{t`The bar takes no orders right now. Your drinks stay here until it does.`}</Notice>
+          <Notice tone="warn">{t`The bar isn’t taking orders right now. We’ve saved your drinks for later.`}</Notice>
         )}
         {error !== null && shortages.length === 0 && !isLocked && <Notice tone="bad">{describeError(error)}</Notice>}
         {isUncertain && (
-          <Notice tone="warn">
-            {t`The connection dropped. We keep asking with the same ticket, so you can’t be charged twice.`}
-          </Notice>
+          <Notice tone="warn">{t`Connection lost. We’re retrying, and you won’t be charged twice.`}</Notice>
         )}
       </div>
       {cart.submission?.isWaiting === true ? (
@@ -201,7 +200,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
             </Button>
           )}
           <ButtonLink look="quiet" wide to="/bars/$bar" params={{ bar }}>
-            {t`Add something else`}
+            {t`Add more drinks`}
           </ButtonLink>
         </div>
       )}

@@ -26,11 +26,11 @@ export function HistoryView({ TabLink }: { TabLink: ComponentType<{ barId: strin
         title={t`You haven’t ordered yet`}
         action={
           <ButtonLink look="primary" to="/">
-            {t`Look at the menu`}
+            {t`Browse menu`}
           </ButtonLink>
         }
       >
-        <p>{t`Your orders gather here, the one that is being made on top.`}</p>
+        <p>{t`Your current and past orders will appear here.`}</p>
       </EmptyState>
     );
   }
@@ -81,8 +81,12 @@ function HistoryRow({ order, now }: { order: Order; now: number }) {
       </Link>
       {hasEnded(order.status) && (
         <span className={styles.again}>
-          <Button aria-label={t`Again: order ${number}`} disabled={again.isPending} onClick={() => again.mutate(order)}>
-            {t`Again`}
+          <Button
+            aria-label={t`Reorder: order ${number}`}
+            disabled={again.isPending}
+            onClick={() => again.mutate(order)}
+          >
+            {t`Reorder`}
           </Button>
         </span>
       )}

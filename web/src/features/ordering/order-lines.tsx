@@ -12,7 +12,7 @@ import styles from "./tracking.module.css";
 export function OrderLines({ order }: { order: Order }) {
   const names = useMenuNames(order.bar_id);
   return (
-    <section aria-label={t`What you ordered`} className={styles.receipt}>
+    <section aria-label={t`Order summary`} className={styles.receipt}>
       <ul>
         {order.lines.map((line, index) => (
           <li key={index} className={styles.receiptLine}>
@@ -35,7 +35,7 @@ export function OrderLines({ order }: { order: Order }) {
         ))}
       </ul>
       <p className={styles.receiptTotal}>
-        <span>{t`Total, paid at the bar`}</span>
+        <span>{t`Pay at the bar`}</span>
         <strong className="number">{formatMoney(order.total_minor, order.currency)}</strong>
       </p>
     </section>

@@ -19,9 +19,7 @@ import styles from "./tracking.module.css";
 
 function describePosition(position: number): string {
   const ahead = position - 1;
-  return ahead === 0
-    ? t`Yours is next`
-    : plural(ahead, { one: "# order before yours", other: "# orders before yours" });
+  return ahead === 0 ? t`You’re next` : plural(ahead, { one: "# order ahead of you", other: "# orders ahead of you" });
 }
 
 /** What the guest was told of when it is ready, on this visit and before. */
@@ -52,7 +50,7 @@ export function PlaceAndTime({ order }: { order: Order }) {
       <dl className={styles.facts}>
         {position !== null && (
           <div>
-            <dt>{t`Your place`}</dt>
+            <dt>{t`Place in queue`}</dt>
             <dd data-testid="place">{describePosition(position)}</dd>
           </div>
         )}
@@ -67,7 +65,7 @@ export function PlaceAndTime({ order }: { order: Order }) {
         {told === null && position !== null && (
           <div>
             <dt>{t`Ready`}</dt>
-            <dd>{t`The bar can’t say yet`}</dd>
+            <dd>{t`No estimate yet`}</dd>
           </div>
         )}
       </dl>
@@ -81,8 +79,8 @@ function Late({ told, hasNewTime }: { told: Told; hasNewTime: boolean }) {
   return (
     <Notice tone="warn">
       {hasNewTime
-        ? t`It takes longer than we first said (${first}). The time above is the new one.`
-        : t`It takes longer than we said (${first}). Your order is not forgotten; ask at the bar if you are in a hurry.`}
+        ? t`Your order is taking longer than our first estimate (${first}). We’ve updated the time above.`
+        : t`Your order is taking longer than estimated (${first}). It’s still in the queue. Ask at the bar if you’re in a hurry.`}
     </Notice>
   );
 }

@@ -39,7 +39,7 @@ export function TrackingView({ orderId, ...parts }: TrackingViewProps) {
   if (order.error instanceof ApiProblem && (order.error.status === 404 || order.error.status === 422)) {
     return (
       <EmptyState
-        title={t`No such order`}
+        title={t`Order not found`}
         action={
           <ButtonLink look="primary" to="/orders">
             {t`See your orders`}
@@ -101,7 +101,7 @@ function Tracking({ order, Drawing, TabLink }: { order: Order } & Omit<TrackingV
           </Button>
         )}
         <ButtonLink look="secondary" to="/bars/$bar" params={{ bar: order.bar_id }}>
-          {t`Back to the menu`}
+          {t`Back to menu`}
         </ButtonLink>
         <ButtonLink look="quiet" to="/orders">
           {t`All my orders`}
@@ -111,10 +111,10 @@ function Tracking({ order, Drawing, TabLink }: { order: Order } & Omit<TrackingV
             label={cancel.isPending ? t`Cancelling…` : t`Cancel this order`}
             disabled={cancel.isPending}
             question={t`Cancel order ${number}?`}
-            answer={t`Cancel the order`}
+            answer={t`Yes, cancel order`}
             onConfirm={() => cancel.mutate(order)}
           >
-            {t`The bar stops at once. To have it after all, you order anew, at the end of the queue.`}
+            {t`The bar won’t make this order. If you order again, you’ll join the back of the queue.`}
           </ConfirmButton>
         )}
       </div>

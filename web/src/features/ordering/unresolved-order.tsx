@@ -26,21 +26,21 @@ export function UnresolvedOrder({ barId, bar, submission, onTryAgain }: Unresolv
       <Notice tone="warn">
         <p>
           <Trans>
-            <strong>We couldn’t find out whether the bar has this order.</strong> It may have arrived.
+            <strong>We couldn’t confirm this order.</strong> The bar may have received it.
           </Trans>
         </p>
         {isOver ? (
           <p>
             <Trans>
-              It can’t be sent again. <Link to="/orders">Look in your orders</Link> or ask the bar, then discard it
+              This order can’t be resent. <Link to="/orders">Check your orders</Link> or ask the bar, then discard it
               here.
             </Trans>
           </p>
         ) : (
           <p>
             <Trans>
-              <Link to="/orders">Look in your orders</Link> first. If you still want it, try again: it can only be
-              placed once.
+              <Link to="/orders">Check your orders</Link> first. It’s safe to try again: the order won’t be placed
+              twice.
             </Trans>
           </p>
         )}
@@ -58,10 +58,10 @@ export function UnresolvedOrder({ barId, bar, submission, onTryAgain }: Unresolv
       <ConfirmButton
         label={t`Discard`}
         question={t`Discard this order?`}
-        answer={t`Discard it`}
+        answer={t`Yes, discard`}
         onConfirm={() => endSubmission(barId, submission, false)}
       >
-        {t`This only takes it out of this page. If the bar has it, it will be made, unless you cancel it in your orders.`}
+        {t`This only removes the order from this page. If the bar received it, it will still be made unless you cancel it under Orders.`}
       </ConfirmButton>
     </div>
   );

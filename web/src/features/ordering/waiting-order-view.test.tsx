@@ -48,7 +48,7 @@ async function orderOffline(): Promise<string> {
   onlineManager.setOnline(false);
   page = visitCart(bar);
   await page.tap("Place order");
-  await page.has("Your order waits for the network.");
+  await page.has("Your order is waiting for a connection.");
   page.close();
   return cartOf(bar).get().submission?.key ?? "";
 }
@@ -58,7 +58,7 @@ const comeBack = () => act(() => onlineManager.setOnline(true));
 it("keeps an order that was made without a network, and sends it once there is one", async () => {
   const key = await orderOffline();
   page = visitCart(bar);
-  await page.has("Your order waits for the network.");
+  await page.has("Your order is waiting for a connection.");
   expect(keys).toEqual([]);
   void comeBack();
   await waitFor(() => expect(page?.address()).toBe("/orders/order-7"));
@@ -71,7 +71,7 @@ it("asks before it sends an order that waited at another price", async () => {
   priceMinor = 1250;
   page = visitCart(bar);
   void comeBack();
-  await page.has("The price has changed meanwhile: it is €12.50 now.");
+  await page.has("The price has changed to €12.50.");
   expect(keys).toEqual([]);
   await page.tap("Order now for €12.50");
   await waitFor(() => expect(page?.address()).toBe("/orders/order-7"));
@@ -91,7 +91,7 @@ it("sends no order that another page has taken back meanwhile", async () => {
 it("lets go of an order that waits", async () => {
   await orderOffline();
   page = visitCart(bar);
-  await page.tap("Change the order");
+  await page.tap("Edit order");
   void comeBack();
   await page.has("Place order");
   expect(cartOf(bar).get()).toEqual({ lines: [line("Negroni")], submission: null });

@@ -14,12 +14,12 @@ const WAITING_MINUTES_MAX = WAITING_MS_MAX / 60_000;
 
 /** What the guest is asked, and why. */
 const QUESTIONS: Record<Doubt, (made: string, price: string) => string> = {
-  old: (made) => t`You made this order ${made}, without a connection. Do you still want it?`,
-  price: (_, price) => t`The price has changed meanwhile: it is ${price} now. Nothing was ordered yet.`,
-  replaced: () => t`Something has run out meanwhile, and the bar would replace it. Nothing was ordered yet.`,
-  short: () => t`The bar can’t make all of this any more. Nothing was ordered yet.`,
-  paused: () => t`The bar takes no orders right now. Yours waits here until it does.`,
-  signed_out: () => t`You are signed out. Sign in, and your order goes out.`,
+  old: (made) => t`You started this order ${made} while offline. Do you still want it?`,
+  price: (_, price) => t`The price has changed to ${price}. Your order hasn’t been placed yet.`,
+  replaced: () => t`An ingredient has run out, so the bar would use a substitute. Your order hasn’t been placed yet.`,
+  short: () => t`The bar can no longer make all of this. Your order hasn’t been placed yet.`,
+  paused: () => t`The bar isn’t taking orders right now. Yours is saved until ordering resumes.`,
+  signed_out: () => t`You’re signed out. Sign in to send your order.`,
 };
 
 /** Nothing but another order, or waiting, helps there. */
@@ -36,12 +36,12 @@ export function WaitingOrder({ barId, bar }: { barId: string; bar: string }) {
       <Notice tone="warn">
         {!isOnline && (
           <>
-            <strong>{t`Your order waits for the network.`}</strong>{" "}
-            {t`It goes out by itself when you are back, at this price. After ${WAITING_MINUTES_MAX} minutes we ask you first.`}
+            <strong>{t`Your order is waiting for a connection.`}</strong>{" "}
+            {t`We’ll send it at this price when you’re back online. After ${WAITING_MINUTES_MAX} minutes, we’ll check with you first.`}
           </>
         )}
         {isOnline && error !== null && describeError(error)}
-        {isOnline && error === null && doubt === null && t`The network is back. Asking the bar about your order…`}
+        {isOnline && error === null && doubt === null && t`You’re back online. Checking your order…`}
         {isOnline && doubt !== null && <Question submission={waiting} doubt={doubt} price={price} />}
       </Notice>
       {doubt === "signed_out" && (
@@ -55,7 +55,7 @@ export function WaitingOrder({ barId, bar }: { barId: string; bar: string }) {
         </Button>
       )}
       <Button look="quiet" wide onClick={() => endSubmission(barId, waiting, true)}>
-        {t`Change the order`}
+        {t`Edit order`}
       </Button>
     </div>
   );

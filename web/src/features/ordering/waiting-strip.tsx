@@ -24,8 +24,8 @@ function Strip({ barId, bar }: WaitingBar) {
   useEffect(() => {
     if (placed === undefined) return;
     const { id: orderId, number } = placed;
-    showToast(t`Order ${number} is placed.`, {
-      action: { label: t`Follow it`, onPress: () => void navigate({ to: "/orders/$orderId", params: { orderId } }) },
+    showToast(t`Order ${number} placed.`, {
+      action: { label: t`Track order`, onPress: () => void navigate({ to: "/orders/$orderId", params: { orderId } }) },
     });
   }, [placed, navigate]);
   useEffect(() => {
@@ -35,7 +35,7 @@ function Strip({ barId, bar }: WaitingBar) {
     <div role="status">
       {waiting !== null && (
         <Link to="/bars/$bar/cart" params={{ bar }} className={styles.strip} data-testid="waiting-strip">
-          {doubt === null ? t`Your order waits for the network` : t`Your order was not sent yet: have a look`}
+          {doubt === null ? t`Your order is waiting for a connection` : t`Your order hasn’t been sent. Tap to review`}
           <Icon name="arrow" />
         </Link>
       )}

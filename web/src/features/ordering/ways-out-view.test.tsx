@@ -74,12 +74,12 @@ it("says what is short, and what else there is, by the names that the guest has 
 });
 
 it.each([
-  ["Only 2", [["Negroni", 2]]],
+  ["Reduce to 2", [["Negroni", 2]]],
   ["Martini instead, €10.00", [["Martini", 3]]],
-  ["Take it out", []],
+  ["Remove from order", []],
 ])("hears of a shortage while the cart is open, and helps with one tap: %s", async (tapped, left) => {
-  await page.has("Add something else");
-  expect(page.place.textContent).not.toContain("Take it out");
+  await page.has("Add more drinks");
+  expect(page.place.textContent).not.toContain("Remove from order");
   runShort();
   await page.has("Not enough Bitter");
   await page.tap(tapped);

@@ -24,14 +24,14 @@ export function WaysOut({ barId, offered, names, onChange, onReplace, ...trouble
   const similar = findSimilar(trouble, offered.values(), lines, avoided);
   return (
     <div role="group" aria-label={t`Instead of ${name}`} className={styles.waysOut} data-testid="ways-out">
-      {less > 0 && <Button onClick={() => onChange(less)}>{t`Only ${less}`}</Button>}
+      {less > 0 && <Button onClick={() => onChange(less)}>{t`Reduce to ${less}`}</Button>}
       {similar !== undefined && (
         <Button onClick={() => onReplace(similar)}>
           {t`${names.drink(similar.id, similar.name).text} instead, ${formatMoney(similar.price_minor, similar.currency)}`}
         </Button>
       )}
       <Button look="quiet" onClick={() => onChange(0)}>
-        {t`Take it out`}
+        {t`Remove from order`}
       </Button>
     </div>
   );

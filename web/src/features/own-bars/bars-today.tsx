@@ -37,7 +37,7 @@ export function BarsToday({ bars }: { bars: readonly OwnBar[] }) {
       </ul>
       {sums.length > 0 && (
         <p className={styles.sum} data-testid="all-bars-today">
-          {t`Together today: ${sums.map(({ revenueMinor, currency }) => formatMoney(revenueMinor, currency)).join(" + ")}`}
+          {t`Total today: ${sums.map(({ revenueMinor, currency }) => formatMoney(revenueMinor, currency)).join(" + ")}`}
         </p>
       )}
     </>

@@ -20,7 +20,7 @@ export function PickupView({ bar }: { bar: string }) {
   const isMuted = useIsChimeMuted();
   useEffect(prepareChime, []);
   useWakeLock(true);
-  useDocumentTitle(t`Ready for pick-up`);
+  useDocumentTitle(t`Ready for pickup`);
 
   return (
     <Main width="full">
@@ -31,16 +31,14 @@ export function PickupView({ bar }: { bar: string }) {
           <ErrorState error={pickup.error} onRetry={() => void pickup.refetch()} />
         ) : (
           <>
-            <Numbers title={t`Being made`} numbers={pickup.data?.making ?? []} />
-            <Numbers title={t`Ready for pick-up`} numbers={pickup.data?.ready ?? []} called={called} isReady />
+            <Numbers title={t`Preparing`} numbers={pickup.data?.making ?? []} />
+            <Numbers title={t`Ready for pickup`} numbers={pickup.data?.ready ?? []} called={called} isReady />
           </>
         )}
         <p role="status" aria-live="polite" className="visually-hidden">
           {called.map((number) => t`Order ${number} is ready.`).join(" ")}
         </p>
-        {isMuted && (
-          <p className={styles.hint}>{t`Touch the screen once, and it chimes for each order that becomes ready.`}</p>
-        )}
+        {isMuted && <p className={styles.hint}>{t`Tap anywhere to turn on sound for ready orders.`}</p>}
       </div>
     </Main>
   );

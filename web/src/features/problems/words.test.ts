@@ -24,7 +24,15 @@ it.each([{}, { code: "of_a_newer_server" }])("shows the server's English where i
   expect(refusal(fault).messageAt("/amount")).toBe("is too much");
 });
 
-it("leaves English to the server", async () => {
+it("leaves English field errors to the server", async () => {
   await chooseLanguage("en");
   expect(refusal(TOO_LARGE).messageAt("/amount")).toBe("is too much");
+});
+
+it.each([
+  ["slug_taken", "Another bar has this slug.", "This web address is already taken."],
+  ["table_limit_reached", "A bar has at most 100 tables.", "A bar has at most 100 tables."],
+])("uses the site's English unless the server is more specific: %s", async (code, detail, shown) => {
+  await chooseLanguage("en");
+  expect(describeError(parseProblem(409, { code, detail }))).toBe(shown);
 });

@@ -56,8 +56,8 @@ afterEach(() => {
 
 it("has the bar tell this browser, and leaves the worker its words", async () => {
   offer();
-  fireEvent.click(await screen.findByText("Tell me when it’s ready"));
-  await screen.findByText("We tell you when it’s ready, also when this page is closed.");
+  fireEvent.click(await screen.findByText("Notify me when it’s ready"));
+  await screen.findByText("We’ll notify you when it’s ready, even if you close this page.");
   expect(sent).toEqual([expect.stringContaining("https://push.test/key-of-the-bar")]);
   expect(words).toContain("Order {number} is ready");
 });
@@ -65,16 +65,16 @@ it("has the bar tell this browser, and leaves the worker its words", async () =>
 it("says so anew for a browser that is told already, because the bar forgot it with the last session", async () => {
   await pushManager.subscribe({ applicationServerKey: "known" });
   offer();
-  await screen.findByText("We tell you when it’s ready, also when this page is closed.");
+  await screen.findByText("We’ll notify you when it’s ready, even if you close this page.");
   expect(sent).toHaveLength(1);
 });
 
 it("says what works instead where notifications are blocked, and where there are none", () => {
   vi.stubGlobal("Notification", { permission: "denied" });
   offer();
-  expect(document.body.textContent).toContain("are blocked in your browser. Keep it open");
+  expect(document.body.textContent).toContain("are blocked in your browser. Keep this page open");
   document.body.replaceChildren();
   Reflect.deleteProperty(navigator, "serviceWorker");
   offer();
-  expect(document.body.textContent).toContain("This browser can’t tell you when the page is closed.");
+  expect(document.body.textContent).toContain("This browser doesn’t support notifications.");
 });

@@ -8,11 +8,9 @@ import styles from "./push.module.css";
 /** What works instead, where this browser tells nobody. */
 const INSTEAD: Record<Exclude<PushSupport, "possible">, () => string> = {
   after_installing: () =>
-    t`To be told when the page is closed, add it to your home screen first. Until then keep it open: its title changes when your order is ready.`,
-  refused: () =>
-    t`Notifications of this page are blocked in your browser. Keep it open: its title changes when your order is ready.`,
-  impossible: () =>
-    t`This browser can’t tell you when the page is closed. Keep it open: its title changes when your order is ready.`,
+    t`To get notifications, add this site to your home screen. For now, keep this page open to see when your order is ready.`,
+  refused: () => t`Notifications are blocked in your browser. Keep this page open to see when your order is ready.`,
+  impossible: () => t`This browser doesn’t support notifications. Keep this page open to see when your order is ready.`,
 };
 
 /** Offers to say when an order is ready while the page is closed. For who has ordered, never before. */
@@ -27,13 +25,13 @@ export function PushOffer() {
     <div className={styles.offer} data-testid="push-offer">
       {id === null ? (
         <Button wide disabled={begin.isPending} onClick={() => begin.mutate()}>
-          {t`Tell me when it’s ready`}
+          {t`Notify me when it’s ready`}
         </Button>
       ) : (
         <>
-          <p role="status">{t`We tell you when it’s ready, also when this page is closed.`}</p>
+          <p role="status">{t`We’ll notify you when it’s ready, even if you close this page.`}</p>
           <Button look="quiet" disabled={end.isPending} onClick={() => end.mutate(id)}>
-            {t`Don’t tell me`}
+            {t`Turn off notifications`}
           </Button>
         </>
       )}
@@ -45,6 +43,6 @@ export function PushOffer() {
 /** Browsers refuse with errors of their own, in words that nobody can act on. */
 function describeFailure(error: Error): string {
   return error instanceof DOMException
-    ? t`Your browser didn’t allow it. Keep this page open: its title changes when your order is ready.`
+    ? t`We couldn’t turn on notifications. Keep this page open to see when your order is ready.`
     : describeError(error);
 }

@@ -35,18 +35,18 @@ function ByOption({ options, currency }: ChoicesReportAnswer) {
     currency,
   );
   return (
-    <Finding topic={t`Choices`} says={t`Options added ${sum} to the regular prices`}>
+    <Finding topic={t`Modifiers`} says={t`Modifiers added ${sum} at regular prices`}>
       <Ranking items={rows.map(({ key, sold }) => ({ key, name: key, size: sold, text: countDrinks(sold) }))} />
       <FiguresTable
-        caption={t`Choices`}
-        fileName={t`Choices`}
+        caption={t`Modifiers`}
+        fileName={t`Modifiers`}
         rows={rows}
         keyOf={({ key }) => key}
         columns={[
           { label: t`Drink`, value: ({ product }) => product },
           { label: t`Option`, value: ({ group, option }) => `${group}: ${option}` },
           { label: t`Drinks sold`, value: ({ sold }) => sold },
-          money<(typeof rows)[number]>(t`Extra (${currency})`, currency, (row) => row.extra_minor),
+          money<(typeof rows)[number]>(t`Upcharge (${currency})`, currency, (row) => row.extra_minor),
         ]}
       />
     </Finding>
@@ -58,9 +58,9 @@ function ByRule({ price_rules: rules, currency }: ChoicesReportAnswer) {
     rules.reduce((all, rule) => all + rule.reduction_minor, 0),
     currency,
   );
-  const topic = t`Happy hour and prices`;
+  const topic = t`Happy hour and pricing`;
   return (
-    <Finding topic={topic} says={t`Lower prices took ${sum} off`}>
+    <Finding topic={topic} says={t`Discounts totalled ${sum}`}>
       <Ranking
         items={rules.map(({ name, reduction_minor: size }) => ({
           key: name,
@@ -78,7 +78,7 @@ function ByRule({ price_rules: rules, currency }: ChoicesReportAnswer) {
           { label: t`Name`, value: ({ name }) => name },
           { label: t`Drinks sold`, value: ({ sold }) => sold },
           money<(typeof rules)[number]>(t`Revenue (${currency})`, currency, (rule) => rule.revenue_minor),
-          money<(typeof rules)[number]>(t`Reduction (${currency})`, currency, (rule) => rule.reduction_minor),
+          money<(typeof rules)[number]>(t`Discount (${currency})`, currency, (rule) => rule.reduction_minor),
         ]}
       />
     </Finding>

@@ -48,7 +48,7 @@ export function FiguresTable<Row>({ caption, fileName, columns, rows, keyOf, chi
     ]);
   return (
     <details className={styles.numbers}>
-      <summary>{t`The numbers`}</summary>
+      <summary>{t`View data`}</summary>
       <div className={styles.scroll}>
         <table className={styles.table}>
           <caption className="visually-hidden">{caption}</caption>
@@ -89,8 +89,8 @@ export function FiguresTable<Row>({ caption, fileName, columns, rows, keyOf, chi
           {children}
         </table>
       </div>
-      <Button aria-label={t`${caption} as a CSV file`} onClick={save}>
-        {t`Take along as CSV`}
+      <Button aria-label={t`Export CSV: ${caption}`} onClick={save}>
+        {t`Export CSV`}
       </Button>
     </details>
   );

@@ -11,7 +11,7 @@ import styles from "./reports.module.css";
 /** On which evening, and at which hour, how much is sold. */
 export function HoursReport({ bar, period }: { bar: string; period: Period | null }) {
   const sales = useSalesByHour(bar, period);
-  if (sales.isPending) return <Skeleton rows={4} label={t`Loading the hours`} />;
+  if (sales.isPending) return <Skeleton rows={4} label={t`Loading hourly sales`} />;
   if (sales.data === undefined) return <ErrorState error={sales.error} onRetry={() => void sales.refetch()} />;
   const { currency } = sales.data;
   const hours = addUpHours(sales.data.hours);
@@ -48,7 +48,7 @@ function WeekGrid({ hours, busiest }: { hours: readonly HourOfWeek[]; busiest: H
   return (
     <div className={styles.scroll}>
       <table className={styles.week}>
-        <caption className="visually-hidden">{t`Drinks sold in each hour of the week`}</caption>
+        <caption className="visually-hidden">{t`Drinks sold by day and hour`}</caption>
         <thead>
           <tr>
             <th scope="col">

@@ -13,7 +13,7 @@ import styles from "./reports.module.css";
 /** What was sold: together, by day, by drink and by section. */
 export function SalesReport({ bar, period }: { bar: string; period: Period | null }) {
   const sales = useSales(bar, period);
-  if (sales.isPending) return <Skeleton rows={5} label={t`Loading the sales`} />;
+  if (sales.isPending) return <Skeleton rows={5} label={t`Loading sales`} />;
   if (sales.data === undefined) return <ErrorState error={sales.error} onRetry={() => void sales.refetch()} />;
   const { total, currency } = sales.data;
   const unsold = describeUnsold(total);
@@ -35,8 +35,8 @@ export function SalesReport({ bar, period }: { bar: string; period: Period | nul
       </dl>
       {unsold !== "" && <p className={styles.detail}>{t`Not sold: ${unsold}`}</p>}
       {total.sold === 0 ? (
-        <EmptyState title={t`Nothing was sold in these days`}>
-          <p>{t`Choose other days above, or come back after the next evening.`}</p>
+        <EmptyState title={t`No sales in this period`}>
+          <p>{t`Try a different date range.`}</p>
         </EmptyState>
       ) : (
         <>
@@ -70,7 +70,7 @@ function ByDay({ days, currency, first_day, last_day }: Sales) {
   const best = mostSold(days);
   if (best === undefined) return null;
   const [day, drinks] = [formatLongDay(best.business_day), countDrinks(best.sold)];
-  const says = t`${day} was the best day: ${drinks}`;
+  const says = t`Best day: ${day}, ${drinks}`;
   return (
     <Finding topic={t`By day`} says={says}>
       <DayChart
@@ -104,7 +104,7 @@ function ByDrink({ products, total, currency }: Sales) {
   if (best === undefined) return null;
   const all = countDrinks(total.sold);
   return (
-    <Finding topic={t`Best sellers`} says={t`${best.name} sold best: ${best.sold} of ${all}`}>
+    <Finding topic={t`Best sellers`} says={t`Top seller: ${best.name}, ${best.sold} of ${all}`}>
       <Ranking
         items={products.map(({ product_id, name, sold }) => ({
           key: product_id,
@@ -133,8 +133,8 @@ function BySection({ sections, currency }: Sales) {
   if (best === undefined) return null;
   return (
     <Finding
-      topic={t`Sections of the menu`}
-      says={t`“${best.section}” brought in most: ${formatMoney(best.revenue_minor, currency)}`}
+      topic={t`Menu sections`}
+      says={t`Top section: ${best.section}, ${formatMoney(best.revenue_minor, currency)}`}
     >
       <Ranking
         items={sections.map(({ section, revenue_minor }) => ({

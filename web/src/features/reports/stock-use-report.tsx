@@ -23,18 +23,18 @@ const hasMoved = ({ expected_use: used, received, wasted, adjusted, variance }: 
 function describeMissing(moved: readonly StockUse[], cost: string): string {
   const counted = moved.filter(({ variance }) => variance !== null);
   const missing = counted.filter(({ variance }) => (variance?.base ?? 0) < 0).length;
-  if (counted.length === 0) return t`Nobody has counted the shelf in these days`;
-  if (missing === 0) return t`No stocktake found anything missing`;
+  if (counted.length === 0) return t`No stocktakes in this period`;
+  if (missing === 0) return t`Stocktakes found no shortages`;
   return plural(missing, {
-    one: `# ingredient is missing something, ${cost} in all`,
-    other: `# ingredients are missing something, ${cost} in all`,
+    one: `# ingredient is short, ${cost} in total`,
+    other: `# ingredients are short, ${cost} in total`,
   });
 }
 
 /** What the recipes of made drinks say was used, what stocktakes found missing, and how the stock went. */
 export function StockUseReport({ bar, period }: ReportProps) {
   const use = useStockUse(bar, period);
-  if (use.isPending) return <Skeleton rows={5} label={t`Loading the ingredients`} />;
+  if (use.isPending) return <Skeleton rows={5} label={t`Loading ingredients`} />;
   if (use.data === undefined) return <ErrorState error={use.error} onRetry={() => void use.refetch()} />;
   const { currency, variance_cost_minor: varianceMinor } = use.data;
   const moved = use.data.items.filter(hasMoved);
@@ -45,11 +45,11 @@ export function StockUseReport({ bar, period }: ReportProps) {
       <LevelReport bar={bar} period={period} moved={moved} />
       <Finding topic={t`Ingredients`} says={says}>
         <p className={styles.detail}>
-          {t`“Used” is what recipes say. “Off” is what a stocktake found beside that: with a minus, something is missing.`}
+          {t`“Used” is based on your recipes. “Variance” is the difference found by stocktakes. A negative variance means stock is missing.`}
         </p>
         <FiguresTable
-          caption={t`Ingredients used`}
-          fileName={t`Ingredients used`}
+          caption={t`Ingredient usage`}
+          fileName={t`Ingredient usage`}
           rows={moved}
           keyOf={({ ingredient_id }) => ingredient_id}
           columns={listColumns(currency)}
@@ -78,15 +78,15 @@ function listColumns(currency: string): Column<StockUse>[] {
   return [
     { label: t`Ingredient`, value: ({ name }) => name },
     { label: t`Unit`, value: ({ unit }) => unit },
-    amountColumn(t`Before`, ({ opening }) => opening),
-    amountColumn(t`Came in`, ({ received }) => received),
+    amountColumn(t`Opening`, ({ opening }) => opening),
+    amountColumn(t`Received`, ({ received }) => received),
     amountColumn(t`Used`, ({ expected_use }) => expected_use),
     amountColumn(t`Wasted`, ({ wasted }) => wasted),
     amountColumn(t`Adjusted`, ({ adjusted }) => adjusted),
-    amountColumn(t`Off`, ({ variance }) => variance),
-    amountColumn(t`After`, ({ closing }) => closing),
+    amountColumn(t`Variance`, ({ variance }) => variance),
+    amountColumn(t`Closing`, ({ closing }) => closing),
     {
-      label: t`Off (${currency})`,
+      label: t`Variance (${currency})`,
       value: ({ variance_cost_minor: minor }) => (minor === null ? null : -Number(moneyForField(minor, currency))),
       show: ({ variance_cost_minor: minor }) => (minor === null ? "–" : formatMoney(-minor, currency)),
     },
@@ -97,7 +97,7 @@ function describeLevel(name: string, from: Quantity & { base: number }, to: Quan
   const [before, after] = [formatQuantity(from), formatQuantity(to)];
   if (to.base < from.base) return t`${name} went down from ${before} to ${after}`;
   if (to.base > from.base) return t`${name} went up from ${before} to ${after}`;
-  return t`${name} is at ${after}, as before`;
+  return t`${name} is unchanged at ${after}`;
 }
 
 /** How much of what was there was used, 0 to 1. */
@@ -122,7 +122,7 @@ function LevelReport({ bar, period, moved }: ReportProps & { moved: readonly Sto
         options={moved.map(({ ingredient_id, name }) => [ingredient_id, name])}
         onChange={setChosen}
       />
-      {levels.isPending && <Skeleton rows={3} label={t`Loading the stock`} />}
+      {levels.isPending && <Skeleton rows={3} label={t`Loading stock`} />}
       {levels.isError && <ErrorState error={levels.error} onRetry={() => void levels.refetch()} />}
       {points.length > 0 && (
         <>

@@ -25,17 +25,17 @@ function addUpReasons(items: readonly Waste[]): { name: string; costMinor: numbe
 /** What was thrown away, by reason, and what it had cost. */
 export function WasteReport({ bar, period }: { bar: string; period: Period | null }) {
   const waste = useWaste(bar, period);
-  if (waste.isPending) return <Skeleton rows={3} label={t`Loading the waste`} />;
+  if (waste.isPending) return <Skeleton rows={3} label={t`Loading waste`} />;
   if (waste.data === undefined) return <ErrorState error={waste.error} onRetry={() => void waste.refetch()} />;
   const { items, currency, cost_minor: costMinor, unpriced } = waste.data;
-  if (items.length === 0) return <Finding topic={t`Wasted`} says={t`Nothing was wasted`} />;
+  if (items.length === 0) return <Finding topic={t`Wasted`} says={t`No waste recorded`} />;
   const reasons = addUpReasons(items);
   const worst = reasons.toSorted((left, right) => right.costMinor - left.costMinor)[0];
   const total = formatMoney(costMinor, currency);
   const says =
     worst === undefined || costMinor === 0
-      ? t`What was wasted has no price yet`
-      : t`${total} were wasted, most of it for this reason: ${worst.name}`;
+      ? t`No costs entered for the wasted ingredients`
+      : t`Waste totalled ${total}. Top reason: ${worst.name}`;
   return (
     <Finding topic={t`Wasted`} says={says}>
       {costMinor > 0 && (
@@ -50,11 +50,11 @@ export function WasteReport({ bar, period }: { bar: string; period: Period | nul
       )}
       {unpriced > 0 && (
         <p className={styles.detail}>
-          {t`Not all of it has a price: say in the stock what a pack costs, and it is counted here.`}
+          {t`Some ingredients have no cost yet. Enter their pack costs under Stock to include them.`}
         </p>
       )}
       <FiguresTable<Waste>
-        caption={t`What was wasted, and why`}
+        caption={t`Waste by ingredient and reason`}
         fileName={t`Waste`}
         rows={items}
         keyOf={({ ingredient_id, reason }) => `${ingredient_id} ${reason}`}

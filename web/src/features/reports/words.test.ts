@@ -4,7 +4,7 @@ import { describeUnsold, formatBusinessDay, listDays } from "./words";
 const sold = { sold: 5, revenue_minor: 4500, open: 0, cancelled: 0, rejected: 0, expired: 0, abandoned: 0 };
 
 it("says what became of drinks that were not sold, and nothing if all were", () => {
-  expect(describeUnsold({ ...sold, cancelled: 2, abandoned: 1 })).toBe("2 cancelled, 1 never fetched");
+  expect(describeUnsold({ ...sold, cancelled: 2, abandoned: 1 })).toBe("2 cancelled, 1 not picked up");
   expect(describeUnsold(sold)).toBe("");
 });
 

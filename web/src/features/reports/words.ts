@@ -8,7 +8,7 @@ const UNSOLD = {
   cancelled: (count: number) => plural(count, { one: "# cancelled", other: "# cancelled" }),
   rejected: (count: number) => plural(count, { one: "# rejected", other: "# rejected" }),
   expired: (count: number) => plural(count, { one: "# not accepted in time", other: "# not accepted in time" }),
-  abandoned: (count: number) => plural(count, { one: "# never fetched", other: "# never fetched" }),
+  abandoned: (count: number) => plural(count, { one: "# not picked up", other: "# not picked up" }),
 } as const;
 
 const businessDay = localized(
@@ -77,5 +77,5 @@ export function countDrinks(sold: number): string {
 
 export function describeBusiestHour(day: number, hour: number): string {
   const [name, from, to] = [formatWeekday(day), formatHour(hour), formatHour(hour + 1)];
-  return t`${name} from ${from} to ${to} was the busiest hour`;
+  return t`Busiest hour: ${name}, ${from} to ${to}`;
 }

@@ -11,7 +11,7 @@ import styles from "./staff.module.css";
 export function AuditView({ bar }: { bar: string }) {
   const audit = useAudit(bar);
   const now = useNow(60_000);
-  if (audit.isPending) return <Skeleton rows={4} label={t`Loading the log`} />;
+  if (audit.isPending) return <Skeleton rows={4} label={t`Loading activity`} />;
   if (audit.data === undefined) return <ErrorState error={audit.error} onRetry={() => void audit.refetch()} />;
   return (
     <div className={styles.staff}>
@@ -24,7 +24,7 @@ export function AuditView({ bar }: { bar: string }) {
       </ul>
       {audit.hasNextPage && (
         <Button disabled={audit.isFetchingNextPage} onClick={() => void audit.fetchNextPage()}>
-          {t`Earlier`}
+          {t`Show older`}
         </Button>
       )}
     </div>
@@ -35,7 +35,7 @@ function AuditLine({ event, now }: { event: AuditEventAnswer; now: number }) {
   return (
     <li className={styles.person} data-testid="audit-event">
       <span>
-        <strong>{event.actor_name || t`Somebody`}</strong> {describeAction(event.action)} {event.target_name}
+        <strong>{event.actor_name || t`Someone`}</strong> {describeAction(event.action)} {event.target_name}
         {describeChanges(event.changes).map((change) => (
           <span key={change} className={styles.hint}>
             {change}

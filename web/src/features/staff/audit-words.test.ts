@@ -3,7 +3,7 @@ import { describeAction, describeChanges } from "./audit-words";
 
 it.each([
   ["update_product", "changed a drink"],
-  ["withdraw_invitation", "withdrew an invitation"],
+  ["withdraw_invitation", "revoked an invitation"],
   ["do_something_new", "do something new"],
 ])("tells %s as what happened", (action, told) => {
   expect(describeAction(action)).toBe(told);
@@ -17,5 +17,5 @@ it("leaves out the amounts that only machines count in, and what the action says
     { field: "recipe", before: "", after: "" },
     { field: "invitations", before: "", after: "" },
   ];
-  expect(describeChanges(changes)).toEqual(["threshold: nothing → 150", "off tonight: no → yes", "recipe changed"]);
+  expect(describeChanges(changes)).toEqual(["threshold: nothing → 150", "sold out: no → yes", "recipe changed"]);
 });

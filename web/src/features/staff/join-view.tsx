@@ -10,7 +10,7 @@ export function JoinView({ bar, code, onDone }: { bar: string; code: string; onD
   const join = useJoin(bar);
   return (
     <div className={styles.staff}>
-      <p>{t`You were invited to work at this bar: to take its orders and to look after its stock.`}</p>
+      <p>{t`You’ve been invited to join this bar’s staff. You’ll be able to manage orders and stock.`}</p>
       {join.isError && <Notice tone="bad">{describeError(join.error)}</Notice>}
       <Button
         look="primary"

@@ -25,7 +25,7 @@ const nameRole = (role: StaffRole) => (role === "owner" ? t`Owner` : t`Bartender
 /** Who works at the bar; owners change it here. */
 export function StaffView({ bar, accountId }: { bar: string; accountId: string }) {
   const staff = useStaff(bar);
-  if (staff.isPending) return <Skeleton rows={3} label={t`Loading the staff`} />;
+  if (staff.isPending) return <Skeleton rows={3} label={t`Loading staff`} />;
   if (staff.data === undefined) return <ErrorState error={staff.error} onRetry={() => void staff.refetch()} />;
   const isOwner = staff.data.some((one) => one.account_id === accountId && one.role === "owner");
   const ownerCount = staff.data.filter(({ role }) => role === "owner").length;
@@ -44,7 +44,7 @@ export function StaffView({ bar, accountId }: { bar: string; accountId: string }
         ))}
       </ul>
       {isOwner && (
-        <nav aria-label={t`About the bar`} className={styles.actions}>
+        <nav aria-label={t`Manage bar`} className={styles.actions}>
           <ButtonLink to="/work/$bar/reports" params={{ bar }}>
             {t`Reports`}
           </ButtonLink>
@@ -52,7 +52,7 @@ export function StaffView({ bar, accountId }: { bar: string; accountId: string }
             {t`Bar settings`}
           </ButtonLink>
           <ButtonLink to="/work/$bar/audit" params={{ bar }}>
-            {t`Who changed what`}
+            {t`Activity log`}
           </ButtonLink>
           <ButtonLink to="/work/$bar/webhooks" params={{ bar }}>
             {t`Webhooks`}
@@ -62,7 +62,7 @@ export function StaffView({ bar, accountId }: { bar: string; accountId: string }
       {isOwner ? (
         <Invitations bar={bar} />
       ) : (
-        <p className={styles.hint}>{t`Only owners invite people and change the menu.`}</p>
+        <p className={styles.hint}>{t`Only owners can invite staff and edit the menu.`}</p>
       )}
     </div>
   );
@@ -106,12 +106,12 @@ function Person({ one, bar, isOwner, isSelf, isLastOwner }: PersonProps) {
             description={isSelf ? t`Leave the bar` : t`Remove ${one.display_name}`}
             disabled={remove.isPending}
             question={isSelf ? t`Leave the bar?` : t`Remove ${one.display_name}?`}
-            answer={isSelf ? t`Leave the bar` : t`Remove from the staff`}
+            answer={isSelf ? t`Leave the bar` : t`Remove from staff`}
             onConfirm={() => remove.mutate(one, { onError })}
           >
             {isSelf
-              ? t`You see nothing of the bar any more, at once. Only a new invitation lets you in again.`
-              : t`They see nothing of the bar any more, at once. Only a new invitation lets them in again.`}
+              ? t`You’ll lose access immediately and need a new invitation to rejoin.`
+              : t`They’ll lose access immediately and need a new invitation to rejoin.`}
           </ConfirmButton>
         )}
       </span>
@@ -129,8 +129,8 @@ function Invitations({ bar }: { bar: string }) {
     invite.mutate(role, { onSuccess: ({ code }) => setLink(invitationLink(bar, code ?? "")) });
   return (
     <section className={styles.invitations}>
-      <h2>{t`Invite somebody`}</h2>
-      <p className={styles.hint}>{t`You get a link to pass on. It lets one person in, within a week.`}</p>
+      <h2>{t`Invite staff`}</h2>
+      <p className={styles.hint}>{t`You’ll get a link to share. It works once and expires in a week.`}</p>
       <div className={styles.actions}>
         <Button look="primary" disabled={invite.isPending} onClick={() => send("bartender")}>
           {t`Invite a bartender`}
@@ -142,7 +142,7 @@ function Invitations({ bar }: { bar: string }) {
       {invite.isError && <Notice tone="bad">{describeError(invite.error)}</Notice>}
       {link !== null && (
         <Notice tone="good">
-          <p>{t`Pass this link on. It is shown only now.`}</p>
+          <p>{t`Share this link. It won’t be shown again.`}</p>
           <p className={styles.link} data-testid="invitation-link">
             {link}
           </p>
@@ -153,18 +153,18 @@ function Invitations({ bar }: { bar: string }) {
         {invitations.data?.map((one) => (
           <li key={one.id} className={styles.person}>
             <span>
-              {one.role === "owner" ? t`Open invitation for an owner` : t`Open invitation for a bartender`}
-              <span className={styles.hint}>{t`made ${formatRelative(one.created_at, now)}`}</span>
+              {one.role === "owner" ? t`Pending owner invitation` : t`Pending bartender invitation`}
+              <span className={styles.hint}>{t`created ${formatRelative(one.created_at, now)}`}</span>
             </span>
             <ConfirmButton
               look="quiet"
-              label={t`Withdraw`}
+              label={t`Revoke`}
               disabled={withdraw.isPending}
-              question={t`Withdraw this invitation?`}
-              answer={t`Withdraw it`}
+              question={t`Revoke this invitation?`}
+              answer={t`Revoke invitation`}
               onConfirm={() => withdraw.mutate(one, { onError })}
             >
-              {t`Its link stops working at once, whoever has it.`}
+              {t`The invitation link will stop working immediately.`}
             </ConfirmButton>
           </li>
         ))}

@@ -67,26 +67,26 @@ export function AboutForm({ bar, opened, onDone }: AboutFormProps) {
           error={problem?.messageAt("/name")}
           onChange={(event) => setName(event.currentTarget.value)}
         />
-        <Select label={t`Kept in`} value={unit} options={unitsFor(opened)} onChange={setUnit} />
+        <Select label={t`Stock unit`} value={unit} options={unitsFor(opened)} onChange={setUnit} />
       </div>
       <Choice
-        legend={t`Its stock`}
+        legend={t`Stock tracking`}
         name="tracking"
         value={tracking}
         onChange={setTracking}
         options={[
-          ["exact", t`Counted`, t`sold out when it is used up`],
-          ["ample", t`Not counted`, t`there until you say it is out`],
+          ["exact", t`Tracked`, t`sells out automatically`],
+          ["ample", t`Not tracked`, t`available until you mark it out of stock`],
         ]}
       />
       {opened !== undefined && opened.tracking !== "exact" && tracking === "exact" && (
         <p
           className={styles.detail}
-        >{t`Say how much there is right after: until then, drinks with it are sold out.`}</p>
+        >{t`Enter the quantity on hand next. Until you do, drinks that use it show as sold out.`}</p>
       )}
       {attempt.isError && problem?.errors.length !== 1 && <Notice tone="bad">{describeError(attempt.error)}</Notice>}
       <Button type="submit" look={opened === undefined ? "primary" : "secondary"} wide disabled={attempt.isPending}>
-        {opened === undefined ? t`Add it` : t`Save name and unit`}
+        {opened === undefined ? t`Add ingredient` : t`Save name and unit`}
       </Button>
     </form>
   );

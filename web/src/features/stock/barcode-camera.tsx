@@ -10,9 +10,9 @@ const LOOK_EVERY_MS = 150;
 function describeCameraError(error: unknown): string {
   const name = error instanceof DOMException ? error.name : "";
   if (name === "NotAllowedError")
-    return t`This page may not use the camera. Allow it in the browser, or type the digits.`;
-  if (name === "NotFoundError") return t`This device has no camera. Type the digits.`;
-  return t`The camera does not start. Type the digits.`;
+    return t`Camera access is blocked. Allow it in your browser, or enter the barcode number.`;
+  if (name === "NotFoundError") return t`This device has no camera. Enter the barcode number instead.`;
+  return t`The camera couldn’t start. Enter the barcode number instead.`;
 }
 
 /** The camera's picture until a barcode is in it. Nothing of it leaves the device. */
@@ -37,7 +37,7 @@ export function BarcodeCamera({ onFound }: { onFound(code: string): void }) {
       const screen = video.current;
       if (screen === null) return;
       if (!isSecureContext)
-        return setTrouble(t`Browsers give the camera only to pages that come by HTTPS. Type the digits.`);
+        return setTrouble(t`The camera requires a secure (HTTPS) connection. Enter the barcode number instead.`);
       stream = await navigator.mediaDevices.getUserMedia({
         video: { facingMode: "environment", width: { ideal: 1280 } },
       });
@@ -65,8 +65,8 @@ export function BarcodeCamera({ onFound }: { onFound(code: string): void }) {
   if (trouble !== null) return <Notice tone="warn">{trouble}</Notice>;
   return (
     <div className={styles.frame}>
-      <video ref={video} muted playsInline aria-label={t`What the camera sees`} className={styles.picture} />
-      <p className={styles.hint}>{t`Hold the lines of the barcode into the picture.`}</p>
+      <video ref={video} muted playsInline aria-label={t`Camera preview`} className={styles.picture} />
+      <p className={styles.hint}>{t`Point the camera at the barcode.`}</p>
     </div>
   );
 }

@@ -35,7 +35,7 @@ export function BarcodeDialog({ bar, shelf, onFound, onClose }: BarcodeDialogPro
     else onFound(known);
   };
   return (
-    <Dialog title={t`Find by barcode`} onClose={onClose}>
+    <Dialog title={t`Scan barcode`} onClose={onClose}>
       {unknown === null ? (
         <div className={styles.dialog}>
           <BarcodeCamera onFound={look} />
@@ -47,7 +47,7 @@ export function BarcodeDialog({ bar, shelf, onFound, onClose }: BarcodeDialogPro
             }}
           >
             <Field
-              label={t`Or type its digits`}
+              label={t`Or enter the number`}
               inputMode="numeric"
               autoComplete="off"
               maxLength={32}
@@ -77,14 +77,14 @@ function TeachBarcode({ bar, code, shelf, onFound }: TeachProps) {
       { ingredient, barcodes: [...ingredient.barcodes, code] },
       {
         onSuccess: () => {
-          showToast(t`${ingredient.name} is known by this barcode now.`);
+          showToast(t`Barcode saved for ${ingredient.name}.`);
           onFound(ingredient);
         },
       },
     );
   return (
     <div className={styles.dialog}>
-      <p role="status">{t`Nobody has scanned ${code} here before. What is it?`}</p>
+      <p role="status">{t`Barcode ${code} is new. Which ingredient is it?`}</p>
       {change.isError && <Notice tone="bad">{describeError(change.error)}</Notice>}
       <Field
         label={t`Find an ingredient`}

@@ -60,7 +60,7 @@ export function BottleLevel({ name, tenths, onChange }: BottleLevelProps) {
       <div className={styles.buttons}>
         <button
           type="button"
-          aria-label={t`A tenth more of ${name}`}
+          aria-label={t`Increase ${name} by a tenth`}
           disabled={tenths >= TENTHS - 1}
           onClick={() => set(tenths + 1)}
         >
@@ -71,7 +71,7 @@ export function BottleLevel({ name, tenths, onChange }: BottleLevelProps) {
         </output>
         <button
           type="button"
-          aria-label={t`A tenth less of ${name}`}
+          aria-label={t`Decrease ${name} by a tenth`}
           disabled={tenths <= 0}
           onClick={() => set(tenths - 1)}
         >

@@ -34,8 +34,8 @@ export function CountCard({ bar, ingredient, line, typed, trouble, onType, onRej
       <h2>{name}</h2>
       <p className={styles.detail}>
         {line === undefined
-          ? t`The books say ${formatQuantity(stock.on_hand)}`
-          : t`Counted ${formatQuantity(line.counted)}, off by ${formatQuantity(line.variance)}`}
+          ? t`Expected: ${formatQuantity(stock.on_hand)}`
+          : t`Counted ${formatQuantity(line.counted)}, variance ${formatQuantity(line.variance)}`}
       </p>
       {"full" in seen ? (
         <div className={styles.seen}>
@@ -51,7 +51,7 @@ export function CountCard({ bar, ingredient, line, typed, trouble, onType, onRej
               max={PACKS_MAX}
               onChange={(full) => onType({ ...seen, full })}
             />
-            <span className={styles.detail}>{isOpened ? t`full, beside the open one` : t`on the shelf`}</span>
+            <span className={styles.detail}>{isOpened ? t`unopened` : t`on hand`}</span>
           </div>
         </div>
       ) : (
@@ -72,11 +72,7 @@ export function CountCard({ bar, ingredient, line, typed, trouble, onType, onRej
 
 function TroubleNotice({ trouble, onReject }: Pick<CountCardProps, "onReject"> & { trouble: Trouble }) {
   if (trouble === "look")
-    return (
-      <Notice tone="warn">
-        {t`This was counted without a connection, and the shelf has changed since. Look once more and save it again.`}
-      </Notice>
-    );
+    return <Notice tone="warn">{t`Stock has changed since you counted this offline. Recount and save again.`}</Notice>;
   const inTheWay = ordersInTheWay(trouble);
   const numbers = inTheWay.map(({ number }) => `#${number}`).join(", ");
   return (

@@ -30,7 +30,7 @@ export function IngredientDialog({ bar, ingredient, onClose }: IngredientDialogP
           <PresenceSwitch bar={bar} ingredient={ingredient} onDone={onClose} />
         )}
         <ButtonLink look="quiet" to="/work/$bar/stock/$ingredientId" params={{ bar, ingredientId: ingredient.id }}>
-          {t`What came and went`}
+          {t`Stock history`}
         </ButtonLink>
         {isCounted && (
           <>
@@ -59,17 +59,19 @@ function PresenceSwitch({ bar, ingredient, onDone }: { bar: string; ingredient: 
       { ingredient, is_out: !ingredient.is_out },
       {
         onSuccess: () => {
-          showToast(ingredient.is_out ? t`${ingredient.name} is back.` : t`${ingredient.name} is out.`);
+          showToast(
+            ingredient.is_out ? t`${ingredient.name} is back in stock.` : t`${ingredient.name} is out of stock.`,
+          );
           onDone();
         },
       },
     );
   return (
     <div className={styles.form}>
-      <p>{t`This is not counted. While it is out, no drink that needs it can be ordered.`}</p>
+      <p>{t`This ingredient isn’t tracked. While it’s out of stock, drinks that need it can’t be ordered.`}</p>
       {change.isError && <Notice tone="bad">{describeError(change.error)}</Notice>}
       <Button look="primary" large wide disabled={change.isPending} onClick={toggle}>
-        {ingredient.is_out ? t`It’s back` : t`It’s out`}
+        {ingredient.is_out ? t`Mark in stock` : t`Mark out of stock`}
       </Button>
     </div>
   );

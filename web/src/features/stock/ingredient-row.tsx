@@ -27,7 +27,7 @@ export function IngredientRow({ ingredient, onOpen }: IngredientRowProps) {
       <div className={styles.words}>
         <span className={styles.name}>{ingredient.name}</span>
         <span className={`${styles.detail} number`}>
-          {isCounted ? describeOnHand(onHand, reserved) : t`Assumed to be there unless you say otherwise`}
+          {isCounted ? describeOnHand(onHand, reserved) : t`Available until marked out of stock`}
         </span>
         {isCounted && (
           <svg className={styles.gauge} viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
@@ -44,8 +44,8 @@ export function IngredientRow({ ingredient, onOpen }: IngredientRowProps) {
         )}
         <Pill tone={TONES[level]}>{LEVEL_WORDS[level]()}</Pill>
       </div>
-      <Button aria-label={t`Change ${ingredient.name}`} aria-haspopup="dialog" onClick={() => onOpen(ingredient)}>
-        {t`Change`}
+      <Button aria-label={t`Edit ${ingredient.name}`} aria-haspopup="dialog" onClick={() => onOpen(ingredient)}>
+        {t`Edit`}
       </Button>
     </li>
   );

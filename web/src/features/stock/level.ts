@@ -19,7 +19,7 @@ export const LEVEL_WORDS: Record<Level, () => string> = {
   out: () => t`Out`,
   low: () => t`Low`,
   fine: () => t`In stock`,
-  uncounted: () => t`Not counted`,
+  uncounted: () => t`Not tracked`,
 };
 
 /** The filled part of the level bar, 0 to 1: full at four times the threshold. */

@@ -10,9 +10,9 @@ import { useRecordMovement, type Ingredient, type MovementKind } from "./api";
 import styles from "./stock.module.css";
 
 const VERBS: Record<MovementKind, () => string> = {
-  receive: () => t`Add to the stock`,
-  waste: () => t`Take off the stock`,
-  count: () => t`Set the stock`,
+  receive: () => t`Receive stock`,
+  waste: () => t`Record waste`,
+  count: () => t`Save count`,
 };
 
 /** Something came in, went to waste, or was counted. */
@@ -45,19 +45,19 @@ export function MovementForm({ bar, ingredient, onDone }: { bar: string; ingredi
   return (
     <form className={styles.form} onSubmit={submit}>
       <Choice
-        legend={t`What happened?`}
+        legend={t`Stock action`}
         name="kind"
         value={kind}
         onChange={setKind}
         options={[
-          ["receive", t`Came in`],
+          ["receive", t`Received`],
           ["waste", t`Wasted`],
           ["count", t`Counted`],
         ]}
       />
       <div className={styles.quantity}>
         <Field
-          label={kind === "count" ? t`There is now` : t`How much`}
+          label={kind === "count" ? t`Quantity on hand` : t`Quantity`}
           inputMode="decimal"
           required
           pattern="\d+([.,]\d{1,6})?"

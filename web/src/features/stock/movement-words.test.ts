@@ -4,7 +4,7 @@ import { describeMovement, signOf } from "./movement-words";
 const line = { amount: "2", unit: "bottle", order_number: null };
 
 it.each([
-  [{ ...line, kind: "receive" }, "Came in"],
+  [{ ...line, kind: "receive" }, "Received"],
   [{ ...line, kind: "count" }, "Counted: 2 bottles"],
   [{ ...line, kind: "waste", order_number: 3 }, "Wasted, order #3"],
   [{ ...line, kind: "consume", order_number: 12 }, "Used, order #12"],

@@ -11,13 +11,13 @@ export function describeMovement({
 }: Pick<LedgerLine, "kind" | "amount" | "unit" | "order_number">): string {
   switch (kind) {
     case "receive":
-      return t`Came in`;
+      return t`Received`;
     case "waste":
       return order === null ? t`Wasted` : t`Wasted, order #${order}`;
     case "count":
       return t`Counted: ${formatQuantity({ amount, unit })}`;
     case "adjust":
-      return t`Corrected`;
+      return t`Adjusted`;
     default:
       return order === null ? t`Used` : t`Used, order #${order}`;
   }

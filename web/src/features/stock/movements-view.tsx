@@ -11,7 +11,7 @@ import styles from "./stock.module.css";
 export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId: string }) {
   const ingredient = useIngredient(ingredientId);
   const movements = useMovements(bar, ingredientId);
-  if (movements.isPending || ingredient.isPending) return <Skeleton rows={6} label={t`Loading what came and went`} />;
+  if (movements.isPending || ingredient.isPending) return <Skeleton rows={6} label={t`Loading stock history`} />;
   const error = movements.error ?? ingredient.error;
   if (movements.data === undefined || ingredient.data === undefined)
     return <ErrorState error={error} onRetry={() => void Promise.all([movements.refetch(), ingredient.refetch()])} />;
@@ -21,9 +21,9 @@ export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId
     <>
       <h2>{name}</h2>
       <p className={styles.detail}>
-        {tracking === "exact" ? t`${formatQuantity(stock.on_hand)} on hand now.` : t`Not counted now.`}
+        {tracking === "exact" ? t`${formatQuantity(stock.on_hand)} on hand now.` : t`Not currently tracked.`}
       </p>
-      {lines.length === 0 && <p className={styles.none}>{t`Nothing has come or gone yet.`}</p>}
+      {lines.length === 0 && <p className={styles.none}>{t`No stock history yet.`}</p>}
       <ul>
         {lines.map((line) => (
           <MovementRow key={line.id} line={line} />
@@ -31,7 +31,7 @@ export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId
       </ul>
       {movements.hasNextPage && (
         <Button disabled={movements.isFetchingNextPage} onClick={() => void movements.fetchNextPage()}>
-          {t`Earlier`}
+          {t`Show older`}
         </Button>
       )}
     </>

@@ -32,7 +32,7 @@ export function PackChoice({ bar, ingredient }: { bar: string; ingredient: Ingre
     });
   return (
     <fieldset className={styles.sizes}>
-      <legend>{t`Count it in bottles of`}</legend>
+      <legend>{t`Bottle size`}</legend>
       {SIZES.map((size) => (
         <Button key={size.amount} disabled={change.isPending} onClick={() => choose(size)}>
           {formatQuantity(size)}

@@ -58,7 +58,7 @@ function KnownPackForm({ bar, opened, currency, onDone }: PackFormProps & { curr
   return (
     <form className={styles.form} onSubmit={submit}>
       <Field
-        label={t`Bought by the`}
+        label={t`Purchase unit`}
         maxLength={16}
         placeholder={t`bottle, can, kg, piece`}
         value={unit}
@@ -68,7 +68,7 @@ function KnownPackForm({ bar, opened, currency, onDone }: PackFormProps & { curr
       />
       <div className={styles.pair}>
         <Field
-          label={t`One holds (${opened.unit})`}
+          label={t`Pack size (${opened.unit})`}
           inputMode="decimal"
           pattern="\d+([.,]\d{1,6})?"
           required={unit.trim() !== "" && unit.trim() !== opened.unit}
@@ -78,7 +78,7 @@ function KnownPackForm({ bar, opened, currency, onDone }: PackFormProps & { curr
           onChange={(event) => setHolds(event.currentTarget.value)}
         />
         <Field
-          label={t`One costs (${currency})`}
+          label={t`Pack cost (${currency})`}
           inputMode="decimal"
           placeholder={t`Optional`}
           value={price}
@@ -89,7 +89,7 @@ function KnownPackForm({ bar, opened, currency, onDone }: PackFormProps & { curr
       </div>
       {change.isError && problem?.errors.length !== 1 && <Notice tone="bad">{describeError(change.error)}</Notice>}
       <Button type="submit" disabled={change.isPending}>
-        {t`Save pack and price`}
+        {t`Save pack details`}
       </Button>
     </form>
   );

@@ -8,7 +8,7 @@ import { usePastStock } from "./stocktake-api";
 import styles from "./stocktake.module.css";
 
 const CHANGES: Readonly<Record<string, (amount: string) => string>> = {
-  receive: (amount) => t`${amount} came in`,
+  receive: (amount) => t`${amount} received`,
   waste: (amount) => t`${amount} wasted`,
   adjust: (amount) => t`${amount} adjusted`,
   count: (amount) => t`${amount} counted`,
@@ -29,14 +29,14 @@ export function PastView({ bar }: { bar: string }) {
     <>
       <div className={styles.tools}>
         <Field
-          label={t`As it was at`}
+          label={t`Stock as of`}
           type="datetime-local"
           value={moment}
-          hint={t`Leave it empty to see the shelf as it is now.`}
+          hint={t`Leave blank to see current stock.`}
           onChange={(event) => setMoment(event.currentTarget.value)}
         />
       </div>
-      {stock.isPending && <Skeleton rows={6} label={t`Looking back`} />}
+      {stock.isPending && <Skeleton rows={6} label={t`Loading past stock`} />}
       {stock.isError && <ErrorState error={stock.error} onRetry={() => void stock.refetch()} />}
       {stock.data !== undefined && (
         <table className={styles.table}>
@@ -56,7 +56,7 @@ export function PastView({ bar }: { bar: string }) {
                   {last === null ? t`nothing yet` : describeChange(last.kind, last.change)}
                   {last !== null && (
                     <div className={styles.detail}>
-                      {last.actor_name || t`somebody`}, {formatDay(last.at)}, {formatClock(last.at)}
+                      {last.actor_name || t`someone`}, {formatDay(last.at)}, {formatClock(last.at)}
                     </div>
                   )}
                 </td>

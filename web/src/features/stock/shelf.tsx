@@ -45,10 +45,10 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
     <div className={styles.shelf}>
       <p className={styles.progress} role="status">
         {t`${current.name}. ${done} of ${shelf.length} counted.`}{" "}
-        {waiting > 0 && plural(waiting, { one: "# waits for the bar.", other: "# wait for the bar." })}
+        {waiting > 0 && plural(waiting, { one: "# waiting to sync.", other: "# waiting to sync." })}
       </p>
       <Button aria-haspopup="dialog" onClick={() => setIsScanning(true)}>
-        {t`Find by barcode`}
+        {t`Scan barcode`}
       </Button>
       {isScanning && (
         <BarcodeDialog
@@ -73,7 +73,7 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
       <div className={styles.thumb}>
         {(next !== undefined || !isSettled) && (
           <Button look="primary" large wide onClick={goOn}>
-            {next === undefined ? t`Save` : isSettled ? t`Next` : t`Save, next`}
+            {next === undefined ? t`Save` : isSettled ? t`Next` : t`Save and next`}
           </Button>
         )}
         {next === undefined && isSettled && (
@@ -84,13 +84,13 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
             disabled={finish.isPending || waiting > 0}
             onClick={() => finish.mutate(stocktake)}
           >
-            {t`Finish the stocktake`}
+            {t`Finish stocktake`}
           </Button>
         )}
       </div>
       {finish.isError && <Notice tone="bad">{describeError(finish.error)}</Notice>}
       <details className={styles.all}>
-        <summary>{t`The whole shelf`}</summary>
+        <summary>{t`All ingredients`}</summary>
         <ul>
           {shelf.map(({ id, name }) => (
             <li key={id}>
@@ -101,8 +101,8 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
                 onClick={() => setChosenId(id)}
               >
                 {name}
-                {id in troubles && <Pill tone="bad">{t`look again`}</Pill>}
-                {isWaiting(id) && <Pill tone="warn">{t`waits`}</Pill>}
+                {id in troubles && <Pill tone="bad">{t`recount`}</Pill>}
+                {isWaiting(id) && <Pill tone="warn">{t`not synced`}</Pill>}
                 {!isWaiting(id) && isDone(id) && <Pill tone="good">{t`counted`}</Pill>}
               </button>
             </li>
@@ -110,7 +110,7 @@ export function Shelf({ bar, stocktake, shelf }: ShelfProps) {
         </ul>
         {next !== undefined && (
           <Button disabled={finish.isPending || waiting > 0} onClick={() => finish.mutate(stocktake)}>
-            {t`Finish without the rest`}
+            {t`Skip the rest and finish`}
           </Button>
         )}
       </details>

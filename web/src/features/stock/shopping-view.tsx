@@ -10,7 +10,7 @@ import { describeKnown, describeLasting, formatPurchase, isEnoughKnown } from ".
 import { useForecast, useShoppingList } from "./stocktake-api";
 import styles from "./stocktake.module.css";
 
-const REASONS = { out: () => t`Out`, low: () => t`Low`, runs_out: () => t`Won’t last` } as const;
+const REASONS = { out: () => t`Out`, low: () => t`Low`, runs_out: () => t`Running out` } as const;
 const listSpans = () =>
   [
     ["3", t`the next 3 days`],
@@ -24,7 +24,7 @@ export function ShoppingView({ bar }: { bar: string }) {
   const list = useShoppingList(bar, Number(days));
   const forecast = useForecast(bar);
   const now = useNow(60_000);
-  if (list.isPending) return <Skeleton rows={4} label={t`Loading the shopping list`} />;
+  if (list.isPending) return <Skeleton rows={4} label={t`Loading shopping list`} />;
   if (list.data === undefined) return <ErrorState error={list.error} onRetry={() => void list.refetch()} />;
   const { items, currency, cost_minor: costMinor } = list.data;
   const hours = new Map(forecast.data?.items.map((item) => [item.ingredient_id, item.hours_to_empty]));
@@ -40,21 +40,21 @@ export function ShoppingView({ bar }: { bar: string }) {
       </div>
       {items.length === 0 ? (
         <EmptyState
-          title={isEnoughKnown(list.data) ? t`Nothing to buy` : t`Nothing is out or low`}
+          title={isEnoughKnown(list.data) ? t`Nothing to buy` : t`Nothing is low or out of stock`}
           action={
             <ButtonLink to="/work/$bar/stocktake" params={{ bar }}>
-              {t`Count the shelf`}
+              {t`Count stock`}
             </ButtonLink>
           }
         >
-          <p>{t`That is what the books say. Count the shelf to see whether they are right.`}</p>
+          <p>{t`This is based on recorded stock levels. Do a stocktake to check them.`}</p>
         </EmptyState>
       ) : (
         <table className={styles.table}>
           <thead>
             <tr>
               <th scope="col">{t`Buy`}</th>
-              <th scope="col">{t`Why`}</th>
+              <th scope="col">{t`Reason`}</th>
               <th scope="col">{t`Cost`}</th>
             </tr>
           </thead>
@@ -67,7 +67,7 @@ export function ShoppingView({ bar }: { bar: string }) {
                     {item.packs !== null && item.pack_unit !== null
                       ? formatQuantity({ amount: String(item.packs), unit: item.pack_unit })
                       : item.quantity === null
-                        ? t`some`
+                        ? t`as needed`
                         : formatPurchase(item.quantity)}
                   </div>
                 </th>
@@ -82,7 +82,7 @@ export function ShoppingView({ bar }: { bar: string }) {
           <tfoot>
             <tr>
               <th scope="row" colSpan={2}>
-                {t`Together`}
+                {t`Total`}
               </th>
               <td className="number">{formatMoney(costMinor, currency)}</td>
             </tr>

@@ -4,16 +4,16 @@ import { describeKnown, describeLasting, formatPurchase } from "./shopping-words
 const SATURDAY = Date.parse("2026-12-19T12:00:00");
 
 it("says that it takes a week to know how long things last", () => {
-  expect(describeKnown({ days_known: 0, days_needed: 7 })).toMatch(/known after a whole week, in 7 more days/);
-  expect(describeKnown({ days_known: 6, days_needed: 7 })).toContain("one more day");
-  expect(describeKnown({ days_known: 13, days_needed: 7 })).toContain("like the last one");
-  expect(describeKnown({ days_known: 14, days_needed: 7 })).toContain("like the last 2");
+  expect(describeKnown({ days_known: 0, days_needed: 7 })).toMatch(/a full week of sales and start in 7 days/);
+  expect(describeKnown({ days_known: 6, days_needed: 7 })).toContain("in one day");
+  expect(describeKnown({ days_known: 13, days_needed: 7 })).toContain("over the last week");
+  expect(describeKnown({ days_known: 14, days_needed: 7 })).toContain("over the last 2 weeks");
 });
 
 it.each([
   [null, ""],
   [0, ""],
-  [5, "may be gone within a day"],
+  [5, "may run out within a day"],
   [3 * 24, "lasts until Tuesday"],
   [7 * 24, "lasts until December 26"],
 ])("says of %s hours until when that is", (hours, words) => {

@@ -19,22 +19,22 @@ export function describeKnown(known: Known): string {
   if (isEnoughKnown(known)) {
     const weeks = Math.floor(known.days_known / known.days_needed);
     return plural(weeks, {
-      one: "This expects the next weeks to be like the last one.",
-      other: "This expects the next weeks to be like the last #.",
+      one: "Based on usage over the last week.",
+      other: "Based on usage over the last # weeks.",
     });
   }
   const left = known.days_needed - known.days_known;
   return plural(left, {
-    one: "How long things last is known after a whole week, in one more day. Until then, this lists what is out or low.",
+    one: "Forecasts need a full week of sales and start in one day. Until then, this list shows what’s low or out of stock.",
     other:
-      "How long things last is known after a whole week, in # more days. Until then, this lists what is out or low.",
+      "Forecasts need a full week of sales and start in # days. Until then, this list shows what’s low or out of stock.",
   });
 }
 
 /** Until when there is something left: a day, since nobody knows the hour. */
 export function describeLasting(hours: number | null | undefined, nowMs: number): string {
   if (hours === null || hours === undefined || hours === 0) return "";
-  if (hours < 24) return t`may be gone within a day`;
+  if (hours < 24) return t`may run out within a day`;
   const end = new Date(nowMs + hours * HOUR_MS);
   const day = (hours < WEEK_HOURS ? weekday() : date()).format(end);
   return t`lasts until ${day}`;

@@ -29,7 +29,7 @@ export function StockView({ bar }: { bar: string }) {
   const [isAdding, setIsAdding] = useState(false);
   const open = all?.find(({ id }) => id === openId);
 
-  if (ingredients.isPending) return <Skeleton rows={6} label={t`Loading the stock`} />;
+  if (ingredients.isPending) return <Skeleton rows={6} label={t`Loading stock`} />;
   if (all === undefined) return <ErrorState error={ingredients.error} onRetry={() => void ingredients.refetch()} />;
   const adding = isAdding && (
     <Dialog title={t`New ingredient`} onClose={() => setIsAdding(false)}>
@@ -50,8 +50,8 @@ export function StockView({ bar }: { bar: string }) {
   if (all.length === 0) {
     return (
       <>
-        <EmptyState title={t`Nothing on the shelf yet`} action={add("primary")}>
-          <p>{t`Drinks bring their ingredients along when they are added. You can also begin with what is on the shelf.`}</p>
+        <EmptyState title={t`No ingredients yet`} action={add("primary")}>
+          <p>{t`Ingredients are added automatically when you create drinks. You can also add them here.`}</p>
         </EmptyState>
         {adding}
       </>
@@ -79,9 +79,7 @@ export function StockView({ bar }: { bar: string }) {
       </div>
       <div className={styles.add}>{add("secondary")}</div>
       {shown.length === 0 && (
-        <p className={styles.none}>
-          {query === "" ? t`Nothing is low. Cheers.` : t`Nothing here is called “${query}”.`}
-        </p>
+        <p className={styles.none}>{query === "" ? t`Nothing is running low.` : t`No ingredients match “${query}”.`}</p>
       )}
       <ul className={styles.rows}>
         {shown.map((ingredient) => (

@@ -77,7 +77,7 @@ it("shows what a colleague has counted meanwhile, until somebody types", async (
   const count = async (amount: string) => {
     onHand = amount;
     await queryClient.invalidateQueries();
-    await waitFor(() => expect(place.textContent).toContain(`The books say ${amount} ml`));
+    await waitFor(() => expect(place.textContent).toContain(`Expected: ${amount} ml`));
   };
   await waitFor(() => expect(field()?.value).toBe("500"));
   await count("400");
@@ -93,7 +93,7 @@ it("keeps a count that found no network over a closed page, and then says it onc
   const before = openPage();
   await before.type("450,5");
   before.press("Save");
-  await waitFor(() => expect(before.place.textContent).toContain("1 waits for the bar"));
+  await waitFor(() => expect(before.place.textContent).toContain("1 waiting to sync"));
   before.close();
 
   isReachable = true;
@@ -112,13 +112,13 @@ it("asks to look again where drinks went out before the count could arrive", asy
   const before = openPage();
   await before.type("450");
   before.press("Save");
-  await waitFor(() => expect(before.place.textContent).toContain("1 waits for the bar"));
+  await waitFor(() => expect(before.place.textContent).toContain("1 waiting to sync"));
   before.close();
 
   isReachable = true;
   onHand = "440";
   const after = openPage();
-  await waitFor(() => expect(after.place.textContent).toContain("the shelf has changed since"));
+  await waitFor(() => expect(after.place.textContent).toContain("Stock has changed since"));
   expect(counted).not.toHaveBeenCalled();
   after.press("Save");
   await waitFor(() => expect(counted).toHaveBeenCalledTimes(1));
@@ -130,9 +130,9 @@ it("says so where a colleague has finished before a count could arrive", async (
   const { place, queryClient, type, press, close } = openPage();
   await type("450");
   press("Save");
-  await waitFor(() => expect(place.textContent).toContain("1 waits for the bar"));
+  await waitFor(() => expect(place.textContent).toContain("1 waiting to sync"));
   finishedAt = "now";
   await queryClient.invalidateQueries();
-  await waitFor(() => expect(place.textContent).toContain("finished before 1 of your counts arrived"));
+  await waitFor(() => expect(place.textContent).toContain("finished before 1 of your counts synced"));
   close();
 });

@@ -12,7 +12,7 @@ export function StocktakeView({ bar }: { bar: string }) {
   const stocktake = useOpenStocktake(bar);
   const ingredients = useIngredients(bar);
   const start = useStartStocktake(bar);
-  if (stocktake.isPending || ingredients.isPending) return <Skeleton rows={6} label={t`Loading the shelf`} />;
+  if (stocktake.isPending || ingredients.isPending) return <Skeleton rows={6} label={t`Loading stock`} />;
   if (stocktake.data === undefined)
     return <ErrorState error={stocktake.error} onRetry={() => void stocktake.refetch()} />;
   if (ingredients.data === undefined)
@@ -24,14 +24,14 @@ export function StocktakeView({ bar }: { bar: string }) {
         title={t`Nothing to count`}
         action={
           <ButtonLink to="/work/$bar/stock" params={{ bar }}>
-            {t`To the stock`}
+            {t`Back to stock`}
           </ButtonLink>
         }
       >
         <p>
           {ingredients.data.length === 0
             ? t`There are no ingredients yet.`
-            : t`None of your ingredients is counted. Choose “Change” beside one, and then “Counted”.`}
+            : t`No ingredients are tracked. Under Stock, choose “Edit” next to an ingredient, then “Tracked”.`}
         </p>
       </EmptyState>
     );
@@ -40,7 +40,7 @@ export function StocktakeView({ bar }: { bar: string }) {
     const leftBehind = countLeftBehind(bar);
     return (
       <EmptyState
-        title={t`Count the shelf`}
+        title={t`Count stock`}
         action={
           <Button look="primary" large disabled={start.isPending} onClick={() => start.mutate()}>
             {t`Start counting`}
@@ -48,13 +48,13 @@ export function StocktakeView({ bar }: { bar: string }) {
         }
       >
         <p>
-          {t`Say how many full bottles there are and how full the open one is. You can go on serving, and several people can count.`}
+          {t`Enter the number of full bottles and the level of the open one. You can keep serving, and several people can count at once.`}
         </p>
         {leftBehind > 0 && (
           <Notice tone="warn">
             {plural(leftBehind, {
-              one: "The last stocktake was finished before # of your counts arrived. It is not on the books.",
-              other: "The last stocktake was finished before # of your counts arrived. They are not on the books.",
+              one: "The last stocktake was finished before # of your counts synced. It wasn’t recorded.",
+              other: "The last stocktake was finished before # of your counts synced. They weren’t recorded.",
             })}
           </Notice>
         )}

@@ -39,17 +39,17 @@ export function ThresholdForm({ bar, opened, onDone }: { bar: string; opened: In
     <form className={styles.form} onSubmit={submit}>
       <div className={styles.threshold}>
         <Field
-          label={t`Warn me at or below (${unit})`}
+          label={t`Low-stock alert at (${unit})`}
           inputMode="decimal"
           pattern="\d+([.,]\d{1,6})?"
-          placeholder={t`No warning`}
+          placeholder={t`No alert`}
           value={amount}
           autoComplete="off"
           error={problem?.messageAt("/low_stock_threshold/amount")}
           onChange={(event) => setAmount(event.currentTarget.value)}
         />
         <Button type="submit" disabled={change.isPending}>
-          {t`Save warning`}
+          {t`Save alert`}
         </Button>
       </div>
       {change.isError && problem?.errors.length !== 1 && <Notice tone="bad">{describeError(change.error)}</Notice>}

@@ -10,7 +10,7 @@ import styles from "./tables.module.css";
 export function FirstCode({ bar }: { bar: string }) {
   const tables = useTables(bar);
   const create = useCreateTable(bar);
-  if (tables.isPending) return <Skeleton rows={2} label={t`Loading the code`} />;
+  if (tables.isPending) return <Skeleton rows={2} label={t`Loading code`} />;
   if (tables.data === undefined) return <ErrorState error={tables.error} onRetry={() => void tables.refetch()} />;
   const [table] = tables.data.items;
   if (table !== undefined)
@@ -23,7 +23,7 @@ export function FirstCode({ bar }: { bar: string }) {
     <div className={styles.form}>
       {create.isError && <Notice tone="bad">{describeError(create.error)}</Notice>}
       <Button look="primary" large wide disabled={create.isPending} onClick={() => create.mutate(t`Bar`)}>
-        {t`Show a code to scan`}
+        {t`Show QR code`}
       </Button>
     </div>
   );

@@ -29,7 +29,7 @@ export function SitDownForm({ bar, tableId, code: scannedCode, onDone }: SitDown
     <form className={styles.form} onSubmit={submit}>
       <Field
         label={t`Your name`}
-        hint={t`The bar calls it when your drink is ready.`}
+        hint={t`We’ll call this name when your drink is ready.`}
         name="name"
         autoComplete="nickname"
         required
@@ -39,8 +39,8 @@ export function SitDownForm({ bar, tableId, code: scannedCode, onDone }: SitDown
       />
       {(scannedCode === "" || codeError !== undefined) && (
         <Field
-          label={t`Code`}
-          hint={t`Six letters and digits, on the table or from the bar.`}
+          label={t`Table code`}
+          hint={t`Enter the 6-character code on your table, or ask at the bar.`}
           name="code"
           autoComplete="one-time-code"
           autoCapitalize="characters"
@@ -58,7 +58,7 @@ export function SitDownForm({ bar, tableId, code: scannedCode, onDone }: SitDown
         large
         disabled={sitDown.isPending || name.trim() === "" || code.trim() === ""}
       >
-        {t`See the menu and order`}
+        {t`Start ordering`}
       </Button>
     </form>
   );

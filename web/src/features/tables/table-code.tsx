@@ -16,15 +16,15 @@ export function TableCode({ bar, table, readAt }: TableCodeProps) {
   const picture = `/api/v1/bars/${encodeURIComponent(bar)}/tables/${table.id}/qr?read=${readAt}`;
   return (
     <>
-      <img className={styles.qr} src={picture} width={200} height={200} alt={t`Code to scan for ${table.name}`} />
+      <img className={styles.qr} src={picture} width={200} height={200} alt={t`QR code for ${table.name}`} />
       <p className={styles.code}>
         <span className="number">{table.code}</span>
       </p>
       <p className={styles.hint}>
-        {t`Good until ${formatClock(table.code_expires_at)}.`}{" "}
+        {t`Valid until ${formatClock(table.code_expires_at)}.`}{" "}
         {table.guest_count === 0
-          ? t`Nobody has used it.`
-          : plural(table.guest_count, { one: "One guest has used it.", other: "# guests have used it." })}
+          ? t`Not used yet.`
+          : plural(table.guest_count, { one: "Used by one guest.", other: "Used by # guests." })}
       </p>
     </>
   );

@@ -25,16 +25,16 @@ const onError = (error: unknown) => showToast(describeError(error), { isBad: tru
 /** Tables with the codes of tonight, and who sits there. */
 export function TablesView({ bar, isOwner }: { bar: string; isOwner: boolean }) {
   const tables = useTables(bar);
-  if (tables.isPending) return <Skeleton rows={3} label={t`Loading the tables`} />;
+  if (tables.isPending) return <Skeleton rows={3} label={t`Loading tables`} />;
   if (tables.data === undefined) return <ErrorState error={tables.error} onRetry={() => void tables.refetch()} />;
   return (
     <div className={styles.view}>
       {tables.data.items.length === 0 && (
         <EmptyState title={t`No tables yet`}>
           <p>
-            {t`Guests at a table scan its code and order without an account. The code changes twice a day, so a photo of it is worth nothing tomorrow.`}
+            {t`Guests scan their table’s QR code to order without an account. Codes change twice a day, so an old photo won’t work.`}
           </p>
-          {!isOwner && <p>{t`An owner of the bar can add tables.`}</p>}
+          {!isOwner && <p>{t`An owner can add tables.`}</p>}
         </EmptyState>
       )}
       <ul className={styles.tables}>
@@ -73,10 +73,10 @@ function TableCard({ bar, isOwner, table, readAt }: TableCardProps) {
             description={t`Remove ${table.name}`}
             disabled={remove.isPending}
             question={t`Remove ${table.name}?`}
-            answer={t`Remove the table`}
+            answer={t`Remove table`}
             onConfirm={() => remove.mutate(table, { onError })}
           >
-            {t`Its code stops working at once, printed ones too. A new table of that name has another code.`}
+            {t`The table’s code, including printed copies, will stop working immediately. If you add the table again, it gets a new code.`}
           </ConfirmButton>
         )}
       </div>
@@ -132,21 +132,21 @@ function GuestRow({ bar, guest, now }: { bar: string; guest: Guest; now: number 
   return (
     <li className={styles.guest} data-testid="guest">
       <span>
-        <strong>{guest.display_name}</strong> {guest.is_blocked && <Pill tone="bad">{t`Sent away`}</Pill>}
+        <strong>{guest.display_name}</strong> {guest.is_blocked && <Pill tone="bad">{t`Blocked`}</Pill>}
         <span className={styles.hint}>
           {t`${guest.table_name}, ${formatRelative(guest.joined_at, now)}, ${guest.quantity_ordered} ordered`}
         </span>
       </span>
       {!guest.is_blocked && (
         <ConfirmButton
-          label={t`Send away`}
-          description={t`Send ${guest.display_name} away`}
+          label={t`Block`}
+          description={t`Block ${guest.display_name}`}
           disabled={block.isPending}
-          question={t`Send ${guest.display_name} away?`}
-          answer={t`Send away`}
+          question={t`Block ${guest.display_name}?`}
+          answer={t`Block`}
           onConfirm={() => block.mutate(guest, { onError })}
         >
-          {t`They can order nothing more tonight. Nobody can take that back.`}
+          {t`They won’t be able to order again tonight. This can’t be undone.`}
         </ConfirmButton>
       )}
     </li>

@@ -71,7 +71,7 @@ export function billOf(tab: Tab, { isForGuest }: { isForGuest: boolean }): Block
     ...unlessZero(t`Tax`, tab.total_minor - sumOf(items, ({ minor }) => minor)),
     ...unlessZero(t`Total`, tab.paid_minor && tab.total_minor),
     ...unlessZero(t`Paid`, tab.paid_minor),
-    { label: tab.balance_minor < 0 ? t`To give back` : t`To pay`, minor: Math.abs(tab.balance_minor), isSum: true },
+    { label: tab.balance_minor < 0 ? t`Refund due` : t`Amount due`, minor: Math.abs(tab.balance_minor), isSum: true },
   ];
   return [{ rows: items }, { rows: sums }];
 }

@@ -37,7 +37,7 @@ export function GuestView({ bar }: { bar: string }) {
   if (tabs.data?.length === 0)
     return (
       <EmptyState title={t`Nothing here yet.`}>
-        <p>{query.data?.is_on === false ? t`This bar keeps no tabs.` : t`A tab opens with the first order.`}</p>
+        <p>{query.data?.is_on === false ? t`This bar doesn’t use tabs.` : t`A tab opens with the first order.`}</p>
       </EmptyState>
     );
   return (
@@ -71,7 +71,7 @@ function OwnTab({ bar, tab, terms }: OwnTabProps) {
       <Figures blocks={billOf(tab, { isForGuest: true })} currency={tab.currency} />
       {tab.balance_minor > 0 && (
         <>
-          {mineMinor > 0 && mineMinor < tab.balance_minor && <p>{t`Your own orders come to ${amount} of that.`}</p>}
+          {mineMinor > 0 && mineMinor < tab.balance_minor && <p>{t`Your own orders come to ${amount}.`}</p>}
           {terms.provider !== null && (
             <Button look="primary" large onClick={() => setWay("link")}>
               {nameWay("link")}
@@ -118,7 +118,7 @@ function GuestPayment({ bar, tab, terms, way }: OwnTabProps & { way: Way }) {
     <div className="stack">
       {fields}
       {sums.isReady && <TransferCode bar={bar} tab={tab} totalMinor={sums.totalMinor} />}
-      <Notice tone="plain">{t`Scan or copy this into your banking app. Then tell the bar, which marks it as paid.`}</Notice>
+      <Notice tone="plain">{t`Scan or copy this into your banking app, then let the bar know you’ve paid.`}</Notice>
     </div>
   );
 }

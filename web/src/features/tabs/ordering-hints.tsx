@@ -35,7 +35,7 @@ function HeldTab({ bar }: { bar: string }) {
   const { number } = tab;
   return (
     <ButtonLink wide to="/work/$bar/tabs/$tabId" params={{ bar, tabId: tab.id }}>
-      {[t`You order on tab ${number}`, tab.table_name, tab.name].filter(Boolean).join(" · ")}
+      {[t`Ordering on tab ${number}`, tab.table_name, tab.name].filter(Boolean).join(" · ")}
     </ButtonLink>
   );
 }

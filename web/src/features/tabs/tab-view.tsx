@@ -45,7 +45,7 @@ export function TabView({ bar, tab, terms }: TabViewProps) {
     <div className="stack">
       {tab.status === "settled" && <Notice tone="good">{t`This tab is settled.`}</Notice>}
       {needsRefund && (
-        <Notice tone="warn">{t`More was paid than is owed. An owner refunds it from the receipt.`}</Notice>
+        <Notice tone="warn">{t`This tab is overpaid. An owner can issue a refund from the receipt.`}</Notice>
       )}
       {tab.merged_into !== null && (
         <ButtonLink
@@ -64,7 +64,7 @@ export function TabView({ bar, tab, terms }: TabViewProps) {
       {tab.status !== "merged" && <Actions bar={bar} tab={shown} terms={terms} isLocked={waiting.length > 0} />}
       {tab.status === "settled" && <Button onClick={() => setIsPaying(true)}>{t`Add a tip`}</Button>}
       <Payments tab={tab} onOpen={setReceiptId} />
-      {related.length > 0 && <h2>{t`Other parts`}</h2>}
+      {related.length > 0 && <h2>{t`Related tabs`}</h2>}
       {related.map((other) => (
         <TabEntry key={other.id} bar={bar} tab={other} />
       ))}
@@ -99,10 +99,10 @@ function Actions({ bar, tab, terms, isLocked }: TabViewProps & { isLocked: boole
   const actions = [
     { label: t`Split`, Form: SplitForm, isOffered: tab.balance_minor > 0 },
     { label: t`Move or merge`, Form: MoveForm, isOffered: isOpen },
-    { label: t`Treat or correct`, Form: CorrectionForm, isOffered: dueLines(tab).length > 0 },
-    { label: terms.deposits.length > 0 ? t`Deposit or item` : t`Other item`, Form: ChargeForm, isOffered: true },
+    { label: t`Comp or void`, Form: CorrectionForm, isOffered: dueLines(tab).length > 0 },
+    { label: terms.deposits.length > 0 ? t`Deposit or item` : t`Custom item`, Form: ChargeForm, isOffered: true },
     { label: t`Name and table`, Form: NameForm, isOffered: true },
-    { label: t`Print the bill`, Form: Bill, isOffered: tab.balance_minor > 0 },
+    { label: t`Print bill`, Form: Bill, isOffered: tab.balance_minor > 0 },
   ];
   const chosen = actions.find(({ label }) => label === title);
   return (

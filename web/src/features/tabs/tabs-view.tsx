@@ -38,7 +38,7 @@ export function TabEntry({ bar, tab }: { bar: string; tab: Tab }) {
     <Link to="/work/$bar/tabs/$tabId" params={{ bar, tabId: tab.id }} className={styles.entry} data-testid="tab">
       <Figure
         label={whose || numberTab(tab.number)}
-        note={joinParts(whose && numberTab(tab.number), waiting.length > 0 ? t`Payment not booked yet` : age)}
+        note={joinParts(whose && numberTab(tab.number), waiting.length > 0 ? t`Payment not recorded yet` : age)}
         minor={tab.status === "open" ? afterWaiting(tab, waiting).balance_minor : tab.total_minor}
         currency={tab.currency}
       />
@@ -55,7 +55,7 @@ export function TabsView({ bar, terms }: { bar: string; terms: Terms }) {
   return (
     <div className="stack">
       <Chips
-        label={t`What`}
+        label={t`Show`}
         value={status}
         options={[
           ["open", t`Open tabs`],
@@ -86,7 +86,7 @@ function OpenTabs({ bar, tabs }: { bar: string; tabs: Tab[] }) {
   const [search, setSearch] = useState("");
   if (tabs.length === 0)
     return (
-      <EmptyState title={t`Everything is paid`}>
+      <EmptyState title={t`All tabs are settled`}>
         <p>{t`A tab opens with the first order.`}</p>
       </EmptyState>
     );
@@ -98,7 +98,7 @@ function OpenTabs({ bar, tabs }: { bar: string; tabs: Tab[] }) {
   return (
     <div className={styles.list}>
       {(tabs.length > UNSEARCHED_MAX || search !== "") && (
-        <TextField label={t`Find a name, table or number`} type="search" value={search} onChange={setSearch} />
+        <TextField label={t`Search by name, table or number`} type="search" value={search} onChange={setSearch} />
       )}
       {found.map((tab) => (
         <TabEntry key={tab.id} bar={bar} tab={tab} />

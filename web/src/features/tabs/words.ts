@@ -35,15 +35,15 @@ export function nameMethod(method: PaymentMethod): string {
 export function nameKind(kind: TabLineKind): string {
   return {
     drink: t`Drinks`,
-    extra: t`Other item`,
+    extra: t`Custom item`,
     deposit: t`Deposit`,
-    deposit_return: t`Deposit back`,
-    overpayment: t`Paid too much`,
+    deposit_return: t`Deposit return`,
+    overpayment: t`Overpayment`,
     called_off: t`Cancelled`,
-    void: t`Mistake`,
-    treat: t`On the house`,
+    void: t`Void`,
+    treat: t`Comp`,
     discount: t`Discount`,
-    write_off: t`Written off`,
+    write_off: t`Write-off`,
     refund: t`Refunded`,
     moved: t`Moved`,
   }[kind];

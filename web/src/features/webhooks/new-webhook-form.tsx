@@ -11,7 +11,7 @@ import styles from "./webhooks.module.css";
 const listEvents = (): readonly (readonly [WebhookEvent, string])[] => [
   ...ORDER_STATUSES.map((status) => [`order.${status}`, textsOf(status).event] as const),
   ["stock.low", t`An ingredient runs low`],
-  ["stock.recovered", t`An ingredient is there again`],
+  ["stock.recovered", t`An ingredient is restocked`],
   ["menu.published", t`The menu changes`],
   ["staff.changed", t`The staff changes`],
 ];
@@ -42,18 +42,18 @@ export function NewWebhookForm({ bar, onAdded }: NewWebhookFormProps) {
   };
   return (
     <form className={styles.form} onSubmit={submit}>
-      <h2>{t`Send events to another program`}</h2>
+      <h2>{t`New webhook`}</h2>
       <Field
-        label={t`Address`}
+        label={t`URL`}
         type="url"
         required
         placeholder="https://"
         value={url}
         onChange={(event) => setUrl(event.currentTarget.value)}
-        hint={t`On the public Internet, with https.`}
+        hint={t`Must be a public https:// address.`}
       />
       <fieldset className={styles.events}>
-        <legend>{t`Tell it when`}</legend>
+        <legend>{t`Send an event when`}</legend>
         {listEvents().map(([event, words]) => (
           <label key={event} className={styles.event}>
             <input type="checkbox" checked={events.includes(event)} onChange={() => toggle(event)} />

@@ -19,18 +19,18 @@ function nameState(state: Webhook["state"]): string {
     on: t`On`,
     failing: t`Failing`,
     off: t({ message: "Off", context: "A webhook" }),
-    given_up: t`Given up`,
+    given_up: t`Suspended`,
   };
   return names[state];
 }
 
 function nameOutcome(outcome: string): string {
   const names: Readonly<Record<string, string>> = {
-    accepted: t`accepted`,
-    refused: t`refused`,
-    unreachable: t`not reached`,
+    accepted: t`delivered`,
+    refused: t`rejected`,
+    unreachable: t`unreachable`,
     forbidden_address: t`address not allowed`,
-    missed: t`some events were lost: it was behind for too long`,
+    missed: t`some events expired before they could be delivered`,
   };
   return names[outcome] ?? outcome;
 }
@@ -39,8 +39,8 @@ function describeTest({ outcome, status, duration_ms: duration, detail }: TestAn
   const came = nameOutcome(outcome);
   const said =
     status === null
-      ? t`Test ${came}, after ${duration} ms.`
-      : t`Test ${came} with status ${status}, after ${duration} ms.`;
+      ? t`Test event: ${came} (${duration} ms).`
+      : t`Test event: ${came} (status ${status}, ${duration} ms).`;
   return `${said} ${detail}`;
 }
 
@@ -49,16 +49,16 @@ export function WebhooksView({ bar }: { bar: string }) {
   const webhooks = useWebhooks(bar);
   const now = useNow(15_000);
   const [secret, setSecret] = useState<string | null>(null);
-  if (webhooks.isPending) return <Skeleton rows={2} label={t`Loading the webhooks`} />;
+  if (webhooks.isPending) return <Skeleton rows={2} label={t`Loading webhooks`} />;
   if (webhooks.data === undefined) return <ErrorState error={webhooks.error} onRetry={() => void webhooks.refetch()} />;
   return (
     <div className={styles.webhooks}>
       <p className={styles.hint}>
-        {t`Another program of yours, such as a till or a chat, is told what happens at the bar, also when nobody looks at this page.`}
+        {t`Webhooks send your bar’s events to another app, such as a POS or team chat, even when this page is closed.`}
       </p>
       {secret !== null && (
         <Notice tone="good">
-          <p>{t`Give the receiver this secret, so that it can tell our messages from others’. It is shown only now.`}</p>
+          <p>{t`Use this signing secret in the receiving app to verify events. It won’t be shown again.`}</p>
           <p className={styles.secret} data-testid="webhook-secret">
             {secret}
           </p>
@@ -90,7 +90,7 @@ function WebhookRow({ one, bar, now }: { one: Webhook; bar: string; now: number 
       <p className={styles.hint}>{joinNames(one.events)}</p>
       {one.state === "given_up" && (
         <Notice tone="bad">
-          {t`The receiver took nothing for too long. Switch it on when it works again: it gets what it missed.`}
+          {t`Deliveries failed for too long. Fix the receiving app, then turn this webhook on to send the missed events.`}
         </Notice>
       )}
       {test.data !== undefined && (
@@ -98,24 +98,24 @@ function WebhookRow({ one, bar, now }: { one: Webhook; bar: string; now: number 
       )}
       <p className={styles.actions}>
         <Button disabled={test.isPending} onClick={() => test.mutate(one.id, { onError })}>
-          {test.isPending ? t`Sending…` : t`Send a test`}
+          {test.isPending ? t`Sending…` : t`Send test event`}
         </Button>
         <Button disabled={change.isPending} onClick={() => change.mutate({ id: one.id, isOn: !isOn }, { onError })}>
-          {isOn ? t`Switch off` : t`Switch on`}
+          {isOn ? t`Turn off` : t`Turn on`}
         </Button>
         <ConfirmButton
           label={t`Remove`}
           disabled={remove.isPending}
-          question={t`Remove the webhook?`}
-          answer={t`Remove it`}
+          question={t`Remove webhook?`}
+          answer={t`Yes, remove`}
           onConfirm={() => remove.mutate(one.id, { onError })}
         >
-          {t`Nothing is sent there any more, not even what it has missed. Its secret is gone for good.`}
+          {t`No more events will be sent, including missed ones. The signing secret will be permanently deleted.`}
         </ConfirmButton>
       </p>
       {one.deliveries.length > 0 && (
         <details>
-          <summary>{t`Last deliveries`}</summary>
+          <summary>{t`Recent deliveries`}</summary>
           <ul className={styles.deliveries}>
             {one.deliveries.map((delivery) => (
               <li key={delivery.event_id}>

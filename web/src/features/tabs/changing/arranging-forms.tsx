@@ -37,7 +37,7 @@ export function NameForm({ bar, tab, onChanged }: Omit<ChangeProps, "tab"> & { t
     onChanged,
   );
   return (
-    <BookingForm booking={booking} action={tab === undefined ? t`Open the tab` : t`Save`}>
+    <BookingForm booking={booking} action={tab === undefined ? t`Start tab` : t`Save`}>
       <TextField label={t`Name`} maxLength={60} value={name} onChange={setName} />
       {tables.length > 0 && (
         <Select
@@ -48,7 +48,7 @@ export function NameForm({ bar, tab, onChanged }: Omit<ChangeProps, "tab"> & { t
         />
       )}
       {tab?.status === "open" && (
-        <Check label={t`What I order goes on this tab`} value={takesMyOrders} onChange={setTakesMyOrders} />
+        <Check label={t`Add my orders to this tab`} value={takesMyOrders} onChange={setTakesMyOrders} />
       )}
     </BookingForm>
   );
@@ -81,7 +81,7 @@ export function SplitForm({ bar, tab, onChanged }: ChangeProps) {
         <>
           <div className={styles.row}>
             <span>{t`People`}</span>
-            <Stepper label={t`share`} value={parts} min={2} max={PARTS_MAX} onChange={setParts} />
+            <Stepper label={t`shares`} value={parts} min={2} max={PARTS_MAX} onChange={setParts} />
           </div>
           <LargeFigure
             label={t`Each pays at most`}
@@ -96,7 +96,7 @@ export function SplitForm({ bar, tab, onChanged }: ChangeProps) {
           <LargeFigure label={t`New tab`} minor={dueOf(tab, lines)} currency={tab.currency} />
         </>
       )}
-      {by === "person" && <p>{t`Everybody gets a tab with what they ordered.`}</p>}
+      {by === "person" && <p>{t`Each guest gets a separate tab for their own orders.`}</p>}
     </BookingForm>
   );
 }
@@ -113,24 +113,24 @@ export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
     (headers) => moveTabLines({ path: { bar, tab_id: tab.id }, headers, body }),
     onChanged,
   );
-  if (others.length === 0) return <p>{t`No other tab is open.`}</p>;
+  if (others.length === 0) return <p>{t`There are no other open tabs.`}</p>;
   return (
     <BookingForm
       booking={booking}
-      action={part === "all" ? t`Merge the tabs` : t`Move the drinks`}
+      action={part === "all" ? t`Merge tabs` : t`Move drinks`}
       isReady={to !== "" && body.lines?.length !== 0}
     >
       <Select
-        label={t`To the tab`}
+        label={t`Move to`}
         value={to}
         options={[["", "–"], ...others.map((other) => [other.id, nameTab(other)] as const)]}
         onChange={setTo}
       />
       <Chips
-        label={t`How much`}
+        label={t`Apply to`}
         value={part}
         options={[
-          ["all", t`Everything`],
+          ["all", t`Whole tab`],
           ["lines", t`By drink`],
         ]}
         onChange={setPart}

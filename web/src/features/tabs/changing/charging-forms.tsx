@@ -37,9 +37,9 @@ export function ChargeForm({ bar, tab, terms, onChanged }: ChangeProps & { terms
     onChanged,
   );
   return (
-    <BookingForm booking={booking} action={t`Put on the tab`}>
+    <BookingForm booking={booking} action={t`Add to tab`}>
       {deposits.length > 0 && (
-        <Chips label={t`What`} value={kind} options={CHARGES.map((one) => [one, nameKind(one)])} onChange={setKind} />
+        <Chips label={t`Type`} value={kind} options={CHARGES.map((one) => [one, nameKind(one)])} onChange={setKind} />
       )}
       {kind === "extra" ? (
         <>
@@ -64,7 +64,7 @@ export function ChargeForm({ bar, tab, terms, onChanged }: ChangeProps & { terms
         />
       )}
       <div className={styles.row}>
-        <span>{t`How many`}</span>
+        <span>{t`Quantity`}</span>
         <Stepper label={what.name} value={quantity} min={1} max={QUANTITY_MAX} onChange={setQuantity} />
       </div>
     </BookingForm>
@@ -89,14 +89,14 @@ export function CorrectionForm({ bar, tab, onChanged }: ChangeProps) {
     [moneyForField(Math.round((dueMinor * percent) / 100), tab.currency), formatPercent(percent)] as const;
   const reasons = [t`Regular guest`, t`Birthday`, t`Complaint`];
   return (
-    <BookingForm booking={booking} action={t`Take off the tab`} isReady={body.lines?.length !== 0 && !isTooMuch}>
-      <Chips label={t`What`} value={kind} options={CORRECTIONS.map((one) => [one, nameKind(one)])} onChange={setKind} />
+    <BookingForm booking={booking} action={t`Apply adjustment`} isReady={body.lines?.length !== 0 && !isTooMuch}>
+      <Chips label={t`Type`} value={kind} options={CORRECTIONS.map((one) => [one, nameKind(one)])} onChange={setKind} />
       <Chips
-        label={t`How much`}
+        label={t`Apply to`}
         value={part}
         options={[
           ["lines", t`By drink`],
-          ["all", t`Everything`],
+          ["all", t`Whole tab`],
         ]}
         onChange={setPart}
       />

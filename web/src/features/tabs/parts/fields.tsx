@@ -41,7 +41,7 @@ export function MoneyField({ currency, error, ...rest }: TextFieldProps & { curr
       enterKeyHint="done"
       onKeyDown={endTyping}
       pattern={decimalPattern(digitsOf(currency))}
-      error={isWrong ? t`Type an amount such as ${example}.` : error}
+      error={isWrong ? t`Enter an amount such as ${example}.` : error}
     />
   );
 }

@@ -90,7 +90,7 @@ export function Paper({ subject, ...figures }: FiguresProps & { subject: string 
       <div className={`${styles.pair} ${styles.thumb}`}>
         <Button look="primary" onClick={() => print()}>{t`Print`}</Button>
         <div className={styles.chips}>
-          <a href={mailAddress(subject, figures)}>{t`Send by e-mail`}</a>
+          <a href={mailAddress(subject, figures)}>{t`Send by email`}</a>
         </div>
       </div>
       {createPortal(

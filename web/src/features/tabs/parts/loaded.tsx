@@ -25,7 +25,10 @@ export function Paged<T>({ query, children }: { query: UseInfiniteQueryResult<T[
         <div className={styles.list}>
           {items.length === 0 ? <p className="aside">{t`Nothing here yet.`}</p> : items.map(children)}
           {query.hasNextPage && (
-            <Button disabled={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>{t`Earlier`}</Button>
+            <Button
+              disabled={query.isFetchingNextPage}
+              onClick={() => void query.fetchNextPage()}
+            >{t`Show older`}</Button>
           )}
         </div>
       )}

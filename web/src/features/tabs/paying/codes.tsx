@@ -15,7 +15,7 @@ const CHECK_MS = 4_000; // Somebody stands at the counter; each time, the provid
 
 function Code({ bar, path }: { bar: string; path: string }) {
   return (
-    <img className={styles.code} src={`/api/v1/bars/${encodeURIComponent(bar)}/${path}`} alt={t`QR code to pay`} />
+    <img className={styles.code} src={`/api/v1/bars/${encodeURIComponent(bar)}/${path}`} alt={t`Payment QR code`} />
   );
 }
 
@@ -63,21 +63,21 @@ export function LinkCode({ bar, link, currency }: { bar: string; link: PaymentLi
   });
   const isPaid = data.receipt_id !== null;
   if (!isPaid && data.status !== "pending")
-    return <Notice tone="bad">{t`This link has expired. Nothing was paid.`}</Notice>;
+    return <Notice tone="bad">{t`This link has expired. No payment was made.`}</Notice>;
   return (
     <div className="stack">
       <LargeFigure
-        label={isPaid ? t`Paid` : t`To pay`}
+        label={isPaid ? t`Paid` : t`Amount due`}
         minor={link.amount_minor + link.tip_minor}
         currency={currency}
       />
       {isPaid ? (
-        <Notice tone="good">{t`Booked.`}</Notice>
+        <Notice tone="good">{t`Payment recorded.`}</Notice>
       ) : (
         <>
           <Code bar={bar} path={`payment-links/${link.id}/qr`} />
-          <p>{t`The guest scans this and pays. It is booked by itself, also if you close this.`}</p>
-          <CopyButton text={link.url} label={t`Copy the link`} done={t`Link copied.`} />
+          <p>{t`Ask the guest to scan and pay. The payment is recorded automatically, even if you close this.`}</p>
+          <CopyButton text={link.url} label={t`Copy link`} done={t`Link copied.`} />
         </>
       )}
     </div>

@@ -19,9 +19,9 @@ export function PartFields({ tab, draft, sums, onChange }: DraftProps) {
   return (
     <div className={styles.list}>
       <Chips
-        label={t`How much`}
+        label={t`Apply to`}
         value={draft.part}
-        options={[["all", t`Everything`], ...byLines, ["amount", t`A part`]]}
+        options={[["all", t`Full amount`], ...byLines, ["amount", t`Custom amount`]]}
         onChange={(part) => onChange({ part })}
       />
       {draft.part === "lines" && <LinePicker tab={tab} value={draft.lines} onChange={(lines) => onChange({ lines })} />}
@@ -33,7 +33,7 @@ export function PartFields({ tab, draft, sums, onChange }: DraftProps) {
             error={sums.isTooMuch ? t`Only ${due} is due.` : undefined}
             {...amount}
           />
-          <Chips label={t`A part`} options={[2, 3, 4, 5].map(share)} {...amount} />
+          <Chips label={t`Custom amount`} options={[2, 3, 4, 5].map(share)} {...amount} />
         </>
       )}
     </div>
@@ -71,7 +71,7 @@ export function CashFields({ tab: { currency }, draft, sums, onChange }: DraftPr
   return (
     <div className={styles.list}>
       <MoneyField
-        label={t`Given`}
+        label={t`Cash tendered`}
         currency={currency}
         error={sums.changeMinor < 0 ? t`${amount} short` : undefined}
         {...given}

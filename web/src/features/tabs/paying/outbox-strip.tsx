@@ -54,8 +54,8 @@ function Sending({ bar, payments }: { bar: string; payments: Taken[] }) {
   );
   return (
     <Notice tone="warn">
-      <p>{t`${amount} taken on this device will be booked as soon as the bar answers.`}</p>
-      {!isKept && <p>{t`This browser cannot store it. Keep this page open.`}</p>}
+      <p>{t`An offline payment of ${amount} will be recorded when this device reconnects.`}</p>
+      {!isKept && <p>{t`This browser can’t save the payment. Keep this page open.`}</p>}
     </Notice>
   );
 }
@@ -65,11 +65,11 @@ export function RefusalText({ payment }: { payment: Taken }) {
   return (
     <>
       <p>
-        <strong>{t`${amount} was not booked`}</strong>
+        <strong>{t`${amount} was not recorded`}</strong>
       </p>
       <p>{joinParts(payment.label, nameMethod(payment.body.method), formatClock(payment.at))}</p>
       <p>{payment.refusal}</p>
-      <p>{t`If you took the money, book it anew or give it back.`}</p>
+      <p>{t`If you took the money, record the payment again or return it.`}</p>
     </>
   );
 }
@@ -82,14 +82,14 @@ function Refused({ payment }: { payment: Taken }) {
         <ButtonLink
           to="/work/$bar/tabs/$tabId"
           params={{ bar: payment.bar, tabId: payment.tabId }}
-        >{t`To the tab`}</ButtonLink>
+        >{t`View tab`}</ButtonLink>
         <ConfirmButton
-          label={t`Dealt with`}
-          question={t`Is the money where it belongs?`}
-          answer={t`Yes, remove this note`}
+          label={t`Mark resolved`}
+          question={t`Has this payment been recorded or returned?`}
+          answer={t`Yes, dismiss`}
           onConfirm={() => forgetPayment(payment)}
         >
-          {t`The till does not know of this payment. This note is its only record.`}
+          {t`This payment isn’t in the till. This notice is the only record of it.`}
         </ConfirmButton>
       </div>
     </Notice>

@@ -33,12 +33,12 @@ function look(tab: Tab, payments: Taken[]) {
 
 function describeAction(method: PaymentMethod, totalMinor: number, currency: string): string {
   const amount = formatMoney(Math.abs(totalMinor), currency);
-  if (totalMinor <= 0) return totalMinor < 0 ? t`Give back ${amount}` : t`Book it`;
+  if (totalMinor <= 0) return totalMinor < 0 ? t`Pay back ${amount}` : t`Record`;
   return {
     cash: t`Take ${amount} in cash`,
-    card: t`${amount} paid on the terminal`,
-    transfer: t`${amount} has arrived`,
-    link: t`Show a code for ${amount}`,
+    card: t`Record ${amount} card payment`,
+    transfer: t`Confirm ${amount} received`,
+    link: t`Show QR code for ${amount}`,
   }[method];
 }
 
@@ -78,22 +78,22 @@ export function PayForm({ bar, tab: live, terms, onReceipt, onDone }: PayFormPro
       action={describeAction(draft.method, totalMinor, currency)}
       isReady={sums.isReady && !isPaidMeanwhile && !isFull}
     >
-      {isFull && <Notice tone="bad">{t`First deal with the payments that this device has not booked.`}</Notice>}
+      {isFull && <Notice tone="bad">{t`Resolve this device’s unrecorded payments first.`}</Notice>}
       {(isPaidMeanwhile || now.tab.balance_minor !== tab.balance_minor) && (
         <Notice tone="warn">
           <p>
-            {isPaidMeanwhile ? t`Somebody else has taken a payment for this tab.` : t`The tab has changed meanwhile.`}
+            {isPaidMeanwhile ? t`Someone else has taken a payment for this tab.` : t`This tab has just been updated.`}
           </p>
           <Button
             onClick={() => {
               setSeen(now);
               onChange({ lines: [] });
             }}
-          >{t`Show what is due now`}</Button>
+          >{t`Refresh amount due`}</Button>
         </Notice>
       )}
       <Chips
-        label={t`Ways to pay`}
+        label={t`Payment methods`}
         value={draft.method}
         options={methods.map((method) => [method, nameMethod(method)])}
         onChange={(method) => onChange({ method })}
@@ -111,16 +111,16 @@ export function PayForm({ bar, tab: live, terms, onReceipt, onDone }: PayFormPro
 
 function ReceiptFields({ draft, onChange }: { draft: Draft; onChange(change: Partial<Draft>): void }) {
   return (
-    <More label={t`On the receipt`}>
+    <More label={t`Receipt details`}>
       <TextField
-        label={t`Customer’s name and address`}
+        label={t`Customer name and address`}
         value={draft.billedTo}
         onChange={(billedTo) => onChange({ billedTo })}
       />
       <TextField
         label={t`Reference`}
         pattern={NO_CARD_NUMBER}
-        hint={t`Such as the number of the terminal’s slip. Never a card number.`}
+        hint={t`For example, the terminal receipt number. Never enter a card number.`}
         value={draft.reference}
         onChange={(reference) => onChange({ reference })}
       />
@@ -143,7 +143,9 @@ function Outcome({ unbooked, receiptId, sums, currency, onReceipt, onDone }: Out
         <RefusalText payment={unbooked} />
       </Notice>
     );
-  const waiting = isOnline ? t`Booking…` : t`Kept on this device. It is booked once, when the network is back.`;
+  const waiting = isOnline
+    ? t`Recording…`
+    : t`Saved on this device. The payment will be recorded when you’re back online.`;
   return (
     <div className="stack">
       <LargeFigure
@@ -151,7 +153,9 @@ function Outcome({ unbooked, receiptId, sums, currency, onReceipt, onDone }: Out
         minor={sums.changeMinor || sums.totalMinor}
         currency={currency}
       />
-      <Notice tone={unbooked === undefined ? "good" : "warn"}>{unbooked === undefined ? t`Booked.` : waiting}</Notice>
+      <Notice tone={unbooked === undefined ? "good" : "warn"}>
+        {unbooked === undefined ? t`Payment recorded.` : waiting}
+      </Notice>
       <Button look="primary" large wide onClick={onDone}>{t`Done`}</Button>
       {/* Last, and at first disabled: the second tap of a double one lands here, and the change stays in sight. */}
       <Button

@@ -64,7 +64,7 @@ export function ReceiptDialog({ bar, id, onClose }: { bar: string; id: string; o
                 <Button
                   look="danger"
                   onClick={() => show({ receipt_id, isRefunding: true })}
-                >{t`Refund or undo`}</Button>
+                >{t`Refund or void`}</Button>
               )}
             </div>
           )

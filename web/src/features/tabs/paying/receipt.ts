@@ -34,18 +34,21 @@ export function blocksOf(receipt: ReceiptAnswer, timeZone: string): Block[] {
       minor: receipt.total_minor,
       isSum: true,
     },
-    ...unlessZero(t`Given`, receipt.tendered_minor),
+    ...unlessZero(t`Cash tendered`, receipt.tendered_minor),
     ...unlessZero(t`Change due`, receipt.change_minor),
   ];
   return [
     { rows: [{ label: seller.name, isSum: true }, ...textRows(seller.address, seller.tax_id)] },
-    { heading: titleOf(receipt), rows: textRows(when, number !== null && t`Of receipt ${number}`, receipt.billed_to) },
+    {
+      heading: titleOf(receipt),
+      rows: textRows(when, number !== null && t`Original receipt ${number}`, receipt.billed_to),
+    },
     { rows: items },
     { rows: sums },
     {
       rows: receipt.taxes.flatMap((tax) => [
         taxRow(tax, receipt.currency, letterOf(tax)),
-        { label: joinParts(letterOf(tax), t`With tax`), minor: grossOf(tax) },
+        { label: joinParts(letterOf(tax), t`Incl. tax`), minor: grossOf(tax) },
       ]),
     },
     { rows: textRows(receipt.reference, receipt.certification, seller.footer) },

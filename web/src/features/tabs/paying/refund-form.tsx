@@ -49,15 +49,15 @@ function RefundForm({ bar, receipt, tab, onRefunded }: RefundingProps & { tab: T
   );
   const isReady = { all: leftMinor, lines: lines.length, amount: typed.amount_minor + typed.tip_minor }[part] > 0;
   return (
-    <BookingForm booking={booking} action={t`Book the refund`} isReady={isReady}>
-      <LargeFigure label={t`Left of this payment`} minor={leftMinor} currency={currency} />
+    <BookingForm booking={booking} action={t`Issue refund`} isReady={isReady}>
+      <LargeFigure label={t`Refundable`} minor={leftMinor} currency={currency} />
       <Chips
-        label={t`How much`}
+        label={t`Apply to`}
         value={part}
         options={[
-          ["all", t`Everything`],
+          ["all", t`Full amount`],
           ["lines", t`By drink`],
-          ["amount", t`A part`],
+          ["amount", t`Custom amount`],
         ]}
         onChange={setPart}
       />
@@ -74,8 +74,8 @@ function RefundForm({ bar, receipt, tab, onRefunded }: RefundingProps & { tab: T
         </div>
       )}
       <TextField label={t`Reason`} required value={reason} onChange={setReason} />
-      <Check label={t`Booked by mistake: the tab is due again`} value={isOwedAgain} onChange={setIsOwedAgain} />
-      <Notice tone="plain">{t`This only books it. Return the money the way it came: from the drawer, on the terminal, at the bank or in Stripe.`}</Notice>
+      <Check label={t`Recorded by mistake: reopen the tab`} value={isOwedAgain} onChange={setIsOwedAgain} />
+      <Notice tone="plain">{t`This only records the refund. Return the money yourself using the original payment method: cash, card terminal, bank or Stripe.`}</Notice>
     </BookingForm>
   );
 }

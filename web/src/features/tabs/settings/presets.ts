@@ -64,6 +64,6 @@ export function applyPreset(draft: Draft, { country, usual, reduced, isAdded, ca
     seller: { ...draft.seller, country },
     prices_include_tax: !isAdded,
     cashStep: cashStep ?? "0.01",
-    classes: [createClass(t`Usual rate`, usual), ...(reduced ? [createClass(t`Reduced rate`, reduced)] : [])],
+    classes: [createClass(t`Standard rate`, usual), ...(reduced ? [createClass(t`Reduced rate`, reduced)] : [])],
   };
 }

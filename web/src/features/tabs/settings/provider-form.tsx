@@ -26,15 +26,15 @@ export function ProviderForm({ bar, isConnected }: { bar: string; isConnected: b
   return (
     <section className={styles.panel}>
       <h2>{t`Online payments with Stripe`}</h2>
-      {isConnected && <Notice tone="good">{t`A key is saved. Try it with a small payment.`}</Notice>}
+      {isConnected && <Notice tone="good">{t`Key saved. Test it with a small payment.`}</Notice>}
       <BookingForm
         booking={{ ...booking, error: booking.error ?? removal.error }}
-        action={t`Save the key`}
+        action={t`Save key`}
         isReady={secret !== ""}
       >
         <TextField
           label={t`Restricted key`}
-          hint={t`It begins with rk_ and may write Checkout Sessions. Card data goes to Stripe only.`}
+          hint={t`Starts with rk_ and needs write access to Checkout Sessions. Card details go only to Stripe.`}
           type="password"
           autoComplete="new-password"
           value={secret}
@@ -43,12 +43,12 @@ export function ProviderForm({ bar, isConnected }: { bar: string; isConnected: b
       </BookingForm>
       {isConnected && (
         <ConfirmButton
-          label={t`Remove the key`}
-          question={t`Stop online payments?`}
-          answer={t`Remove the key`}
+          label={t`Remove key`}
+          question={t`Turn off online payments?`}
+          answer={t`Remove key`}
           onConfirm={() => removal.mutate()}
         >
-          {t`What guests pay by links that are still out will not be booked.`}
+          {t`Payments made through links that are still active won’t be recorded.`}
         </ConfirmButton>
       )}
     </section>

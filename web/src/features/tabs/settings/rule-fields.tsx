@@ -32,7 +32,7 @@ function ScopeFields({ bar, scope, onChange }: { bar: string; scope: Scope; onCh
     3,
   );
   return (
-    <More label={names === "" ? t`Choose the drinks` : t`Applies to ${names}`}>
+    <More label={names === "" ? t`Choose drinks` : t`Applies to ${names}`}>
       {sections.map((name) => (
         <Check
           key={name}
@@ -66,7 +66,7 @@ function RateFields({ taxes, onChange }: Pick<TaxClass, "taxes"> & { onChange(ta
             onChange={(name) => onChange(taxes.with(index, { ...tax, name }))}
           />
           <TextField
-            label={t`Rate in %`}
+            label={t`Rate (%)`}
             required
             inputMode="decimal"
             pattern={decimalPattern(RATE_DIGITS)}
@@ -77,10 +77,13 @@ function RateFields({ taxes, onChange }: Pick<TaxClass, "taxes"> & { onChange(ta
       ))}
       <div className="cluster">
         {taxes.length < TAXES_MAX && (
-          <Button look="quiet" onClick={() => onChange([...taxes, { name: "", rate: "" }])}>{t`One more tax`}</Button>
+          <Button
+            look="quiet"
+            onClick={() => onChange([...taxes, { name: "", rate: "" }])}
+          >{t`Add another tax`}</Button>
         )}
         {taxes.length > 1 && (
-          <Button look="quiet" onClick={() => onChange(taxes.slice(0, -1))}>{t`One tax less`}</Button>
+          <Button look="quiet" onClick={() => onChange(taxes.slice(0, -1))}>{t`Remove last tax`}</Button>
         )}
       </div>
     </>
@@ -109,7 +112,7 @@ export function TaxFields({ bar, currency, draft, onChange }: DraftProps) {
       <h2>{t`Taxes`}</h2>
       {presets.length > 0 && (
         <Select
-          label={t`Fill in what is usual in`}
+          label={t`Tax preset`}
           value={chosen}
           options={[
             ["", "–"],
@@ -121,7 +124,7 @@ export function TaxFields({ bar, currency, draft, onChange }: DraftProps) {
           onChange={choose}
         />
       )}
-      <p className={styles.hint}>{t`Have your accountant check the rates. Changes count for new orders only.`}</p>
+      <p className={styles.hint}>{t`Have your accountant check the rates. Changes apply to new orders only.`}</p>
       <Check
         label={t`Menu prices include tax`}
         value={draft.prices_include_tax}
@@ -134,7 +137,7 @@ export function TaxFields({ bar, currency, draft, onChange }: DraftProps) {
           <div key={index} className={styles.block}>
             <TextField
               label={t`Tax class`}
-              hint={index === 0 ? t`For everything that is in no other class.` : undefined}
+              hint={index === 0 ? t`Applies to everything not in another class.` : undefined}
               required
               maxLength={60}
               value={one.name}
@@ -142,14 +145,14 @@ export function TaxFields({ bar, currency, draft, onChange }: DraftProps) {
             />
             <RateFields taxes={one.taxes} onChange={(taxes) => change({ taxes })} />
             {index > 0 && <ScopeFields bar={bar} scope={one} onChange={change} />}
-            <Button look="danger" onClick={() => remove(index)}>{t`Remove this class`}</Button>
+            <Button look="danger" onClick={() => remove(index)}>{t`Remove tax class`}</Button>
           </div>
         );
       })}
       {classes.length < RULES_MAX && (
         <Button
           onClick={() => onChange({ classes: [...classes, createClass("", { "": "" })] })}
-        >{t`Add a tax class`}</Button>
+        >{t`Add tax class`}</Button>
       )}
     </section>
   );
@@ -191,12 +194,12 @@ export function DepositFields({ bar, currency, draft: { deposits, classes }, onC
             <Button
               look="danger"
               onClick={() => onChange({ deposits: deposits.toSpliced(index, 1) })}
-            >{t`Remove this deposit`}</Button>
+            >{t`Remove deposit`}</Button>
           </div>
         );
       })}
       {deposits.length < RULES_MAX && (
-        <Button onClick={() => onChange({ deposits: [...deposits, blank] })}>{t`Add a deposit for glasses`}</Button>
+        <Button onClick={() => onChange({ deposits: [...deposits, blank] })}>{t`Add glass deposit`}</Button>
       )}
     </section>
   );

@@ -30,7 +30,7 @@ export function TabSettingsView({ bar, currency }: { bar: string; currency: stri
             </div>
           )}
           {settings.is_on && settings.needs_certified_device && (
-            <Notice tone="warn">{t`The law of your country asks for a certified till or fiscal device. BiteByte is neither: record your sales on one as well, and ask your accountant.`}</Notice>
+            <Notice tone="warn">{t`Your country requires a certified till or fiscal device. BiteByte is neither, so record your sales on one as well and check with your accountant.`}</Notice>
           )}
           <SettingsForm key={settings.version} {...{ bar, currency, settings }} />
           {settings.is_on && <ProviderForm bar={bar} isConnected={settings.provider !== null} />}
@@ -59,7 +59,7 @@ function SettingsForm({ bar, currency, settings }: { bar: string; currency: stri
     <BookingForm booking={booking} action={t`Save`} isReady={draft.is_on || settings.is_on}>
       <div className={styles.panel}>
         <Check
-          label={t`Keep tabs and a till`}
+          label={t`Enable tabs and till`}
           hint={t`Orders go on a tab until they are paid, with receipts and a daily report.`}
           value={draft.is_on}
           onChange={(is_on) => onChange({ is_on })}
@@ -88,7 +88,7 @@ function SellerFields({ draft: { seller }, onChange, faultAt }: DraftProps) {
   const change = (changed: Partial<Draft["seller"]>) => onChange({ seller: { ...seller, ...changed } });
   return (
     <section className={styles.panel}>
-      <h2>{t`On the receipt`}</h2>
+      <h2>{t`Receipt details`}</h2>
       <TextField
         label={t`Legal name`}
         error={faultAt("/seller/name")}
@@ -103,7 +103,7 @@ function SellerFields({ draft: { seller }, onChange, faultAt }: DraftProps) {
       />
       <TextField
         label={t`Country`}
-        hint={t`Two letters, such as GB.`}
+        hint={t`Two-letter code, such as GB.`}
         pattern="[A-Z]{2}"
         maxLength={2}
         value={seller.country}
@@ -111,13 +111,13 @@ function SellerFields({ draft: { seller }, onChange, faultAt }: DraftProps) {
       />
       <TextField
         label={t`Tax number`}
-        hint={t`Printed as you type it, such as “VAT no. GB123456789”.`}
+        hint={t`Printed exactly as entered, for example “VAT no. GB123456789”.`}
         error={faultAt("/seller/tax_id")}
         value={seller.tax_id}
         onChange={(tax_id) => change({ tax_id })}
       />
       <TextArea
-        label={t`Last lines`}
+        label={t`Receipt footer`}
         error={faultAt("/seller/footer")}
         value={seller.footer}
         onChange={(event) => change({ footer: event.currentTarget.value })}
@@ -130,8 +130,8 @@ function PaymentFields({ currency, draft, onChange, faultAt }: DraftProps) {
   const hint = t`Guests get a QR code for their banking app.`;
   return (
     <section className={styles.panel}>
-      <h2>{t`Ways to pay`}</h2>
-      <p className={styles.hint}>{t`Cash and your own card terminal always work.`}</p>
+      <h2>{t`Payment methods`}</h2>
+      <p className={styles.hint}>{t`Cash and your own card terminal are always available.`}</p>
       <MoneyField
         label={t`Round cash to`}
         required
@@ -141,7 +141,7 @@ function PaymentFields({ currency, draft, onChange, faultAt }: DraftProps) {
         onChange={(cashStep) => onChange({ cashStep })}
       />
       <TextField
-        label={t`Suggested tips in %`}
+        label={t`Suggested tips (%)`}
         hint={t`Up to four whole numbers, such as 5, 10, 15.`}
         pattern=" *(([1-9][0-9]?|100)([ ,，%]+|$)){0,4}"
         value={draft.tips}

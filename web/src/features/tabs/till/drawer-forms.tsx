@@ -22,7 +22,7 @@ export function FloatForm({ bar, till: { carried_minor, currency }, onBooked }: 
   const body = { float_minor: parseMoney(float, currency) ?? 0 };
   const booking = useBooking(bar, (headers) => openTill({ path: { bar }, headers, body }), onBooked);
   return (
-    <BookingForm booking={booking} action={t`Open the till`}>
+    <BookingForm booking={booking} action={t`Open till`}>
       <MoneyField
         label={t`Opening float`}
         hint={t`The cash in the drawer before the first payment.`}
@@ -42,9 +42,9 @@ export function MovementForm({ bar, till: { currency }, onBooked }: DrawerProps)
   const body = { amount_minor: (parseMoney(amount, currency) ?? 0) * (way === "in" ? 1 : -1), reason };
   const booking = useBooking(bar, (headers) => moveCash({ path: { bar }, headers, body }), onBooked);
   return (
-    <BookingForm booking={booking} action={t`Book it`} isReady={body.amount_minor !== 0}>
+    <BookingForm booking={booking} action={t`Record`} isReady={body.amount_minor !== 0}>
       <Chips
-        label={t`What`}
+        label={t`Type`}
         value={way}
         options={[
           ["out", t`Paid out`],
@@ -83,14 +83,14 @@ export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswe
   const isTooMuch = (body.left_minor ?? 0) > body.counted_minor;
   const amount = formatMoney(till.unpaid_minor, currency);
   return (
-    <BookingForm booking={booking} action={t`Close the till`} isReady={!hasUnbooked && !isTooMuch}>
-      {hasUnbooked && <Notice tone="bad">{t`First deal with the payments that this device has not booked.`}</Notice>}
+    <BookingForm booking={booking} action={t`Close till`} isReady={!hasUnbooked && !isTooMuch}>
+      {hasUnbooked && <Notice tone="bad">{t`Resolve this device’s unrecorded payments first.`}</Notice>}
       {till.unpaid_minor !== 0 && (
-        <Notice tone="warn">{t`${amount} is still on open tabs. It counts on the day it is paid.`}</Notice>
+        <Notice tone="warn">{t`${amount} is still on open tabs and will be reported on the day it’s paid.`}</Notice>
       )}
       <MoneyField
         label={t`Cash counted`}
-        hint={t`All that is in the drawer, with float and tips.`}
+        hint={t`Count all cash in the drawer, including the float and tips.`}
         required
         currency={currency}
         value={counted}
@@ -102,8 +102,8 @@ export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswe
         </Notice>
       )}
       <MoneyField
-        label={t`Stays in the drawer`}
-        placeholder={t`Everything`}
+        label={t`Left in drawer`}
+        placeholder={t`Full amount`}
         error={isTooMuch ? t`That is more than you counted.` : undefined}
         currency={currency}
         value={left}
@@ -112,7 +112,7 @@ export function ClosingForm({ bar, till, onBooked }: DrawerProps<TillReportAnswe
       <TextField label={t`Note`} value={note} onChange={setNote} />
       <p
         className={styles.hint}
-      >{t`A closed report never changes. Let every phone that took money offline reconnect first.`}</p>
+      >{t`You can’t edit the report after closing. First reconnect any device that took payments offline.`}</p>
     </BookingForm>
   );
 }

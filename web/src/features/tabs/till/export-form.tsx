@@ -44,15 +44,15 @@ export function ExportForm({ bar, currency, day }: { bar: string; currency: stri
   });
   const formats: [string, string][] = [
     ["journal", t`Journal of closed days (CSV)`],
-    ["receipts", t`Receipts, line by line (CSV)`],
+    ["receipts", t`Itemised receipts (CSV)`],
   ];
   if (currency === "EUR") formats.push(["datev", "DATEV"]);
   return (
     <BookingForm booking={booking} action={t`Download`}>
       <Select label={t`Format`} value={format} options={formats} onChange={setFormat} />
       <div className={styles.pair}>
-        <TextField label={t`First day`} type="date" required max={last_day} value={first_day} onChange={setFirstDay} />
-        <TextField label={t`Last day`} type="date" required value={last_day} onChange={setLastDay} />
+        <TextField label={t`Start date`} type="date" required max={last_day} value={first_day} onChange={setFirstDay} />
+        <TextField label={t`End date`} type="date" required value={last_day} onChange={setLastDay} />
       </div>
       {format === "datev" && <DatevFields datev={datev} onChange={change} />}
     </BookingForm>

@@ -19,7 +19,7 @@ export function describeDifference(minor: number, currency: string): string {
 }
 
 function salesRow({ category, taxes, total_minor }: TillSalesAnswer): Row {
-  const label = { deposits: t`Deposit`, overpayments: t`Paid too much` }[category] ?? t`Sales`;
+  const label = { deposits: t`Deposit`, overpayments: t`Overpayment` }[category] ?? t`Sales`;
   return { label, note: joinParts(...taxes.map(nameTax)), minor: total_minor };
 }
 
@@ -27,25 +27,25 @@ function drawerRows(till: TillAnswer | TillReportAnswer): Row[] {
   const amount = formatMoney(till.carried_minor, till.currency);
   const note = joinParts(
     till.opened_by_name,
-    till.number > 1 && till.float_minor !== till.carried_minor && t`The last closing left ${amount}`,
+    till.number > 1 && till.float_minor !== till.carried_minor && t`${amount} left at last close`,
   );
   const rows = [
     { label: t`Opening float`, note, minor: till.float_minor },
-    { label: t`Cash taken`, minor: totalOf(till.methods.filter(({ method }) => method === "cash")) },
+    { label: t`Cash payments`, minor: totalOf(till.methods.filter(({ method }) => method === "cash")) },
     ...till.movements.map(({ amount_minor: minor, reason, actor_name }) => ({
       label: minor < 0 ? t`Paid out` : t`Paid in`,
       note: joinParts(reason, actor_name),
       minor,
     })),
-    { label: t`Should be in the drawer`, minor: till.expected_minor, isSum: true },
+    { label: t`Expected in drawer`, minor: till.expected_minor, isSum: true },
   ];
   if (!("id" in till)) return rows;
   return [
     ...rows,
     { label: t`Cash counted`, minor: till.counted_minor },
     { label: t`Difference`, note: till.note, minor: till.difference_minor, isSum: true },
-    { label: t`Taken out`, minor: till.counted_minor - till.left_minor },
-    { label: t`Stays in the drawer`, minor: till.left_minor },
+    { label: t`Cash removed`, minor: till.counted_minor - till.left_minor },
+    { label: t`Left in drawer`, minor: till.left_minor },
   ];
 }
 
@@ -70,17 +70,17 @@ export function figuresOf(till: TillAnswer): Block[] {
     minor: one.total_minor,
   }));
   const tabs = [
-    ...unlessZero(t`Unpaid from before`, till.unpaid_before_minor),
+    ...unlessZero(t`Brought forward`, till.unpaid_before_minor),
     ...till.tab_lines.flatMap(({ kind, total_minor }) => unlessZero(nameKind(kind), total_minor)),
     ...unlessZero(t`Paid`, -totalOf(till.sales)),
-    { label: t`Still unpaid`, minor: till.unpaid_minor, isSum: true },
+    { label: t`Outstanding`, minor: till.unpaid_minor, isSum: true },
   ];
   return [
     { heading: t`Cash drawer`, rows: drawerRows(till) },
     { heading: t`Takings`, rows: [...takings, total] },
-    { heading: t`Ways to pay`, rows: methods },
+    { heading: t`Payment methods`, rows: methods },
     { heading: t`Taxes`, rows: till.taxes.map((tax) => taxRow(tax, till.currency)) },
-    { heading: t`Put on tabs`, rows: tabs },
+    { heading: t`Tab activity`, rows: tabs },
   ];
 }
 

@@ -33,9 +33,9 @@ export function TillView({ bar, place }: { bar: string; place: BarAnswer }) {
   return (
     <div className="stack">
       <Chips
-        label={t`What`}
+        label={t`Show`}
         value={part}
-        options={[["drawer", t`Now`], ["receipts", t`Receipts`], ...reports]}
+        options={[["drawer", t`Current`], ["receipts", t`Receipts`], ...reports]}
         onChange={setPart}
       />
       {part === "drawer" && (
@@ -62,7 +62,7 @@ function Drawer({ bar, till, onReport }: ReportingProps & { till: TillAnswer }) 
   const [form, setForm] = useState<"float" | "movement" | "closing" | null>(null);
   const isOwner = useIsOwner(bar);
   const close = () => setForm(null);
-  const titles = { float: t`Open the till`, movement: t`Pay in or out`, closing: t`Count and close` };
+  const titles = { float: t`Open till`, movement: t`Pay in or out`, closing: t`Count and close` };
   return (
     <>
       {!till.is_float_stated && (
@@ -125,7 +125,7 @@ function Reports({ bar, onReport }: ReportingProps) {
   const newest = reports.data?.[0];
   return (
     <>
-      {newest !== undefined && <Button onClick={() => setIsExporting(true)}>{t`Export for the accountant`}</Button>}
+      {newest !== undefined && <Button onClick={() => setIsExporting(true)}>{t`Accounting export`}</Button>}
       <Paged query={reports}>
         {(report) => (
           <button key={report.id} type="button" className={styles.entry} onClick={() => onReport(report)}>
@@ -142,7 +142,7 @@ function Reports({ bar, onReport }: ReportingProps) {
         )}
       </Paged>
       {isExporting && newest !== undefined && (
-        <Dialog title={t`Export for the accountant`} onClose={() => setIsExporting(false)}>
+        <Dialog title={t`Accounting export`} onClose={() => setIsExporting(false)}>
           <ExportForm bar={bar} currency={newest.currency} day={dayOf(newest)} />
         </Dialog>
       )}
