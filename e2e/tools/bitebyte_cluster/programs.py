@@ -76,7 +76,7 @@ def given_or_cached(paths: Paths, name: str) -> str | None:
     for directory in filter(None, given.split(os.pathsep)):
         if not Path(directory).is_dir():
             raise ClusterError(f"BITEBYTE_CLUSTER_BIN: {directory} is not a directory")
-    return shutil.which(name, path=given) or shutil.which(cache_path(paths, name))
+    return shutil.which(name, path=given) or shutil.which(str(cache_path(paths, name)))
 
 
 def cache_path(paths: Paths, name: str) -> Path:
