@@ -144,7 +144,7 @@ async def test_the_preview_says_how_every_line_was_read(http: Http) -> None:
     bourbon, lemon, egg, vodka, gin = body["lines"]
     assert bourbon["reading"] == "1 1/2 oz → 1.5 oz = 45 ml (45,000 µl)"
     assert lemon["notes"] == ["one lemon gives 45 ml of juice"]
-    assert egg["notes"][0] == "of 1 to 2 the upper end is taken"
+    assert egg["notes"][0] == "used the upper end of 1 to 2"
     assert vodka["reading"] is None
     assert [vodka["reason"], gin["reason"]] == [error["message"] for error in body["errors"]]
     assert (body["summary"]["lines_read"], body["summary"]["lines_refused"]) == (3, 2)

@@ -224,7 +224,7 @@ async def test_a_name_that_never_resolves_holds_up_no_delivery_of_others(
         ("http://10.0.0.1/", "is not this machine"),
         ("ftp://example.org/", "must begin with https://"),
         ("https:///nowhere", "names no host"),
-        ("https://xn--a/", "is no URL"),
+        ("https://xn--a/", "is not a URL"),
         ("https://me:secret@example.org/", "neither a password"),
         ("https://nobody.invalid/", "has a name that"),
         ("https://example.org:99999/", "names a port that does not exist"),

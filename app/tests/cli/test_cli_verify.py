@@ -66,5 +66,5 @@ def test_members_with_different_schemas_are_not_called_different() -> None:
     found = Verification(7, is_complete=True, members=tuple(checked), differences=())
     assert verdict_lines(found)[-1] == (
         "different schema: node-1 has 3, node-2 has 3, node-3 has 4."
-        " Rows are comparable when all run the same program"
+        " Rows can be compared once all members run the same version"
     )

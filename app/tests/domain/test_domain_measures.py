@@ -87,8 +87,8 @@ def test_the_corpus_is_as_varied_as_a_real_collection() -> None:
 @pytest.mark.parametrize(
     ("typed", "ingredient", "note"),
     [
-        ("1-2 oz", "", "of 1 to 2 the upper end is taken"),
-        ("1 oz - 2 oz", "", "of 1 oz to 2 oz the upper end is taken"),
+        ("1-2 oz", "", "used the upper end of 1 to 2"),
+        ("1 oz - 2 oz", "", "used the upper end of 1 oz to 2 oz"),
         ("1-1/2 oz", "", "1-1/2 is read as 1 1/2"),
         ("2/4 oz", "", "2/4 is read as 1/2"),
         ("about 2 oz", "", "taken as exact, though it says about"),

@@ -285,7 +285,7 @@ def test_a_merchant_imports_recipes_as_people_write_them(visit: Visit) -> None:
     expect(page.get_by_test_id("import-names")).to_have_text("Süß")
     page.get_by_text("Amounts to check (2)").click()
     expect(preview).to_contain_text("2-3 dashes → 3 dash = 2.7 ml (2,700 µl)")
-    expect(preview).to_contain_text("of 2 to 3 the upper end is taken")
+    expect(preview).to_contain_text("used the upper end of 2 to 3")
     merchant.shoot("menu-upload-messy")
     page.get_by_label("shot (1 line)").fill("4 cl")
     page.get_by_role("button", name="Update preview").click()

@@ -167,7 +167,7 @@ class Grammar:
         self._last_value = number.value
         position = number.end
         if self._phrase.text(position) == '"':
-            raise MeasureRefused(f"a length is no amount. Write {EXAMPLES}.")
+            raise MeasureRefused(f"a length is not an amount. Write {EXAMPLES}.")
         if self._phrase.text(position) in {"-", "."} and self._phrase.kind(position + 1) == "word":
             position += 1
         packed = self._package(number, position)

@@ -98,7 +98,7 @@ def _range(first: Number, last: Number) -> Number:
     typed = f"{spell(first.value)} to {spell(last.value)}"
     if not 0 < first.value < last.value:
         raise NumberError(f"the range {typed} does not rise: write one number")
-    return Number(last.value, last.end, f"of {typed} the upper end is taken", last.is_word)
+    return Number(last.value, last.end, f"used the upper end of {typed}", last.is_word)
 
 
 def _read_value(tokens: list[Token], start: int) -> Number | None:

@@ -59,7 +59,7 @@ def upper_end(first: Term, second: Term) -> tuple[Term, str]:
     """The upper end of a range, and a note. Raises MeasureRefused."""
     if first.base_unit != second.base_unit or second.base <= first.base:
         raise MeasureRefused(f"{first} to {second} is no range. Write one amount.")
-    return second, f"of {first} to {second} the upper end is taken"
+    return second, f"used the upper end of {first} to {second}"
 
 
 def agree(first: Term, second: Term) -> tuple[Term, str]:

@@ -172,7 +172,7 @@ def _find_table(reader: MenuReader, data: bytes, options: ReadOptions) -> Table 
 
 
 def _no_header() -> str:
-    return f"there is no header row; a menu has {', '.join(COLUMNS)}"
+    return f"there is no header row; expected the columns {', '.join(COLUMNS)}"
 
 
 def _read_rows(reader: MenuReader, table: Table) -> list[tuple[SheetRow, Row]]:

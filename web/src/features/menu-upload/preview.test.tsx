@@ -29,7 +29,7 @@ const IMPORT: MenuImport = {
       quantity: { amount: "2", unit: "oz", base: 60_000, base_unit: "ul" },
       reading: "1-2 oz → 2 oz = 60 ml (60,000 µl)",
       optional: false,
-      notes: ["of 1 to 2 the upper end is taken"],
+      notes: ["used the upper end of 1 to 2"],
       reason: null,
     },
     {
@@ -96,7 +96,7 @@ afterEach(() => {
 it("says how each amount was read, what is worth a look and what would change", () => {
   const text = show(IMPORT).textContent;
   expect(text).toContain("1-2 oz → 2 oz = 60 ml (60,000 µl)");
-  expect(text).toContain("of 1 to 2 the upper end is taken");
+  expect(text).toContain("used the upper end of 1 to 2");
   expect(text).toContain("“2 shots”: a shot has no fixed size.");
   expect(text).toContain("price: 9.00 → 9.50");
   expect(text).toContain("Not in the file, kept on the menu (1)Martini");
