@@ -32,7 +32,7 @@ test: installed-version web/dist/index.html ## Run the quick test tier: needs on
 	@$(BIN)/python -m bitebyte_tiers quick $(PARTS)
 
 .PHONY: test-integration
-test-integration: setup ## Run the integration tier (root, test-tools; PARTS="browser charts")
+test-integration: setup ## Run the integration tier (root, test-tools; PARTS="browser cluster")
 	@$(BIN)/python -m bitebyte_tiers integration $(PARTS)
 
 .PHONY: test-full

@@ -16,9 +16,7 @@ from bitebyte_e2e.k8s.steps import step
 FORMATS = ("JPEG", "PNG", "WEBP")
 
 
-@pytest.mark.parametrize(
-    "replicas", [1, pytest.param(3, marks=pytest.mark.smoke), 5], ids=lambda n: f"{n}-members"
-)
+@pytest.mark.parametrize("replicas", [1, 3, 5], ids=lambda n: f"{n}-members")
 def test_a_new_cluster_becomes_ready_and_says_so(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, replicas: int
 ) -> None:

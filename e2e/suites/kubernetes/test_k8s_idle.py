@@ -17,7 +17,6 @@ WATCHED_S = float(os.environ.get("BITEBYTE_K8S_IDLE_S") or 45)
 WATCHES_MAX = 5
 
 
-@pytest.mark.smoke
 def test_an_idle_cluster_costs_no_write(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:

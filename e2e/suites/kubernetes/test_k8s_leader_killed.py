@@ -19,9 +19,7 @@ KILLS = int(os.environ.get("BITEBYTE_K8S_KILLS") or 20)
 RECOVERY_P99_S_MAX = 2.0
 
 
-@pytest.mark.parametrize(
-    "kills", [pytest.param(5, marks=pytest.mark.smoke, id="short"), pytest.param(KILLS, id="full")]
-)
+@pytest.mark.parametrize("kills", [pytest.param(5, id="short"), pytest.param(KILLS, id="full")])
 def test_customers_order_on_when_the_leader_is_killed_without_an_operator(
     night_owl: BarCluster,
     operator: OperatorInstall,

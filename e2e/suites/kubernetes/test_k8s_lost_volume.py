@@ -3,8 +3,6 @@
 import time
 from pathlib import Path
 
-import pytest
-
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.owner import Owner
@@ -16,7 +14,6 @@ HEALED_S_MAX = 300.0
 """Mostly PostgreSQL's first start, on a machine that does other things as well."""
 
 
-@pytest.mark.smoke
 def test_a_deleted_volume_heals_and_no_order_is_lost(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, tmp_path: Path
 ) -> None:

@@ -1,7 +1,5 @@
 """Strangers reach the bar, and nothing else of it."""
 
-import pytest
-
 from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_cluster.machines import container_pids
 from bitebyte_cluster.services import INFRA_IMAGE
@@ -39,7 +37,6 @@ STRANGER = {
 CONNECT_TIMEOUT_S = "3"
 
 
-@pytest.mark.smoke
 def test_a_stranger_reaches_http_only(
     kubernetes: Kubernetes, night_owl: BarCluster, namespace: str, figures: Figures
 ) -> None:

@@ -141,7 +141,6 @@ def test_an_upgrade_survives_a_kill_at_every_write(
     assert kills > 2
 
 
-@pytest.mark.smoke
 def test_a_growing_cluster_survives_some_kills(
     kubernetes: Kubernetes, operator: OperatorInstall, new_cluster: NewCluster, figures: Figures
 ) -> None:

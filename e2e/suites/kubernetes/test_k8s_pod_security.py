@@ -3,8 +3,6 @@
 import json
 from ipaddress import ip_network
 
-import pytest
-
 from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_e2e.k8s.api import Refused
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -14,7 +12,6 @@ from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import say, step
 
 
-@pytest.mark.smoke
 def test_pods_are_restricted_and_their_rights_are_one_object(
     kubernetes: Kubernetes, night_owl: BarCluster, operator: OperatorInstall, figures: Figures
 ) -> None:

@@ -2,8 +2,6 @@
 
 import time
 
-import pytest
-
 from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
@@ -16,7 +14,6 @@ from bitebyte_e2e.k8s.steps import step
 NEXT_IMAGE = "localhost/bitebyte-app:next"
 
 
-@pytest.mark.smoke
 def test_a_rolling_upgrade_fails_no_request(
     kubernetes: Kubernetes, night_owl: BarCluster, figures: Figures
 ) -> None:

@@ -12,7 +12,7 @@ from bitebyte_e2e.k8s.steps import step
 
 @pytest.mark.parametrize(
     "sizes",
-    [pytest.param((1, 3, 5, 3), marks=pytest.mark.smoke), (1, 3, 5, 3, 1)],
+    [(1, 3, 5, 3), (1, 3, 5, 3, 1)],
     ids=lambda sizes: "-".join(map(str, sizes)),
 )
 def test_scaling_under_load_loses_nothing(
