@@ -2,8 +2,10 @@
 
 import asyncio
 import hashlib
+from collections.abc import Callable
 from typing import Final
 
+from bitebyte.backup.errors import BackupNameTaken
 from bitebyte.backup.formats import (
     PART_BYTES_MAX,
     REQUEST_PREFIX,
@@ -68,6 +70,18 @@ async def create_backup(
         await store.write(f"{name.path}/{REQUEST_PREFIX}{request_key}", b"")
     await store.write(name.manifest_path, encode(manifest))
     return name
+
+
+async def create_manual_backup(
+    source: BackupSource, store: BackupStore, *, clock: Callable[[], int], program_version: str
+) -> BackupName:
+    """Like `create_backup`, but if a scheduled backup has just taken the name, it tries once more
+    a second later. `clock` gives milliseconds."""
+    try:
+        return await create_backup(source, store, now_ms=clock(), program_version=program_version)
+    except BackupNameTaken:
+        await asyncio.sleep(1)
+    return await create_backup(source, store, now_ms=clock(), program_version=program_version)
 
 
 class _Parts:

@@ -31,3 +31,7 @@ class BackupDamaged(BackupError):
 
 class BackupTooNew(BackupError):
     """This program does not understand all of it, so it uses none of it."""
+
+
+class BackupNameTaken(BackupError):
+    """Another backup of the same state began in the same second, so it has the same name."""

@@ -14,7 +14,13 @@ from obstore.exceptions import AlreadyExistsError, BaseError
 from obstore.store import LocalStore, from_url
 
 from bitebyte.backup.cipher import Cipher
-from bitebyte.backup.errors import BackupDamaged, BackupError, BackupNotFound, StoreUnavailable
+from bitebyte.backup.errors import (
+    BackupDamaged,
+    BackupError,
+    BackupNameTaken,
+    BackupNotFound,
+    StoreUnavailable,
+)
 from bitebyte.backup.formats import (
     HEADER_PATH,
     REQUEST_PREFIX,
@@ -87,7 +93,7 @@ class BackupStore:
 
     async def write(self, path: str, content: bytes, *, is_first: bool = False) -> Part:
         """Puts an object there, in place of an earlier one, and says what lies there now. With
-        `is_first` there must be none: BackupError, if somebody else was faster."""
+        `is_first` there must be none: BackupNameTaken, if somebody else was faster."""
         sealed = await asyncio.to_thread(self._cipher.seal, content)
         if self._marker is not None and not self._marker.exists():
             # The folder would be made anew, on the disk that shall be survived.
@@ -99,7 +105,7 @@ class BackupStore:
                 mode = "create" if is_first else "overwrite"
                 await obstore.put_async(self._objects, path, sealed, mode=mode)
             except AlreadyExistsError:
-                raise BackupError(f"another member is writing {path} already") from None
+                raise BackupNameTaken(f"another member is writing {path} already") from None
         return Part(len(sealed), hashlib.sha256(sealed).hexdigest())
 
     async def read(self, path: str, part: Part | None = None) -> bytes:

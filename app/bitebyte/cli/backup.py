@@ -69,7 +69,7 @@ def create(
     database = given_database(data, data_dir, database_dsn_file)
 
     async def run() -> None:
-        from bitebyte.backup.creation import create_backup
+        from bitebyte.backup.creation import create_manual_backup
         from bitebyte.backup.verification import verify_backup
         from bitebyte.repository.backup_source import BackupSource
 
@@ -77,9 +77,8 @@ def create(
             place, password = await open_store(
                 store, password_file, home=database.home, may_begin=True
             )
-            at_ms = now_ms()
-            name = await create_backup(
-                BackupSource(dsn), place, now_ms=at_ms, program_version=__version__
+            name = await create_manual_backup(
+                BackupSource(dsn), place, clock=now_ms, program_version=__version__
             )
             if with_trial:
                 await verify_backup(
