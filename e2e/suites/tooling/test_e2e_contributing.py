@@ -60,7 +60,9 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
         (checkout / name).write_text("old\n")
     (checkout / "conftest.py").write_text(f"\n\n\n{(REPOSITORY / 'conftest.py').read_text()}")
     type_line(of_page(DOCS / "reference" / "metrics.md", "make reference"), folder=checkout)
-    type_line(of_page(REPOSITORY / "dashboards" / "README.md", "make dashboards"), folder=checkout)
+    # The generator writes beside its own source, so the copy's must win over the installed one.
+    dashboards = of_page(REPOSITORY / "dashboards" / "README.md", "make dashboards")
+    type_line(dashboards, folder=checkout, PYTHONPATH="dashboards")
     type_line(of_page(CONTRIBUTING, "make client"), folder=checkout)
     words = checkout / "web" / "src" / "locales" / "en" / "first.po"
     words.write_text(words.read_text().rpartition("\n#: ")[0])  # Without its last message.
