@@ -2,7 +2,6 @@
 
 import codecs
 import json
-import re
 
 import pytest
 
@@ -205,7 +204,9 @@ def test_a_date_that_a_workbook_made_is_no_name_no_price_and_no_amount() -> None
         row[column] = date
         faults = read(workbook(head, row, dates=((1, column),))).errors
         assert [fault.column for fault in faults] == [name]
-        assert re.search("date (by the|that a) spreadsheet", faults[0].message)
+        is_number = name in ("price", "amount")
+        expected = "date that a spreadsheet made" if is_number else "date by the spreadsheet"
+        assert expected in faults[0].message
 
 
 def test_thousands_of_a_table_with_decimal_commas_are_no_decimals() -> None:
