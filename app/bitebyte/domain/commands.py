@@ -39,6 +39,7 @@ from bitebyte.domain.people import (
     staff,
     tables,
 )
+from bitebyte.domain.seating import sitting
 from bitebyte.domain.stocktakes import counting
 from bitebyte.domain.tabs import arranging, charging, drawer, links, paying, refunding, setting_up
 from bitebyte.domain.webhooks import push_sender, webhooks
@@ -48,7 +49,7 @@ AnyCommand = Command[Any]
 _ROOMS: Final = (
     (accounts, attempts, sessions, second_factor, deletion, inbox),
     (push_subscriptions,),
-    (bars, day_begins, staff, tables, guests),
+    (bars, day_begins, staff, tables, guests, sitting),
     (ingredients, labelling, movements, alerts, counting),
     (products, saving, arrangement, images, looks, translations, commit, favouring),
     (choosing, pricing),

@@ -51,6 +51,7 @@ from bitebyte.domain.people.second_factor import SecondFactor
 from bitebyte.domain.people.sessions import AccountSessions, Session
 from bitebyte.domain.people.staff import Staff
 from bitebyte.domain.people.tables import FloorPlan
+from bitebyte.domain.seating.parties import PartyMember, Seating
 from bitebyte.domain.stocktakes.stocktake import Stocktake
 from bitebyte.domain.tabs.links import PaymentLink
 from bitebyte.domain.tabs.requests import TillKey
@@ -300,6 +301,8 @@ TABLES: Final[Mapping[str, Table]] = {
         Table("staff", Staff, key=("bar_id",), uuids=("bar_id",)),
         Table("floor_plans", FloorPlan, key=("bar_id",), uuids=("bar_id",)),
         GUESTS,
+        Table("seatings", Seating, key=("table_id",), uuids=("table_id",)),
+        Table("party_members", PartyMember, key=("guest_id",), uuids=("guest_id", "party_id")),
         AUDIT_EVENTS,
         Table("account_sessions", AccountSessions, key=("account_id",), uuids=("account_id",)),
         Table("failed_attempts", FailedAttempts, key=("mark_prefix",)),

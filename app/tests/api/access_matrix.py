@@ -97,6 +97,8 @@ MATRIX: Final[dict[str, Access]] = {
     "list_tables": Access(STAFF),
     "create_table": Access(OWNER, {"name": "Table {new}"}, refusals=BARTENDER_REFUSED),
     "change_table_code": Access(STAFF),
+    "set_table_code_kind": Access(OWNER, {"code_kind": "permanent"}, refusals=BARTENDER_REFUSED),
+    "clear_table": Access(STAFF),
     "get_table_qr": Access(STAFF),
     "limit_guests": Access(
         OWNER, {"line_quantity_max": 6, "guest_quantity_max": 20}, refusals=BARTENDER_REFUSED

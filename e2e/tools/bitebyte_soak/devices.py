@@ -36,7 +36,6 @@ class Device:
         body: object = None,
         *,
         headers: Mapping[str, str] = {},
-        again_at: Collection[int] = (),
         also_fine: Collection[int] = (),
     ) -> Any:
         """The decoded answer to `GET /path` or the like. Raises UnexpectedAnswer for a refusal that
@@ -60,7 +59,7 @@ class Device:
                     self.index = max(self.index, int(answer.headers.get("BiteByte-Index", 0)))
                     return json.loads(content)
                 said = f"{answer.status} {content[:500]!r}"
-                may_repeat = answer.status in (*_UNAVAILABLE, *again_at)
+                may_repeat = answer.status in _UNAVAILABLE
             if not may_repeat or time.monotonic() > deadline_s:
                 raise UnexpectedAnswer(f"{request} at {self.url}: {said}")
             self.on_repeat()

@@ -20,6 +20,7 @@ _KEPT: Final = {
     "till_reports": (0.001, 10),
     "accounts": (_PER_GUEST, 100),
     "guests": (_PER_GUEST, 200),
+    "party_members": (_PER_GUEST, 100),
     "sessions": (_PER_GUEST + 0.001, 200),
     "tab_holders": (_PER_GUEST, 150),
 }

@@ -30,11 +30,11 @@ _STEP_S: Final = 60.0
 """From one state of an order to the next. So twenty guests are there at a time."""
 _TABLES: Final = 40
 """One for each guest; who finds theirs taken waits, and the bar's time with them."""
+_PRINTED: Final = {"code_kind": "permanent"}
+"""As the site creates tables. Their codes are read once, before the first guest."""
 _REGULAR_EVERY: Final = 10
 """So many guests for one who signs in to an account."""
 _REGULARS: Final = _TABLES // _REGULAR_EVERY
-_NEW_CODE_EVERY: Final = _TABLES - 1
-"""So many guests for one new code: it is each table's turn before its code is used up."""
 _SHIFT_HOURS: Final = 8
 _REPEATED_EVERY: Final = 20
 """So many orders for one that is sent twice, as if its answer had been lost."""
@@ -51,6 +51,7 @@ class Premises:
     bar: Bar
     index: int
     """Of the log, when all was set up."""
+    tables: tuple[Json, ...]
 
 
 def set_up(url: str) -> Premises:
@@ -62,9 +63,13 @@ def set_up(url: str) -> Premises:
         keep_tabs(owner, _SLUG, deposits=[])
         patient = {"accept_within_s": 24 * 3600}  # ten minutes are seconds at speed
         owner.expect(200, "PATCH", _PATH, json=patient)
-        for number in range(_TABLES):
-            owner.expect(201, "POST", f"{_PATH}/tables", json={"name": f"Table {number + 1}"})
-        return Premises(bar, owner.min_index)
+        tables = tuple(
+            owner.expect(
+                201, "POST", f"{_PATH}/tables", json={"name": f"Table {n + 1}", **_PRINTED}
+            )
+            for n in range(_TABLES)
+        )
+        return Premises(bar, owner.min_index, tables)
 
 
 class SteadyBar:
@@ -74,6 +79,7 @@ class SteadyBar:
         self, premises: Premises, urls: Sequence[str], http: aiohttp.ClientSession, speed: int
     ) -> None:
         self._bar = premises.bar
+        self._tables = premises.tables
         self._urls = urls
         self._http = http
         self._speed = speed
@@ -174,13 +180,9 @@ class SteadyBar:
         if number % _REGULAR_EVERY == 0:
             email = f"guest-{number // _REGULAR_EVERY % _REGULARS}@{_SLUG}.example"
             return await phone.ask("POST /session", {"email": email, "password": PASSWORD})
-        table = (await self._staff.ask(f"GET {_PATH}/tables"))["items"][number % _TABLES]
-        path = f"{_PATH}/tables/{table['id']}"
-        if number % _NEW_CODE_EVERY == 1:
-            table = await self._staff.ask(f"POST {path}/code")
-        # At speed one node may show the next period's code before another has got there.
+        table = self._tables[number % _TABLES]
         seat = {"code": table["code"], "display_name": f"Guest {number}"}
-        return await phone.ask(f"POST {path}/guests", seat, again_at=(403,))
+        return await phone.ask(f"POST {_PATH}/tables/{table['id']}/guests", seat)
 
     async def _order(self, phone: Device, is_repeated: bool) -> Json:
         lines = [

@@ -618,6 +618,20 @@ export type ClusterAnswer = {
 };
 
 /**
+ * CodeKindRequest
+ *
+ * How long a table's code lasts.
+ */
+export type CodeKindRequest = {
+    /**
+     * Code Kind
+     *
+     * `permanent`: valid until staff replace it. `daily`: changes when the bar's business day begins.
+     */
+    code_kind: 'permanent' | 'daily';
+};
+
+/**
  * CodeRequest
  *
  * The code from your authenticator app.
@@ -5579,8 +5593,8 @@ export type TabTermsAnswer = {
 /**
  * TableAnswer
  *
- * A table with its current code. `guest_count`: guests who joined since the code last
- * changed.
+ * A table with its current code. `guest_count`: guests who joined with it in this business
+ * day. `code_expires_at` of a permanent code is in the year 9999.
  */
 export type TableAnswer = {
     /**
@@ -5591,6 +5605,12 @@ export type TableAnswer = {
      * Code Expires At
      */
     code_expires_at: string;
+    /**
+     * Code Kind
+     *
+     * `permanent`: valid until staff replace it. `daily`: changes when the bar's business day begins.
+     */
+    code_kind: 'permanent' | 'daily';
     /**
      * Guest Count
      */
@@ -5635,6 +5655,12 @@ export type TablePage = {
  * A new table.
  */
 export type TableRequest = {
+    /**
+     * Code Kind
+     *
+     * `permanent`: valid until staff replace it. `daily`: changes when the bar's business day begins.
+     */
+    code_kind?: 'permanent' | 'daily';
     /**
      * Name
      */
@@ -12615,6 +12641,95 @@ export type ChangeTableCodeResponses = {
 
 export type ChangeTableCodeResponse = ChangeTableCodeResponses[keyof ChangeTableCodeResponses];
 
+export type SetTableCodeKindData = {
+    body: CodeKindRequest;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Table Id
+         *
+         * Id of the table.
+         */
+        table_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/tables/{table_id}/code-kind';
+};
+
+export type SetTableCodeKindErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type SetTableCodeKindError = SetTableCodeKindErrors[keyof SetTableCodeKindErrors];
+
+export type SetTableCodeKindResponses = {
+    /**
+     * The table with its current code
+     */
+    200: TableAnswer;
+};
+
+export type SetTableCodeKindResponse = SetTableCodeKindResponses[keyof SetTableCodeKindResponses];
+
 export type SitDownData = {
     body: SeatRequest;
     headers?: {
@@ -12707,6 +12822,95 @@ export type SitDownResponses = {
 };
 
 export type SitDownResponse = SitDownResponses[keyof SitDownResponses];
+
+export type ClearTableData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Table Id
+         *
+         * Id of the table.
+         */
+        table_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/tables/{table_id}/party';
+};
+
+export type ClearTableErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ClearTableError = ClearTableErrors[keyof ClearTableErrors];
+
+export type ClearTableResponses = {
+    /**
+     * Table cleared
+     */
+    204: void;
+};
+
+export type ClearTableResponse = ClearTableResponses[keyof ClearTableResponses];
 
 export type GetTableQrData = {
     body?: never;

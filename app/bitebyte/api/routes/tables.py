@@ -1,6 +1,6 @@
 """Tables where people order without an account, and those who sit there."""
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from fastapi import Path, Request, Response
 from pydantic import Field
@@ -33,12 +33,26 @@ router = Routes("tables")
 
 TableId = Annotated[Id, Path(description="Id of the table.")]
 GuestId = Annotated[Id, Path(description="Id of the guest: the `customer_id` of their orders.")]
+CodeKind = Annotated[
+    Literal["permanent", "daily"],
+    Field(
+        description="`permanent`: valid until staff replace it. `daily`: changes when the bar's"
+        " business day begins."
+    ),
+]
 
 
 class TableRequest(RequestModel):
     """A new table."""
 
     name: Annotated[Name, Field(examples=["Table 4"])]
+    code_kind: CodeKind = "daily"
+
+
+class CodeKindRequest(RequestModel):
+    """How long a table's code lasts."""
+
+    code_kind: CodeKind
 
 
 class GuestLimitsRequest(RequestModel):
@@ -56,12 +70,13 @@ class SeatRequest(RequestModel):
 
 
 class TableAnswer(TypedDict):
-    """A table with its current code. `guest_count`: guests who joined since the code last
-    changed."""
+    """A table with its current code. `guest_count`: guests who joined with it in this business
+    day. `code_expires_at` of a permanent code is in the year 9999."""
 
     id: str
     name: str
     code: str
+    code_kind: CodeKind
     code_expires_at: str
     guest_count: int
 
@@ -107,8 +122,10 @@ async def list_tables(
 async def create_table(
     bar: BarRef, body: TableRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TableAnswer]:
-    """Owners only. Guests join with the table's code, which rotates every 12 hours."""
-    created = await services.tables.create(caller, bar, intent, name=body.name)
+    """Owners only. Guests join with the table's code, which is daily or permanent."""
+    created = await services.tables.create(
+        caller, bar, intent, name=body.name, is_permanent=body.code_kind == "permanent"
+    )
     answer = _table_answer(created.value)
     return At(answer, created.index)
 
@@ -129,9 +146,39 @@ async def remove_table(
 async def change_table_code(
     bar: BarRef, table_id: TableId, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[TableAnswer]:
-    """Staff only. Invalidates earlier codes. Seated guests stay signed in."""
+    """Staff only. Invalidates earlier codes, including printed ones, and clears the table. Seated
+    guests stay signed in."""
     changed = await services.tables.change_code(caller, bar, intent, table_id)
     return changed.to(_table_answer)
+
+
+@router.on(
+    "PUT /bars/{bar}/tables/{table_id}/code-kind",
+    "Make a table's code permanent or daily",
+    "The table with its current code",
+)
+async def set_table_code_kind(
+    bar: BarRef,
+    table_id: TableId,
+    body: CodeKindRequest,
+    caller: SignedIn,
+    intent: OwnRead,
+    services: WithServices,
+) -> At[TableAnswer]:
+    """Owners only. Changing the kind replaces the code."""
+    changed = await services.tables.set_code_kind(
+        caller, bar, intent, table_id, is_permanent=body.code_kind == "permanent"
+    )
+    return changed.to(_table_answer)
+
+
+@router.on("DELETE /bars/{bar}/tables/{table_id}/party", "Clear a table", "Table cleared")
+async def clear_table(
+    bar: BarRef, table_id: TableId, caller: SignedIn, intent: OwnRead, services: WithServices
+) -> NoContent:
+    """Staff only. The next guests start a new party, with a tab of their own. The code stays valid,
+    and seated guests stay signed in."""
+    return NoContent(index=await services.tables.clear(caller, bar, intent, table_id))
 
 
 @router.on(
@@ -234,8 +281,9 @@ def _table_answer(shown: ShownTable) -> TableAnswer:
         "id": shown.table.id,
         "name": shown.table.name,
         "code": shown.code,
+        "code_kind": "permanent" if shown.is_permanent else "daily",
         "code_expires_at": time_answer(shown.code_expires_at_ms),
-        "guest_count": shown.table.guest_count,
+        "guest_count": shown.guest_count,
     }
 
 

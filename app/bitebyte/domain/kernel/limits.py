@@ -84,7 +84,10 @@ OPEN_ORDERS_MAX_MAX: Final = 1_000
 """Largest limit of open orders that a bar can set; beyond that it limits nobody."""
 
 GUESTS_PER_CODE_MAX: Final = 50
-"""Guests at one table before its code has to be changed: a photographed code opens no more."""
+"""Of the released command `SeatGuest`, which only a cluster below level 7 is sent."""
+GUESTS_PER_DAY_MAX: Final = 500
+"""Guests with one table code in a business day. One code may serve a whole party; the bound is for
+a leaked one."""
 
 GUEST_LINE_QUANTITY_MAX: Final = 6
 GUEST_QUANTITY_MAX: Final = 20

@@ -17,6 +17,8 @@ from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.domain.orders.status import LOST, OrderStatus, Phase
 from bitebyte.domain.people.guests import Guest
 from bitebyte.domain.people.membership import BarMember, is_member
+from bitebyte.domain.seating import parties
+from bitebyte.domain.seating.parties import PartyMember, Seating, is_abandoned, shared_holder_id
 from bitebyte.domain.tabs.books import Books, Refusal, with_charges
 from bitebyte.domain.tabs.charging import deposit_line, rounding_of
 from bitebyte.domain.tabs.settings import TabSettings
@@ -30,9 +32,8 @@ from bitebyte.domain.tabs.tab import (
 )
 from bitebyte.domain.tabs.till import Till
 
-TABLE_IDLE_MS: Final = 6 * 3600 * 1000
-"""Who sits down at a table where nothing was ordered for so long is not of the party that left its
-tab unpaid."""
+TABLE_IDLE_MS: Final = parties.TABLE_IDLE_MS
+"""Where released programs import it from."""
 
 
 def put_on_tab(changes: Changeset, command: Command[Any], order: Order) -> Applied[Any] | None:
@@ -84,25 +85,31 @@ def _deposits_of(books: Books, line: OrderLine) -> list[TabLine]:
 
 
 def _tab_for(books: Books, order: Order, count: int) -> Tab:
-    """The guest's own, else their table's, else a new one."""
-    table_id = require(books.changes, Guest, order.customer_id).table_id if order.table_name else ""
+    """The guest's own, else their party's, else a new one."""
+    guest_id = order.customer_id
+    table_id = require(books.changes, Guest, guest_id).table_id if order.table_name else ""
     is_shared = bool(table_id) and books.settings.terms.shares_by_table
+    shared_id = shared_holder_id(books.changes, table_id, guest_id) if is_shared else ""
     name = ""
-    for holder_id in (order.customer_id, table_id) if is_shared else (order.customer_id,):
+    for holder_id in (guest_id, shared_id) if shared_id else (guest_id,):
         tab = books.held_by(holder_id)
-        if tab is not None and not (holder_id == table_id and _is_left(tab, books.at_ms)):
+        if tab is not None and (holder_id == guest_id or _may_share(books, tab, guest_id)):
             if len(tab.charges()) + count <= TAB_CHARGES_MAX:
                 return tab
             name = tab.name
     tab = books.new_tab(name, table_id, order.table_name)
-    if is_shared:
-        books.hold(table_id, tab.id)
+    if shared_id:
+        books.hold(shared_id, tab.id)
     return tab
 
 
-def _is_left(tab: Tab, at_ms: int) -> bool:
-    charged_at_ms = (line.at_ms for line in tab.lines if not line.corrects)
-    return at_ms - max(charged_at_ms, default=at_ms) > TABLE_IDLE_MS
+def _may_share(books: Books, tab: Tab, guest_id: str) -> bool:
+    """A tab that is open only for a refund is its payers', even if the guest sat down before they
+    paid. Guests without a party are served as released members serve them."""
+    if is_abandoned(tab, books.at_ms):
+        return False
+    is_others_refund = tab.payments and guest_id not in tab.customer_ids and tab.balance_minor <= 0
+    return not is_others_refund or find(books.changes, PartyMember, guest_id) is None
 
 
 def take_off_tabs(changes: Changeset, command: Command[Any], order: Order) -> None:
@@ -127,9 +134,12 @@ def reads_to_put_on(view: View, bar_id: str, customer_id: str) -> Hops:
     """After the rows of the order itself, at a bar that has TabSettings."""
     key = Guest.at(customer_id)
     guest = view.get(key) if view.is_loaded(key) else None
-    holder_ids = [customer_id, guest.table_id] if isinstance(guest, Guest) else [customer_id]
+    holder_ids, keys = [customer_id], [Till.at(bar_id), BarMember.at(bar_id, customer_id)]
+    if isinstance(guest, Guest):
+        holder_ids += [guest.table_id, find_or(view, PartyMember(customer_id, "")).party_id]
+        keys.append(Seating.at(guest.table_id))
     holders = [TabHolder(bar_id, holder_id) for holder_id in holder_ids]
-    yield [Till.at(bar_id), BarMember.at(bar_id, customer_id), *(holder.key for holder in holders)]
+    yield [*keys, *(holder.key for holder in holders)]
     yield [Tab.at(find_or(view, holder).tab_id) for holder in holders]
 
 

@@ -64,6 +64,7 @@ from bitebyte.domain.people.bar import Bar
 from bitebyte.domain.people.guests import GUEST, Guest
 from bitebyte.domain.people.membership import BarMember, bar_not_found
 from bitebyte.domain.people.tables import FloorPlan
+from bitebyte.domain.seating.parties import PartyMember
 from bitebyte.domain.tabs.settings import TabSettings
 
 
@@ -455,7 +456,7 @@ def _reads_place_order(view: View, command: PlaceOrder) -> Hops:
                         keys += map(Ingredient.at, line.substitute_ids)
     account = view.get(account_key)
     if isinstance(account, Account) and account.role == Role.GUEST:
-        keys += [Guest.at(account.id), FloorPlan.at(command.bar_id)]
+        keys += [Guest.at(account.id), PartyMember.at(account.id), FloorPlan.at(command.bar_id)]
     bar = view.get(bar_key)
     if isinstance(bar, Bar) and bar.open_orders_max:
         keys.append(OpenOrders.at(bar.id, command.actor_id))

@@ -1,7 +1,7 @@
 """Guests at a table, without an account: they sit down with its code, order within limits, and
 can be sent away."""
 
-from typing import ClassVar, Final
+from typing import Any, ClassVar, Final
 
 import msgspec
 
@@ -15,7 +15,14 @@ from bitebyte.domain.kernel.view import View, find, find_or
 from bitebyte.domain.people.accounts import Account, Role
 from bitebyte.domain.people.membership import BarMember, is_member
 from bitebyte.domain.people.sessions import Session
-from bitebyte.domain.people.tables import FloorPlan, find_table, is_code, with_new_code, with_table
+from bitebyte.domain.people.tables import (
+    FloorPlan,
+    ServiceTable,
+    find_table,
+    is_code,
+    with_new_code,
+    with_table,
+)
 
 
 class Guest(Entity, frozen=True, array_like=True, gc=False):
@@ -71,14 +78,24 @@ def seat_guest(view: View, command: SeatGuest) -> Applied[Guest]:
     plan = find_or(view, FloorPlan(command.bar_id))
     table = find_table(plan, command.table_id)
     if table is None or not is_code(table, command.code, command.at_ms):
-        return refuse(
-            "table_code_invalid",
-            "This code is not valid, or not any more. Ask the bar for the one of tonight.",
-            errors=(FieldError("/code", "is not the table's code"),),
-        )
+        return code_invalid()
     if table.guest_count >= GUESTS_PER_CODE_MAX:
         return refuse("table_full", "Too many have used this code. Ask the bar for a new one.")
     changes = Changeset(view, command.id)
+    return changes.close(admit(changes, command, plan, table))
+
+
+def code_invalid() -> Applied[Any]:
+    """The refusal for a wrong code, and for a table that is not there."""
+    return refuse(
+        "table_code_invalid",
+        "This code is not valid, or not any more. Ask the bar for the one of tonight.",
+        errors=(FieldError("/code", "is not the table's code"),),
+    )
+
+
+def admit(changes: Changeset, command: SeatGuest, plan: FloorPlan, table: ServiceTable) -> Guest:
+    """A guest with an account and a session, counted at the table."""
     guest = Guest(
         command.id,
         command.bar_id,
@@ -104,7 +121,7 @@ def seat_guest(view: View, command: SeatGuest) -> Applied[Guest]:
     changes.put(Session(command.token_hash, guest.id, command.at_ms, command.expires_at_ms))
     seated = msgspec.structs.replace(table, guest_count=table.guest_count + 1)
     changes.put(with_table(plan, seated))
-    return changes.close(guest)
+    return guest
 
 
 def block_guest(view: View, command: BlockGuest) -> Applied[Guest]:
@@ -132,7 +149,8 @@ def _reads_seat_guest(view: View, command: SeatGuest) -> Hops:
     yield [FloorPlan.at(command.bar_id)]
 
 
-def _reads_block_guest(view: View, command: BlockGuest) -> Hops:
+def reads_block_guest(view: View, command: BlockGuest) -> Hops:
+    """The rows of `block_guest`."""
     yield [Guest.at(command.guest_id)]
     guest = find(view, Guest, command.guest_id)
     if guest is not None:
@@ -151,5 +169,5 @@ HANDLINGS: Final = (
         area="table",
         audit="the list of guests says who came",
     ),
-    handles(BlockGuest, block_guest, reads=_reads_block_guest, area="table", audit=Guest),
+    handles(BlockGuest, block_guest, reads=reads_block_guest, area="table", audit=Guest),
 )

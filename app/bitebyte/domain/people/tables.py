@@ -1,7 +1,7 @@
 """Tables where guests order without an account, and the codes that let them sit down.
 
-A code is made from the table's secret and the time, so it changes by itself: what is printed or
-photographed today is worth nothing tomorrow. The staff can end it at once with another secret.
+A code is made from the table's secret, so the staff can end it at once with another secret. The
+12-hour codes here are those of released commands; see `seating.sitting` for the others.
 """
 
 import hashlib
@@ -39,7 +39,7 @@ class ServiceTable(msgspec.Struct, frozen=True, array_like=True, gc=False):
     code_key: str
     """Secret that its codes are made from (`tables.code_at`); another one ends them all."""
     guest_count: int = 0
-    """Guests who came with this `code_key`."""
+    """Guests who came with this `code_key`; on one business day if the table has a `Seating`."""
 
 
 class FloorPlan(Entity, frozen=True, array_like=True, gc=False):
@@ -121,11 +121,15 @@ GUEST_QUANTITY_LIMIT_MAX: Final = 1_000
 
 def code_at(table: ServiceTable, at_ms: int) -> str:
     """The code that the table shows at that time."""
-    period = at_ms // CODE_PERIOD_MS
+    return derive_code(table, str(at_ms // CODE_PERIOD_MS), CODE_LENGTH)
+
+
+def derive_code(table: ServiceTable, period: str, length: int) -> str:
+    """A code that only the table's secret gives, another for each `period`."""
     text = f"{table.id}/{period}".encode()
     number = int.from_bytes(hmac.digest(table.code_key.encode(), text, hashlib.sha256)[:8], "big")
     letters = list[str]()
-    for _ in range(CODE_LENGTH):
+    for _ in range(length):
         number, letter = divmod(number, len(_ALPHABET))
         letters.append(_ALPHABET[letter])
     return "".join(letters)

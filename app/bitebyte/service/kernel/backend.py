@@ -78,6 +78,10 @@ class Backend(Reader):
         """Milliseconds since 1970 UTC; may jump. Not far ahead of the other members' clocks."""
         return self.node.clocks.vouched_ms(self.clock.now_ms())
 
+    def supports(self, kind: type[Command[Any]]) -> bool:
+        """Whether this node has heard that every member knows that kind of command."""
+        return HANDLINGS[kind].level <= self.node.cluster.cluster_version
+
     async def propose(self, by: Caller | None, command: Command[R]) -> Done[R]:
         """Has the command replicated and applied. Its id, its time and who asks are filled in where
         it does not say them.

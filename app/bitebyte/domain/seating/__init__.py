@@ -1,0 +1,1 @@
+"""How guests sit down: table codes, and parties."""

@@ -1,0 +1,165 @@
+"""Table codes over many nights, and parties that follow each other at one table."""
+
+import datetime
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from api_scene import BarScene, Http, open_bar, order, sign_in, sign_up, sit_down
+from tab_counter import Counter, open_counter
+
+from bitebyte.domain.seating import sitting
+from bitebyte.service.kernel.clock import SystemClock
+
+pytestmark = pytest.mark.anyio
+
+DAY_MS = 24 * 3600 * 1000
+SetTime = Callable[[int], None]
+
+
+@pytest.fixture
+def set_time(monkeypatch: pytest.MonkeyPatch) -> SetTime:
+    return lambda at_ms: monkeypatch.setattr(SystemClock, "now_ms", lambda _: at_ms)
+
+
+async def new_table(owner: Http, bar: str, kind: str = "permanent") -> Any:
+    return await owner.post(f"/bars/{bar}/tables", {"name": kind, "code_kind": kind})
+
+
+async def try_code(http: Http, bar: str, table: Any) -> str:
+    seat = {"code": table["code"], "display_name": "Ada"}
+    response = await http.send("POST", f"/bars/{bar}/tables/{table['id']}/guests", seat)
+    return "seated" if response.is_success else response.json()["code"]
+
+
+class Shared:
+    """A table whose party shares a tab."""
+
+    def __init__(self, http: Http, counter: Counter, table: Any) -> None:
+        self.http, self.counter, self.table = http, counter, table
+
+    async def seat(self) -> Http:
+        return await sit_down(self.http, self.counter.bar.slug, self.table)
+
+    async def drink(self, guest: Http) -> Any:
+        return await self.counter.drink(by=guest)
+
+    async def pay_and_reject(self, guest: Http) -> Any:
+        """The tab, which is open again because the bar owes it money."""
+        bar = self.counter.bar
+        placed = await order(guest, bar.slug, bar.gin_and_tonic)
+        (tab,) = (await self.counter.do("GET /my-tabs", by=guest))["items"]
+        await self.counter.pay(tab)
+        rejected = {"to": "rejected", "reason": "No ice"}
+        path = f"/orders/{placed['id']}/transitions"
+        owner, seen = self.counter.scene.merchant, {"If-Match": f'"{placed["version"]}"'}
+        assert (await owner.send("POST", path, rejected, headers=seen)).is_success
+        tab = await self.counter.again(tab)
+        assert (tab["status"], tab["balance_minor"]) == ("open", -900)
+        return tab
+
+
+@pytest.fixture
+async def shared(http: Http, scene: BarScene) -> Shared:
+    counter = await open_counter(scene, shares_by_table=True)
+    return Shared(http, counter, await new_table(scene.merchant, counter.bar.slug))
+
+
+@pytest.mark.parametrize("between", ["nothing", "new code", "seated before the payment"])
+async def test_the_next_party_gets_neither_refund_nor_receipt(shared: Shared, between: str) -> None:
+    first = await shared.seat()
+    early = await shared.seat() if between == "seated before the payment" else None
+    paid = await shared.pay_and_reject(first)
+    if between == "new code":
+        shared.table = await shared.counter.do(f"POST /tables/{shared.table['id']}/code")
+    second = early or await shared.seat()
+    tab = await shared.drink(second)
+    assert (tab["balance_minor"], tab["payments"]) == (900, [])
+    receipt = f"GET /receipts/{paid['payments'][0]['receipt_id']}"
+    assert await shared.counter.refused(receipt, by=second) == "receipt_not_found"
+    assert (await shared.counter.again(paid))["balance_minor"] == -900
+
+
+async def test_a_party_that_has_paid_orders_on_among_itself_and_not_on_the_next_ones_tab(
+    shared: Shared,
+) -> None:
+    ada, ben = await shared.seat(), await shared.seat()
+    await shared.drink(ada)
+    await shared.counter.pay(await shared.drink(ben))
+    next_tab = await shared.drink(await shared.seat())
+    again = [await shared.drink(guest) for guest in (ada, ben)]
+    assert again[0]["id"] == again[1]["id"] != next_tab["id"]
+    assert (await shared.drink(await shared.seat()))["id"] == next_tab["id"]
+
+
+@pytest.mark.parametrize("how", ["clear", "new code", "block"])
+async def test_an_unpaid_tab_leaves_with_its_party(shared: Shared, how: str) -> None:
+    counter, path = shared.counter, f"/tables/{shared.table['id']}"
+    ada, ben = await shared.seat(), await shared.seat()
+    unpaid = await shared.drink(ada)
+    if how == "block":
+        await counter.scene.bartender.post(f"/guests/{ada.account['id']}/block", status=200)
+    else:
+        target = f"DELETE {path}/party" if how == "clear" else f"POST {path}/code"
+        assert (await counter.send(target, by=counter.scene.bartender)).is_success
+    (table,) = (await counter.do("GET /tables"))["items"]
+    assert (table["code"] == shared.table["code"]) == (how == "clear")
+    shared.table = table
+    assert (await shared.drink(await shared.seat()))["balance_minor"] == 900
+    assert (await shared.drink(ben))["id"] == unpaid["id"]
+
+
+async def test_guests_join_the_tab_that_staff_opened_for_their_table(shared: Shared) -> None:
+    opened = await shared.counter.do("POST /tabs", {"table_id": shared.table["id"]})
+    assert (await shared.counter.send(f"DELETE /tables/{shared.table['id']}/party")).is_success
+    assert (await shared.drink(await shared.seat()))["id"] == opened["id"]
+
+
+async def test_a_permanent_code_ends_when_it_is_replaced_or_its_kind_changes(
+    http: Http, scene: BarScene
+) -> None:
+    counter, bar = (counter := await open_counter(scene)), counter.bar.slug
+    printed = await new_table(scene.merchant, bar)
+    path = f"/tables/{printed['id']}"
+    assert await counter.do(f"PUT {path}/code-kind", {"code_kind": "permanent"}) == printed
+    replaced = await counter.do(f"POST {path}/code", by=scene.bartender)
+    assert replaced["code_kind"] == "permanent"
+    assert await try_code(http, bar, printed) == "table_code_invalid"
+    assert await try_code(http, bar, replaced) == "seated"
+    for kind in ("daily", "permanent"):
+        assert (await counter.do(f"PUT {path}/code-kind", {"code_kind": kind}))["code_kind"] == kind
+        assert await try_code(http, bar, replaced) == "table_code_invalid"
+
+
+# The tests below move the clock ahead, which ends the sessions of `scene`.
+
+
+async def test_a_daily_code_lasts_exactly_the_business_day(http: Http, set_time: SetTime) -> None:
+    owner = await sign_up(http, "merchant")
+    fields = {"name": "B", "slug": "west", "currency": "USD", "timezone": "America/Phoenix"}
+    await owner.post("/bars", fields)
+    table = await owner.post("/bars/west/tables", {"name": "Patio"})
+    assert table["code_kind"] == "daily"
+    assert table["code_expires_at"].endswith("T12:00:00.000Z")  # 05:00 there
+    ends_at_ms = int(datetime.datetime.fromisoformat(table["code_expires_at"]).timestamp()) * 1000
+    set_time(ends_at_ms - 1)
+    assert await try_code(http, "west", table) == "seated"
+    set_time(ends_at_ms)
+    assert await try_code(http, "west", table) == "table_code_invalid"
+
+
+async def test_a_printed_code_seats_ten_guests_every_night_and_a_leaked_one_only_so_many_a_day(
+    http: Http, set_time: SetTime, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(sitting, "GUESTS_PER_DAY_MAX", 10)
+    owner = await sign_up(http, "merchant")
+    bar = (await open_bar(owner)).slug
+    table, first_ms = await new_table(owner, bar), SystemClock().now_ms() + DAY_MS
+    for night in range(7):
+        set_time(first_ms + night * DAY_MS)
+        assert [await try_code(http, bar, table) for _ in range(11)] == [
+            *["seated"] * 10,
+            "table_full",
+        ]
+    owner = await sign_in(http, owner.account["email"])
+    assert (await owner.get(f"/bars/{bar}/tables"))["items"] == [table | {"guest_count": 10}]
