@@ -4,7 +4,9 @@ Orders are applied by this, so what it answers must never change.
 """
 
 from collections.abc import Iterable, Sequence
-from fractions import Fraction
+from functools import lru_cache
+from math import prod
+from operator import itemgetter
 from typing import Final
 
 import msgspec
@@ -21,7 +23,11 @@ Place = tuple[int, int]
 Selection = frozenset[Place]
 Recipe = tuple[RecipeLine, ...]
 
+RECIPES_CACHED_MAX: Final = 128
+"""More variants than a bar sells in a night; some 25 MB if all are at the limits."""
+
 _ENDING: Final = ("remove", "replace")
+_PERCENT: Final = itemgetter(1)
 
 
 def places_of(groups: Groups) -> list[Place]:
@@ -104,33 +110,79 @@ def recipe_with(recipe: Recipe, options: Sequence[Option]) -> Recipe | None:
     None if they do not go together: one replaces what another replaces or removes, or none of an
     option's changes finds anything to change. Nobody pays for a double of what is left out.
     """
-    changes = [(n, change) for n, option in enumerate(options) for change in option.changes]
-    idle = {n for n, _ in changes}
+    ends = dict[str, list[tuple[int, RecipeChange]]]()
+    added = list[tuple[RecipeLine, tuple[str, ...]]]()
+    scales = _Scales()
+    idle = set[int]()
+    for n, option in enumerate(options):
+        if option.changes:
+            idle.add(n)
+        for at, change in enumerate(option.changes):
+            if change.kind == "add":
+                idle.discard(n)
+                added.append((_line_of(change.ingredient, change), (change.ingredient,)))
+            elif change.kind == "scale":
+                scales.note(n, at, change)
+            elif change.kind in _ENDING:
+                ends.setdefault(change.ingredient, []).append((n, change))
     lines = list[tuple[RecipeLine, tuple[str, ...]]]()
     for line in recipe:
         own = line.ingredient_id
-        ends = [(n, c) for n, c in changes if c.ingredient == own and c.kind in _ENDING]
-        idle.difference_update(n for n, _ in ends)
-        if not ends:
+        if own not in ends:
             lines.append((line, (own, "")))
-        elif any(change.kind == "replace" for _, change in ends):
-            if len(ends) > 1:
-                return None
-            change = ends[0][1]
+        elif len(ends[own]) == 1 and (change := ends[own][0][1]).kind == "replace":
             lines.append((_replaced(line, change), (own, change.replacement, "")))
-    for n, change in changes:
-        if change.kind == "add":
-            idle.discard(n)
-            lines.append((_line_of(change.ingredient, change), (change.ingredient,)))
-    made = list[RecipeLine]()
-    for line, names in lines:
-        # By option: one that doubles gin and vodka doubles "vodka instead of gin" once.
-        percents = {n: c.percent for n, c in changes if c.kind == "scale" and c.ingredient in names}
-        idle.difference_update(percents)
-        made.append(_scaled(line, percents.values()) if percents else line)
-    if idle or any(line.quantity_base > QUANTITY_BASE_MAX for line in made):
+    for own in ends.keys() & {line.ingredient_id for line in recipe}:
+        if len(ends[own]) > 1 and any(change.kind == "replace" for _, change in ends[own]):
+            return None
+        idle.difference_update(n for n, _ in ends[own])
+    made = [scales.scaled(line, names) for line, names in lines + added]
+    if idle - scales.used or any(line.quantity_base > QUANTITY_BASE_MAX for line in made):
         return None
     return tuple(made)
+
+
+@lru_cache(maxsize=RECIPES_CACHED_MAX)
+def ordered_recipe(recipe: Recipe, options: tuple[Option, ...]) -> Recipe | None:
+    """`recipe_with` for orders and quotes, which ask for the same few variants all night. The key
+    is the content, so an edited product never gets the recipe of its earlier version."""
+    return recipe_with(recipe, options)
+
+
+class _Scales:
+    """The `scale` changes of some options. Lines that go by the same names share one factor."""
+
+    def __init__(self) -> None:
+        self._percents = dict[str, dict[int, tuple[int, int]]]()
+        """By ingredient, then by option: the place of the change in the option, and its percent."""
+        self._factors = dict[tuple[str, ...], tuple[int, int] | None]()
+        self.used = set[int]()
+        """The options that have scaled a line."""
+
+    def note(self, option_number: int, at: int, change: RecipeChange) -> None:
+        self._percents.setdefault(change.ingredient, {})[option_number] = (at, change.percent)
+
+    def scaled(self, line: RecipeLine, names: tuple[str, ...]) -> RecipeLine:
+        if not self._percents:
+            return line
+        if names not in self._factors:
+            self._factors[names] = self._factor(names)
+        factor = self._factors[names]
+        return line if factor is None else _scaled(line, *factor)
+
+    def _factor(self, names: tuple[str, ...]) -> tuple[int, int] | None:
+        # By option: one that doubles gin and vodka doubles "vodka instead of gin" once, by the
+        # last of its changes.
+        by_option = dict[int, tuple[int, int]]()
+        for name in names:
+            if percents := self._percents.get(name):
+                later = {n: max(by_option[n], percents[n]) for n in by_option.keys() & percents}
+                by_option |= percents
+                by_option |= later
+        if not by_option:
+            return None
+        self.used.update(by_option)
+        return prod(map(_PERCENT, by_option.values())), 100 ** len(by_option)
 
 
 def base_unit_of(line: RecipeLine) -> str:
@@ -146,7 +198,7 @@ def _line_of(ingredient_id: str, change: RecipeChange) -> RecipeLine:
 
 def _replaced(line: RecipeLine, change: RecipeChange) -> RecipeLine:
     """Who asks for it by name gets it: it is not optional, and nothing stands in for it."""
-    amount = _line_of("", change) if change.quantity_base else _scaled(line, ())
+    amount = _line_of("", change) if change.quantity_base else _scaled(line, 1, 1)
     return msgspec.structs.replace(
         amount,
         ingredient_id=change.replacement,
@@ -156,12 +208,9 @@ def _replaced(line: RecipeLine, change: RecipeChange) -> RecipeLine:
     )
 
 
-def _scaled(line: RecipeLine, percents: Iterable[int]) -> RecipeLine:
+def _scaled(line: RecipeLine, numerator: int, denominator: int) -> RecipeLine:
     """In a unit that holds for every ingredient: a bottle of this says nothing of that."""
-    exact = Fraction(line.quantity_base)
-    for percent in percents:
-        exact *= Fraction(percent, 100)
-    quantity = max(divide_half_up(exact.numerator, exact.denominator), 1)
+    quantity = max(divide_half_up(line.quantity_base * numerator, denominator), 1)
     unit, base_unit = UNITS.get(line.unit), base_unit_of(line)
     is_general = (
         unit is not None

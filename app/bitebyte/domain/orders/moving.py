@@ -252,7 +252,7 @@ def _reads_transition_order(view: View, command: TransitionOrder) -> Hops:
     order = find(view, Order, command.order_id)
     if order is None:
         return
-    ingredient_ids = [line.ingredient_id for line in order.reservation]
+    ingredient_ids = list({line.ingredient_id for line in order.reservation})
     yield [
         BarMember.at(order.bar_id, command.actor_id),
         TabSettings.at(order.bar_id),
@@ -268,7 +268,7 @@ def _reads_expire_order(view: View, command: ExpireOrder) -> Hops:
     order = find(view, Order, command.order_id)
     if order is None:
         return
-    ingredient_ids = [line.ingredient_id for line in order.reservation]
+    ingredient_ids = list({line.ingredient_id for line in order.reservation})
     yield [
         Bar.at(order.bar_id),
         TabSettings.at(order.bar_id),

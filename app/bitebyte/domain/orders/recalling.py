@@ -157,7 +157,7 @@ def _reads_recall_order(view: View, command: RecallOrder) -> Hops:
     order = find(view, Order, command.order_id)
     if order is None:
         return
-    ingredient_ids = [line.ingredient_id for line in order.reservation]
+    ingredient_ids = list({line.ingredient_id for line in order.reservation})
     yield [BarMember.at(order.bar_id, command.actor_id), *map(Ingredient.at, ingredient_ids)]
     yield open_alert_keys(view, ingredient_ids)
 

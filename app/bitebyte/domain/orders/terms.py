@@ -21,7 +21,7 @@ from bitebyte.domain.menu.variants import (
     extra_minor_of,
     lacking,
     options_of,
-    recipe_with,
+    ordered_recipe,
     select,
 )
 from bitebyte.domain.orders.order import ChosenGroup, ChosenOption, LineTerms
@@ -76,13 +76,17 @@ def sales_of(
     """One for each product. Refused: choice_not_available, pointing at every such line."""
     sales: list[Sale] = []
     errors: list[FieldError] = []
+    known = dict[tuple[str, tuple[Choice, ...]], Sale | FieldError]()
     for index, product in enumerate(products):
         row = find(view, ProductChoices, product.id)
         wanted = choices[index] if index < len(choices) else ()
         if row is None and not wanted and not rules:
             sales.append(Sale(product, product.recipe_version))
             continue
-        sale = _sale(product, () if row is None else row.groups, wanted, rules)
+        sale = known.get((product.id, wanted))
+        if sale is None:
+            groups = () if row is None else row.groups
+            sale = known[product.id, wanted] = _sale(product, groups, wanted, rules)
         if isinstance(sale, Sale):
             sales.append(sale)
         else:
@@ -105,7 +109,7 @@ def _sale(
     if short := lacking(groups, selection):
         return FieldError("", allowed_in(groups[short[0]]))
     options = options_of(groups, selection)
-    recipe = recipe_with(product.recipe, options)
+    recipe = ordered_recipe(product.recipe, tuple(options))
     if recipe is None:
         return FieldError("", "must go together, and with the recipe")
     price = price_by(rules, product, extra_minor_of(groups, selection))
@@ -146,10 +150,11 @@ def _chosen(groups: Groups, selection: Selection) -> tuple[ChosenGroup, ...]:
 def keys_named_by(view: View, keys: Iterable[Key], account_id: str) -> list[Key]:
     """What else has to be read once these `ProductChoices` and `PriceRules` are there."""
     named: list[Key] = []
+    ingredient_ids = set[str]()
     for key in keys:
         row = view.get(key)
         if isinstance(row, ProductChoices):
-            named += map(Ingredient.at, ingredients_in(row.groups))
+            ingredient_ids.update(ingredients_in(row.groups))
         elif isinstance(row, PriceRules):
             named += audience_keys(row, account_id)
-    return named
+    return [*named, *map(Ingredient.at, ingredient_ids)]

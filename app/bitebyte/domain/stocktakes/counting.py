@@ -86,9 +86,9 @@ def _reads_count_stock(view: View, command: CountStock) -> Hops:
     if stocktake is None:
         return
     orders = [find(view, Order, order_id) for order_id in command.rejected_order_ids]
-    held = [
-        line.ingredient_id for order in orders if order is not None for line in order.reservation
-    ]
+    held = list(
+        {line.ingredient_id for order in orders if order is not None for line in order.reservation}
+    )
     yield [
         BarMember.at(stocktake.bar_id, command.actor_id),
         TabSettings.at(stocktake.bar_id),

@@ -5,7 +5,7 @@ so that parts add up to their whole, tax by tax.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import zip_longest
 from typing import Final
 
@@ -54,6 +54,14 @@ class Amount(msgspec.Struct, frozen=True, array_like=True, gc=False):
 NOTHING: Final = Amount()
 
 
+def sum_of(amounts: Sequence[Amount]) -> Amount:
+    """What adding them one by one gives, without an `Amount` for each step."""
+    if len(amounts) == 1:
+        return amounts[0]
+    by_tax = zip_longest(*[amount.taxes_minor for amount in amounts], fillvalue=0)
+    return Amount(sum([amount.total_minor for amount in amounts]), tuple(map(sum, by_tax)))
+
+
 class TaxSum(msgspec.Struct, frozen=True, gc=False):
     """One tax over many lines, and what it is charged on."""
 
@@ -71,10 +79,18 @@ class TaxRounding:
 
     def note(self, amount: Amount, taxes: tuple[Tax, ...], *, is_included: bool) -> None:
         """Takes over what the rounding of an earlier line left."""
-        price_minor = amount.price_minor(is_included=is_included)
+        self.note_all((amount,), taxes, is_included=is_included)
+
+    def note_all(
+        self, amounts: Sequence[Amount], taxes: tuple[Tax, ...], *, is_included: bool
+    ) -> None:
+        """The same for one or more lines that are taxed alike."""
+        prices = Counter([amount.price_minor(is_included=is_included) for amount in amounts])
         divisor = _divisor(taxes, is_included=is_included)
-        for tax, tax_minor in zip(taxes, amount.taxes_minor, strict=True):
-            self._carried[tax] += _fine(price_minor * tax.rate_ppm, divisor) - tax_minor * _FINE
+        for tax, tax_minor in zip(taxes, sum_of(amounts).taxes_minor, strict=True):
+            rate_ppm = tax.rate_ppm
+            exact = sum(_fine(price * rate_ppm, divisor) * count for price, count in prices.items())
+            self._carried[tax] += exact - tax_minor * _FINE
 
     def charge(self, price_minor: int, taxes: tuple[Tax, ...], *, is_included: bool) -> Amount:
         """What something costs whose price includes its taxes, or has them added."""

@@ -1,5 +1,6 @@
 """What the staff write on a tab by hand: charges that are no order, and corrections."""
 
+from collections import defaultdict
 from typing import Final
 
 from msgspec.structs import replace
@@ -7,7 +8,7 @@ from msgspec.structs import replace
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX, PRICE_MINOR_MAX
 from bitebyte.domain.people.membership import is_owner
-from bitebyte.domain.tabs.amounts import TaxRounding, total_of
+from bitebyte.domain.tabs.amounts import Amount, Tax, TaxRounding, total_of
 from bitebyte.domain.tabs.books import (
     Books,
     Refusal,
@@ -54,9 +55,12 @@ class CorrectTab(Command[Tab], frozen=True, gc=False, tag="correct_tab", kw_only
 
 def rounding_of(tab: Tab) -> TaxRounding:
     """For the next charges of that tab."""
-    rounding = TaxRounding()
+    alike = defaultdict[tuple[tuple[Tax, ...], bool], list[Amount]](list)
     for line in tab.lines:
-        rounding.note(line.amount, line.taxes, is_included=line.is_tax_included)
+        alike[line.taxes, line.is_tax_included].append(line.amount)
+    rounding = TaxRounding()
+    for (taxes, is_included), amounts in alike.items():
+        rounding.note_all(amounts, taxes, is_included=is_included)
     return rounding
 
 

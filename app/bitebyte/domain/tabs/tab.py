@@ -7,7 +7,7 @@ from typing import ClassVar, Final
 import msgspec
 
 from bitebyte.domain.kernel.entity import Entity, Key
-from bitebyte.domain.tabs.amounts import NOTHING, Amount, Tax, TaxRounding, total_of
+from bitebyte.domain.tabs.amounts import NOTHING, Amount, Tax, TaxRounding, sum_of, total_of
 
 TAB_CHARGES_MAX: Final = 500
 """A tab is one row, written whole with each order. The order that does not fit opens the next."""
@@ -130,13 +130,13 @@ class Tab(Entity, frozen=True, array_like=True, gc=False):
 
     def charges(self) -> dict[int, Amount]:
         """What each charge comes to after its corrections, by its number."""
-        charges = dict[int, Amount]()
+        parts = dict[int, list[Amount]]()
         for number, line in enumerate(self.lines, 1):
             if line.corrects:
-                charges[line.corrects] += line.amount
+                parts[line.corrects].append(line.amount)
             else:
-                charges[number] = line.amount
-        return charges
+                parts[number] = [line.amount]
+        return {number: sum_of(amounts) for number, amounts in parts.items()}
 
     def dues(self) -> dict[int, Amount]:
         """What is owed of each charge that is not even; negative where the bar owes it."""
