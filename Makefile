@@ -304,6 +304,11 @@ $(BIN)/actionlint $(BIN)/docker-compose $(BIN)/osv-scanner: | .venv/.installed
 	elif command -v $(@F) > /dev/null; then ln -sf "$$(command -v $(@F))" $@; \
 	else echo "$(@F) is missing. Install micromamba, or put conda-forge's $(PACKAGE) on PATH." >&2; exit 1; fi
 
+# Another Python, with enough to run the state machine.
+.venv/tools/python-%: | .venv/.installed
+	@micromamba create --quiet --yes --prefix "$(CURDIR)/$@" --override-channels --channel conda-forge python=$* > /dev/null
+	@$(BIN)/uv pip install --quiet --python $@/bin/python --constraints requirements.lock msgspec
+
 web/node_modules/.installed: web/package-lock.json .venv/.installed
 	@echo "Installing the site's packages ..."
 	@$(NPM) ci --ignore-scripts --no-audit --no-fund --loglevel=error

@@ -16,6 +16,7 @@ from bitebyte.node.membership import role_name
 from bitebyte.node.ports import Links
 from bitebyte.node.proposal_traces import note_of
 from bitebyte.node.room import NoRoom
+from bitebyte.node.text_level import level_needed
 from bitebyte.node.types import (
     NodeSizes,
     NodeStatus,
@@ -152,8 +153,9 @@ class Node:
         """The deadline of a command that may be proposed here now."""
         if self.no_room is not None:
             self._check_room(command, self.no_room)
-        if type(command) in HANDLINGS and level_of(command) > self.cluster.cluster_version:
-            timeout_s -= await self._wait_for_level(command, timeout_s=timeout_s)
+        known = self.cluster.cluster_version
+        if type(command) in HANDLINGS and (level := level_needed(command, known)) > known:
+            timeout_s -= await self._wait_for_level(command, level, timeout_s=timeout_s)
         self._check_belongs()
         return self._loop.now_s() + timeout_s
 
@@ -167,14 +169,14 @@ class Node:
         if not may_pass:
             raise VolumeFull(no_room.value)
 
-    async def _wait_for_level(self, command: AnyCommand, *, timeout_s: float) -> float:
+    async def _wait_for_level(self, command: AnyCommand, level: int, *, timeout_s: float) -> float:
         """Waits until the cluster's row allows the command, and returns how many seconds that took.
 
         A new cluster begins at the first level, and its leader raises it when all have reported.
         Reports only decide whether waiting is worth it. Raises NotYetSupported, at once if a
         member is known to be older; NoLeader if nobody could have raised the level; NodeStopped.
         """
-        level, started_s = level_of(command), self._loop.now_s()
+        started_s = self._loop.now_s()
         deadline_s = started_s + min(LEVEL_WAIT_S_MAX, timeout_s * LEVEL_WAIT_SHARE_MAX)
         while level > self.cluster.cluster_version:
             is_late = self._loop.now_s() >= deadline_s

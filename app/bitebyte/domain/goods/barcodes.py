@@ -46,7 +46,7 @@ def parse_barcode(text: str) -> str:
     Spaces and hyphens, as they are printed below the bars, are left out. Raises BarcodeError.
     """
     digits = text.replace(" ", "").replace("-", "")
-    if len(digits) not in _LENGTHS or not (digits.isascii() and digits.isdecimal()):
+    if len(digits) not in _LENGTHS or digits.strip("0123456789"):
         raise BarcodeError("must be the 8, 12, 13 or 14 digits of an EAN, UPC or GTIN")
     number = digits.lstrip("0")
     if not number:

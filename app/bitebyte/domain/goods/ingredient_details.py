@@ -12,6 +12,7 @@ import msgspec
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX, QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text, fold
+from bitebyte.domain.kernel.pinned_unicode import trim
 from bitebyte.domain.measures.units import (
     BASE_UNIT_NAMES,
     KNOWN_UNITS,
@@ -105,7 +106,7 @@ def parse_conversion(
         raise QuantityError(
             "equals/unit", f"must be a {BASE_UNIT_NAMES[base_unit]}, as the ingredient is kept"
         )
-    return UnitConversion(name, amount.strip(), equals.amount, equals.unit, millionths, equals.base)
+    return UnitConversion(name, trim(amount), equals.amount, equals.unit, millionths, equals.base)
 
 
 def convert_kept(
@@ -128,7 +129,7 @@ def convert_kept(
     if stated is not None:
         count = parse_millionths(amount, allows_negative=allows_negative)
         return _converted(
-            amount.strip(), stated.unit, count, stated, base_unit, allows_zero=allows_zero
+            trim(amount), stated.unit, count, stated, base_unit, allows_zero=allows_zero
         )
     quantity = parse_quantity(
         amount, unit, allows_zero=allows_zero, allows_negative=allows_negative

@@ -16,6 +16,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handling import Hops, handles
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
+from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, find_or
 from bitebyte.domain.measures.units import UNITS, QuantityError, find_unit
@@ -181,7 +182,7 @@ def _is_threshold(threshold_base: int | None) -> bool:
 def _name_taken(name: str) -> Applied[Any]:
     return refuse(
         "name_taken",
-        f"This bar has an ingredient named {name!r}.",
+        f"This bar has an ingredient named {quoted(name)}.",
         errors=(FieldError("/name", "is taken"),),
     )
 

@@ -17,6 +17,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handling import IN_THE_LEDGER, Hops, handles
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, apply_once
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX, QUANTITY_BASE_MAX
+from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find
 from bitebyte.domain.people.membership import BarMember, bar_not_found, is_member
@@ -64,7 +65,7 @@ def _record_stock_movement(view: View, command: RecordStockMovement) -> Applied[
     if ingredient.tracking != EXACT:
         return refuse(
             "not_tracked",
-            f"{ingredient.name} is not counted (tracking is {ingredient.tracking!r}).",
+            f"{ingredient.name} is not counted (tracking is {quoted(ingredient.tracking)}).",
         )
     refusal = _refuse_movement(command, ingredient)
     if refusal is not None:

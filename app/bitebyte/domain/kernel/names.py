@@ -1,31 +1,42 @@
 """Text that people type: when two names are the same, and what is refused.
 
-`fold` runs inside the state machine, so all members of a cluster must agree on Unicode's tables:
-the members of one cluster run the same Python. Normalisation and case folding of characters
-that are already assigned never change (Unicode stability policy), so only characters newer
-than the oldest member's tables could differ; `clean_text` refuses what its own tables lack.
+Both run inside the state machine, so they follow `pinned_unicode` and not the interpreter.
 """
 
 import re
-import unicodedata
+from functools import lru_cache
 from typing import ClassVar, Final
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.ids import is_id
-from bitebyte.domain.kernel.normal_forms import normalize
+from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
+from bitebyte.domain.kernel.pinned_unicode import (
+    FORMAT,
+    UNASSIGNED,
+    WHITESPACE,
+    fold_case,
+    nfc,
+    trim,
+    words,
+)
 from bitebyte.domain.kernel.view import View
 
 _SLUG: Final = re.compile(r"[a-z0-9](?:[a-z0-9]|-(?!-)){1,38}[a-z0-9]")
-_EMAIL: Final = re.compile(r"[^@\s]{1,64}@[^@\s.]+(?:\.[^@\s.]+)*")
+_EMAIL: Final = re.compile(rf"[^@{WHITESPACE}]{{1,64}}@[^@{WHITESPACE}.]+(?:\.[^@{WHITESPACE}.]+)*")
 _EMAIL_LENGTH_MAX: Final = 254  # RFC 5321 §4.5.3.1.3, less the angle brackets
-_BIDI_CONTROLS: Final = frozenset("\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069")
-_REFUSED_CATEGORIES: Final = {
-    "Cc": "a control character",
-    "Cs": "half of a surrogate pair",
-    "Cn": "a character that Unicode has not assigned",
-    "Zl": "a line separator",
-    "Zp": "a paragraph separator",
+_REFUSED: Final = {
+    r"[\x00-\x1f\x7f-\x9f]": "a control character",
+    r"[\ud800-\udfff]": "half of a surrogate pair",
+    UNASSIGNED: "a character that Unicode has not assigned",
+    r"\u2028": "a line separator",
+    r"\u2029": "a paragraph separator",
+    r"[\u202a-\u202e\u2066-\u2069]": "a character that turns the direction of text",
 }
+_ANY_REFUSED: Final = re.compile("|".join(f"({pattern})" for pattern in _REFUSED))
+_BLANK: Final = re.compile(f"{FORMAT}*")
+
+NAMES_CACHED_MAX: Final = 4_096
+"""An order at the limits folds some 700 names, each of them many times."""
 
 
 class TextError(ValueError):
@@ -38,12 +49,19 @@ def fold(name: str) -> str:
     Folding can undo the normal form and the other way round, so both are done twice; after that
     the form is stable: fold(fold(x)) == fold(x).
     """
+    return _fold_cached(name) if len(name) <= NAME_LENGTH_MAX else _fold(name)
+
+
+def _fold(name: str) -> str:
     if name.isascii():
-        return " ".join(name.casefold().split())
-    folded = normalize("NFC", name)
+        return " ".join(words(fold_case(name)))
+    folded = nfc(name)
     for _ in range(2):
-        folded = normalize("NFC", folded.casefold())
-    return " ".join(folded.split())
+        folded = nfc(fold_case(folded))
+    return " ".join(words(folded))
+
+
+_fold_cached: Final = lru_cache(maxsize=NAMES_CACHED_MAX)(_fold)
 
 
 def clean_text(
@@ -57,19 +75,12 @@ def clean_text(
     """
     if allows_newlines:
         text = text.replace("\r\n", "\n")
-    for character in text:
-        if character.isascii() and character.isprintable():
-            continue
-        if allows_newlines and character in "\n\t":
-            continue
-        refused = _REFUSED_CATEGORIES.get(unicodedata.category(character))
-        if character in _BIDI_CONTROLS:
-            refused = "a character that turns the direction of text"
-        if refused is not None:
-            raise TextError(f"must not contain {refused} (U+{ord(character):04X})")
-    cleaned = normalize("NFC", text).strip()
-    is_blank = all(unicodedata.category(character) == "Cf" for character in cleaned)
-    if is_blank and not (is_empty_allowed and not cleaned):
+    for found in _ANY_REFUSED.finditer(text):
+        if not (allows_newlines and found[0] in "\n\t"):
+            refused = tuple(_REFUSED.values())[found.groups().index(found[0])]
+            raise TextError(f"must not contain {refused} (U+{ord(found[0]):04X})")
+    cleaned = trim(nfc(text))
+    if _BLANK.fullmatch(cleaned) and not (is_empty_allowed and not cleaned):
         raise TextError("must not be empty")
     if len(cleaned) > length_max:
         raise TextError(f"must have at most {length_max} characters, has {len(cleaned)}")

@@ -16,6 +16,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
+from bitebyte.domain.kernel.pinned_unicode import fold_case, trim, words
 
 DECIMALS_MAX: Final = 6
 MILLIONTHS: Final = 10**DECIMALS_MAX
@@ -117,7 +118,7 @@ def find_unit(text: str) -> Unit:
     unit = UNITS.get(text)
     if unit is not None:
         return unit
-    folded = " ".join(text.casefold().split())
+    folded = " ".join(words(fold_case(text)))
     singular = folded[:-1] if len(folded) > 2 and folded.endswith("s") else folded
     for spelling in (folded, singular):
         unit = UNITS.get(_ALIASES.get(spelling, spelling))
@@ -148,12 +149,12 @@ def parse_quantity(
     if base > QUANTITY_BASE_MAX:
         limit = format_amount(QUANTITY_BASE_MAX, found.code)
         raise QuantityError("amount", f"must be at most {limit} {found.code}")
-    return Quantity(amount.strip(), found.code, -base if millionths < 0 else base, found.base_unit)
+    return Quantity(trim(amount), found.code, -base if millionths < 0 else base, found.base_unit)
 
 
 def parse_millionths(amount: str, *, allows_negative: bool = False) -> int:
     """The decimal number that a person typed, in millionths. Raises QuantityError (`amount`)."""
-    match = _AMOUNT.fullmatch(amount.strip())
+    match = _AMOUNT.fullmatch(trim(amount))
     if match is None:
         raise QuantityError(
             "amount", "must be a decimal number such as `45` or `22.5`, with at most 6 decimals"

@@ -12,6 +12,7 @@ from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.handling import Hops, handles
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX, QUANTITY_BASE_MAX, RECIPE_LINES_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
+from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.menu.product import Product, ProductStatus, RecipeLine, RecipeRevision
@@ -332,7 +333,7 @@ def _invalid_product(pointer: str, message: str) -> Applied[Any]:
 def _name_taken(name: str) -> Applied[Any]:
     return refuse(
         "name_taken",
-        f"This bar has a product named {name!r}, perhaps hidden or archived.",
+        f"This bar has a product named {quoted(name)}, perhaps hidden or archived.",
         errors=(FieldError("/name", "is taken"),),
     )
 

@@ -23,6 +23,7 @@ from bitebyte.domain.kernel.limits import (
 )
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.normal_forms import normalize
+from bitebyte.domain.kernel.pinned_unicode import SURROGATE_OR_PRIVATE, UNASSIGNED
 from bitebyte.domain.measures.ingredient_text import split_ingredient
 from bitebyte.domain.menu.product_details import (
     TAG_LENGTH_MAX,
@@ -169,6 +170,7 @@ def _details(recipe: ForeignRecipe) -> DetailsChange | None:
 
 
 _BLANKS: Final = frozenset({"Cc", "Cf", "Zl", "Zp"})
+_UNUSABLE: Final = re.compile(f"{SURROGATE_OR_PRIVATE}|{UNASSIGNED}")
 _KEPT: Final = "\n\u200c\u200d"
 """Emoji, Persian and Hindi are joined by the last two."""
 
@@ -184,7 +186,7 @@ def plain_text(text: str, length_max: int) -> str:
     text = "".join(
         character if character in _KEPT or unicodedata.category(character) not in _BLANKS else " "
         for character in text
-        if unicodedata.category(character) not in {"Cs", "Cn", "Co"}
+        if not _UNUSABLE.match(character)
     )
     lines = (" ".join(line.split()) for line in text.splitlines())
     return _cut(normalize("NFC", "\n".join(filter(None, lines))), length_max)

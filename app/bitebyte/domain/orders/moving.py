@@ -10,6 +10,7 @@ from bitebyte.domain.goods.stock import emit_stock_changed, open_alert_keys, set
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handling import Hops, handles
+from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
@@ -131,7 +132,7 @@ def _invalid_transition(order: Order, to: str, *, is_staff: bool) -> Applied[Any
     allowed = f"It can become {', '.join(targets)}." if targets else "It stays so."
     return refuse(
         "invalid_transition",
-        f"The order is {order.status} and cannot become {to!r}. {allowed}",
+        f"The order is {order.status} and cannot become {quoted(to)}. {allowed}",
         current_version=order.version,
     )
 

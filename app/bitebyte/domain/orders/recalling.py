@@ -12,6 +12,7 @@ from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handling import Hops, handles
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX, ORDER_STEPS_MAX
+from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.orders.moving import order_not_found, stale_version
@@ -97,7 +98,7 @@ def _refuse_recall(command: RecallOrder, order: Order) -> Applied[Any] | None:
     elif command.to not in {"", to}:
         return refuse(
             "invalid_transition",
-            f"The order is {order.status} and can be taken back to {to!r} only.",
+            f"The order is {order.status} and can be taken back to {quoted(to)} only.",
             errors=(FieldError("/to", f"must be `{to}`, or left out"),),
             current_version=order.version,
         )

@@ -21,6 +21,7 @@ from bitebyte.domain.kernel.limits import (
     TABLES_MAX,
 )
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find_or
 from bitebyte.domain.people.membership import (
@@ -166,7 +167,7 @@ def create_table(view: View, command: CreateTable) -> Applied[FloorPlan]:
     if fold(command.name) in {fold(table.name) for table in plan.tables}:
         return refuse(
             "name_taken",
-            f"This bar has a table {command.name!r} already.",
+            f"This bar has a table {quoted(command.name)} already.",
             errors=(FieldError("/name", "is taken"),),
         )
     if len(plan.tables) >= TABLES_MAX:

@@ -17,6 +17,7 @@ from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handling import IN_THE_LEDGER, Hops, handles
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
+from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError, Refused, Shortage
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.orders.moving import TransitionOrder, transition_order
@@ -200,7 +201,7 @@ def _refuse_counts(view: View, command: CountStock, stocktake: Stocktake) -> App
         if ingredient.tracking != EXACT:
             return refuse(
                 "not_tracked",
-                f"{ingredient.name} is not counted (tracking is {ingredient.tracking!r}).",
+                f"{ingredient.name} is not counted (tracking is {quoted(ingredient.tracking)}).",
                 errors=(FieldError(f"/counts/{number}/ingredient_id", "is not counted"),),
             )
         if not 0 <= count.quantity_base <= ON_HAND_BASE_MAX:

@@ -1,0 +1,136 @@
+"""Text operations that give the same result on every Python: they follow Unicode 17.0.
+
+The state machine uses these instead of `repr`, `casefold`, `strip` and `unicodedata`, which follow
+the interpreter's tables. The interpreter is asked only about characters of Unicode 14.0 (Python
+3.11), whose normal forms and case folding never change. `unicode_tables` has what came later.
+
+Earlier releases accepted only characters that their Python knew. For those the results here are
+that Python's, so their logs replay to the same hashes.
+"""
+
+import re
+import unicodedata
+from collections.abc import Callable
+from functools import partial
+from itertools import groupby
+from typing import Final
+
+from bitebyte.domain.kernel import unicode_tables as tables
+from bitebyte.domain.kernel.normal_forms import normalize
+
+WHITESPACE: Final = (
+    "\t\n\x0b\x0c\r\x1c\x1d\x1e\x1f \x85\xa0\u1680\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007"
+    "\u2008\u2009\u200a\u2028\u2029\u202f\u205f\u3000"
+)
+
+_RESERVED: Final = "20A0-20CF 1F000-1FAFF 1FC00-1FFFD 20000-2FFFD 30000-3FFFD"
+"""Where Unicode puts new currency signs, emoji and ideographs. Phones get them every year, so they
+count as assigned already: printable, without case, and not combining."""
+
+
+def _one_of(*ranges: str) -> str:
+    """The pattern for one character in these ranges of `unicode_tables`."""
+    spans = (one.split("-") for text in ranges for one in text.split())
+    return f"[{''.join('-'.join(chr(int(end, 16)) for end in span) for span in spans)}]"
+
+
+def _rows(table: str) -> list[list[int]]:
+    return [[int(number, 16) for number in row.split(":")] for row in table.split()]
+
+
+UNASSIGNED: Final = f"{_one_of(tables.UNASSIGNED)}(?<!{_one_of(_RESERVED)})"
+FORMAT: Final = _one_of(tables.FORMAT)
+SURROGATE_OR_PRIVATE: Final = _one_of("D800-F8FF F0000-10FFFF")
+"""Patterns for one character of the general categories Cn, Cf, and Cs or Co."""
+
+_ESCAPED: Final = re.compile(
+    rf"[\\\x00-\x1f\x7f-\x9f{WHITESPACE.replace(' ', '')}]"
+    f"|{SURROGATE_OR_PRIVATE}|{FORMAT}|{UNASSIGNED}"
+)
+_WORD: Final = re.compile(f"[^{WHITESPACE}]+")
+_NEWER: Final = re.compile(f"({_one_of(tables.UNASSIGNED, tables.ADDED)}+)")
+
+_FOLDED: Final = {code: folded for code, folded in _rows(tables.CASE_FOLDING)}  # noqa: C416  rows are lists
+_CLASSES: Final = {chr(code): number for code, number in _rows(tables.COMBINING_CLASSES)}
+_PAIRS: Final = {chr(code): chr(a) + chr(b) for code, a, b in _rows(tables.DECOMPOSITIONS)}
+_COMPOSITES: Final = {pair: composite for composite, pair in _PAIRS.items()}
+_NEWER_IN_NORMAL_FORMS: Final = frozenset(
+    filter(_NEWER.match, "".join((*_CLASSES, *_PAIRS, *_COMPOSITES)))
+)
+
+
+def trim(text: str) -> str:
+    """As `str.strip`."""
+    return text.strip(WHITESPACE)
+
+
+def words(text: str) -> list[str]:
+    """As `str.split`."""
+    return _WORD.findall(text)
+
+
+def quoted(text: str) -> str:
+    """As `repr`, which released refusals used."""
+    body = _ESCAPED.sub(lambda found: ascii(found[0])[1:-1], text)
+    if "'" in text and '"' not in text:
+        return f'"{body}"'
+    return "'" + body.replace("'", "\\'") + "'"
+
+
+def fold_case(text: str) -> str:
+    """As `str.casefold`."""
+    return (
+        _around_newer(str.casefold, text).translate(_FOLDED)
+        if _has_newer(text)
+        else text.casefold()
+    )
+
+
+def nfc(text: str) -> str:
+    """Normalization Form C (UAX #15)."""
+    if not _has_newer(text):
+        return normalize("NFC", text)
+    if _NEWER_IN_NORMAL_FORMS.isdisjoint(text):
+        return _around_newer(partial(normalize, "NFC"), text)
+    runs = groupby("".join(map(_decomposed, text)), key=lambda one: _class_of(one) > 0)
+    return _composed([one for _, run in runs for one in sorted(run, key=_class_of)])
+
+
+def _has_newer(text: str) -> bool:
+    return not text.isascii() and _NEWER.search(text) is not None
+
+
+def _around_newer(convert: Callable[[str], str], text: str) -> str:
+    """Converts what lies between the characters that Unicode 14.0 lacks."""
+    parts = _NEWER.split(text)
+    parts[::2] = map(convert, parts[::2])
+    return "".join(parts)
+
+
+def _class_of(character: str) -> int:
+    return _CLASSES.get(character, 0) if _has_newer(character) else unicodedata.combining(character)
+
+
+def _decomposed(character: str) -> str:
+    if character in _PAIRS:
+        return "".join(map(_decomposed, _PAIRS[character]))
+    return character if _has_newer(character) else unicodedata.normalize("NFD", character)
+
+
+def _composed(characters: list[str]) -> str:
+    """The canonical composition algorithm (The Unicode Standard, D117)."""
+    made = list[str]()
+    starter, last_class = -1, 0
+    for character in characters:
+        own_class = _class_of(character)
+        if starter >= 0 and (starter == len(made) - 1 or last_class < own_class):
+            pair = made[starter] + character
+            composite = _COMPOSITES.get(pair, pair) if _has_newer(pair) else normalize("NFC", pair)
+            if len(composite) == 1:
+                made[starter] = composite
+                continue
+        if not own_class:
+            starter = len(made)
+        made.append(character)
+        last_class = own_class
+    return "".join(made)

@@ -1,0 +1,121 @@
+"""The state machine does not depend on the interpreter's Unicode tables."""
+
+import ast
+import re
+from collections.abc import Iterator
+from importlib.util import find_spec
+from pathlib import Path
+
+import pytest
+import unicode_log
+
+from bitebyte.domain.codec import encode_command
+from bitebyte.domain.kernel.names import TextError, clean_text, fold
+from bitebyte.domain.people.tables import CreateTable
+from bitebyte.node.text_level import PINNED_UNICODE_LEVEL, level_needed
+
+_BY_TABLES = re.compile(
+    "casefold|lower|upper|title|capitalize|swapcase|splitlines|IGNORECASE|I|__repr__"
+    "|is(alnum|alpha|decimal|digit|identifier|lower|numeric|printable|space|title|upper)"
+)
+_AT_WHITESPACE = {"split", "rsplit", "strip", "lstrip", "rstrip"}
+_CLASS_IN_PATTERN = re.compile(r"\\[bBdDsSwW]|\(\?[a-z]*i")
+
+EXEMPT = {
+    "kernel.pinned_unicode": "is the replacement",
+    "kernel.normal_forms": "gets only characters of Unicode 14.0 from it",
+    "webhooks.webhook": "names an enum after ASCII constants",
+    "money.currencies": "parses prices at the edge; see FROM_CURRENCIES",
+}
+FROM_CURRENCIES = {"is_currency", "format_signed"}
+
+
+def uses_of_tables(tree: ast.AST) -> Iterator[int]:
+    """Line numbers."""
+    for node in ast.walk(tree):
+        match node:
+            case ast.FormattedValue(conversion=conversion) if conversion == ord("r"):
+                yield node.lineno
+            case ast.Name(id="repr" | "unicodedata") | ast.ImportFrom(module="unicodedata"):
+                yield node.lineno
+            case ast.Attribute(attr=name) if _BY_TABLES.fullmatch(name):
+                yield node.lineno
+            case ast.Attribute(value=ast.Name(id="str"), attr=name) if name in _AT_WHITESPACE:
+                yield node.lineno
+            case ast.Call(func=ast.Attribute(attr=name), args=[]) if name in _AT_WHITESPACE:
+                if not isinstance(getattr(node.func, "value", None), ast.Constant):
+                    yield node.lineno
+            case ast.Constant(value=str(text)) if _CLASS_IN_PATTERN.search(text):
+                yield node.lineno
+            case _:
+                pass
+
+
+def source_of(module: str) -> Path | None:
+    try:
+        spec = find_spec(f"bitebyte.domain.{module}")
+    except ModuleNotFoundError:  # a name in a module
+        return None
+    return None if spec is None or spec.origin is None else Path(spec.origin)
+
+
+def test_nothing_that_apply_imports_asks_the_interpreter_about_unicode() -> None:
+    waiting, seen, found = ["apply"], set(EXEMPT), list[str]()
+    while waiting:
+        module = waiting.pop()
+        if module in seen or (source := source_of(module)) is None:
+            continue
+        seen.add(module)
+        tree = ast.parse(source.read_text())
+        found += (f"{source}:{line}" for line in uses_of_tables(tree))
+        for node in ast.walk(tree):
+            if isinstance(node, ast.ImportFrom) and (node.module or "").startswith("bitebyte."):
+                names = {one.name for one in node.names}
+                imported = str(node.module).removeprefix("bitebyte.domain").lstrip(".")
+                assert imported != "money.currencies" or names <= FROM_CURRENCIES, source
+                assert imported != "kernel.normal_forms", source
+                waiting += (imported, *(f"{imported}.{name}".lstrip(".") for name in names))
+    assert {"orders.placing", "tabs.paying", "measures.units"} <= seen
+    assert not found, "use domain/kernel/pinned_unicode.py"
+
+
+@pytest.mark.parametrize(
+    "code",
+    ['f"{a!r}"', 'f"{a=}"', "repr(a)", "a.lower()", "a.isprintable()", "a.strip()", "a.split()",
+     "map(str.strip, a)", "unicodedata.name(a)", r're.compile(r"\s")', "re.IGNORECASE"],
+)  # fmt: skip
+def test_the_guard_finds(code: str) -> None:
+    assert list(uses_of_tables(ast.parse(code)))
+
+
+def test_characters_that_this_python_knows_are_treated_as_it_treats_them() -> None:
+    assert list(unicode_log.differences()) == []
+
+
+def test_a_log_with_new_characters_replays_to_the_released_hash() -> None:
+    entries = map(encode_command, unicode_log.commands())
+    assert unicode_log.hash_after(entries) == unicode_log.RELEASED_HASH
+
+
+@pytest.mark.parametrize("text", [*unicode_log.NAMES[:4], "Next year's \U0001faf9"])
+def test_what_a_phone_can_type_is_accepted(text: str) -> None:
+    assert clean_text(text, length_max=40) == text
+
+
+@pytest.mark.parametrize("text", ["\u0378", "\U0001fffe", "\U00013439"])
+def test_what_nobody_can_type_or_see_is_refused(text: str) -> None:
+    with pytest.raises(TextError):
+        clean_text(text, length_max=40)
+
+
+def test_new_letters_have_their_case_and_normal_form() -> None:
+    assert fold("\ua7cb") == "\u0264"
+    assert fold("\U000105d2\u0307") == "\U000105c9"
+
+
+def test_a_character_that_python_lacks_waits_for_the_end_of_an_upgrade() -> None:
+    def level(name: str) -> int:
+        return level_needed(CreateTable(bar_id="", name=name, code_key=""), 6)
+
+    assert level("Café \U0001f378") <= 6
+    assert level("\U0001fffd") == PINNED_UNICODE_LEVEL

@@ -1,0 +1,28 @@
+"""One log gives one state under the oldest and the newest Python that BiteByte supports."""
+
+import subprocess
+from pathlib import Path
+
+import pytest
+import unicode_log
+
+ROOT = Path(__file__).resolve().parents[3]
+OLDEST, NEWEST = "3.11", "3.15"
+
+
+def run(version: str, *arguments: str | Path) -> str:
+    python = ROOT / ".venv" / "tools" / f"python-{version}" / "bin" / "python"
+    assert python.exists(), f"run `make .venv/tools/python-{version}`"
+    command = [python, unicode_log.__file__, *arguments]
+    return subprocess.check_output(command, env={"PYTHONPATH": str(ROOT / "app")}, text=True)
+
+
+def test_a_log_replays_to_the_same_hash(tmp_path: Path) -> None:
+    run(NEWEST, "write", tmp_path / "log")
+    hashes = {run(version, "replay", tmp_path / "log") for version in (OLDEST, NEWEST)}
+    assert hashes == {unicode_log.RELEASED_HASH}
+
+
+@pytest.mark.parametrize("version", [OLDEST, NEWEST])
+def test_the_pinned_tables_agree_with_python_on_all_that_it_knows(version: str) -> None:
+    assert run(version, "compare") == ""
