@@ -41,6 +41,7 @@ nav:
       - Menu: docs/running-a-bar/menu.md
       - Menu import and export: docs/running-a-bar/menu-files.md
       - Modifiers and happy hours: docs/running-a-bar/choices-and-prices.md
+      - Allergens and alcohol content: docs/running-a-bar/allergens.md
       - Stock and low-stock alerts: docs/running-a-bar/stock.md
       - Tables and staff: docs/running-a-bar/tables-and-staff.md
       - Reports: docs/running-a-bar/reports.md

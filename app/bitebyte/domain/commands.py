@@ -15,6 +15,7 @@ from bitebyte.domain.kernel.handling import Handling
 from bitebyte.domain.menu import (
     arrangement,
     choosing,
+    declaring,
     favouring,
     images,
     looks,
@@ -52,7 +53,7 @@ _ROOMS: Final = (
     (bars, day_begins, staff, tables, guests, sitting),
     (ingredients, labelling, movements, alerts, counting),
     (products, saving, arrangement, images, looks, translations, commit, favouring),
-    (choosing, pricing),
+    (choosing, declaring, pricing),
     (placing, moving, recalling),
     (setting_up, arranging, charging, paying, refunding, links, drawer),
     (webhooks, push_sender, membership, stored_secrets),

@@ -157,6 +157,9 @@ MATRIX: Final[dict[str, Access]] = {
     "create_ingredient": Access(STAFF, {"name": "I {new}", "unit": "ml"}),
     "get_ingredient": Access(STAFF),
     "update_ingredient": Access(STAFF, {"name": "Gin"}),
+    "declare_contents": Access(
+        OWNER, {"abv_permille": 400, "allergens": []}, refusals=BARTENDER_REFUSED
+    ),
     "list_stock_movements": Access(STAFF),
     "record_stock_movement": Access(
         STAFF, {"ingredient_id": "{ingredient_id}", "kind": "receive", "amount": "1", "unit": "ml"}

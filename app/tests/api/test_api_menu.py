@@ -417,6 +417,10 @@ async def test_the_search_ranks_counts_and_narrows(http: Http) -> None:
     ):
         assert (await merchant.send("PATCH", f"/products/{product}", patch)).status_code == 200
 
+    for ingredient in (await merchant.get(f"/bars/{bar.slug}/ingredients"))["items"]:
+        harmless = {"abv_permille": None, "allergens": []}
+        await merchant.send("PUT", f"/ingredients/{ingredient['id']}/contents", harmless)
+
     async def search(query: str) -> Any:
         return await http.get(f"/bars/{bar.slug}/menu/search{query}")
 

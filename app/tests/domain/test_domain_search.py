@@ -31,7 +31,7 @@ NAMES = list(MENU)
         ("magarita", ["Margarita"]),
         ("margartia", ["Margarita"]),
         ("dacquiri", ["Daiquiri"]),
-        ("gin", ["Gin Fizz", "Gimlet", "Virgin Colada"]),
+        ("gin", ["Gin Fizz", "Gimlet"]),
         ("gin lime", ["Gimlet"]),
         ("lime gin", ["Gimlet"]),
         ("cana", ["Caña Sour"]),

@@ -152,8 +152,8 @@ def test_the_part_of_a_cent_is_the_guests() -> None:
         (RecipeChange("remove", GIN), "", (0, ("eggs",), False)),
         (RecipeChange("remove", EGG), "", (320, (), False)),
         (RecipeChange("replace", EGG, MILK), "", (160, ("milk",), False)),
-        (RecipeChange("scale", "", percent=200), GIN, (160, ("eggs",), False)),
-        (RecipeChange("remove", EGG), GIN, (None, ("eggs",), False)),
+        (RecipeChange("scale", "", percent=200), GIN, (160, ("eggs",), True)),
+        (RecipeChange("remove", EGG), GIN, (None, ("eggs",), True)),
         (adds(RUM), RUM, (None, ("eggs",), True)),
     ],
 )

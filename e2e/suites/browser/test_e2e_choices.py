@@ -39,11 +39,14 @@ def offer_choices(owner: Person) -> None:
         page.get_by_label("Change type").last.select_option(kind)
         page.get_by_label("Ingredient", exact=True).last.select_option("White rum")
     page.get_by_label("Replace with").select_option("Aged rum")
-    page.locator("summary", has_text="Aged rum").click()
-    page.get_by_role("checkbox", name="sulphites").check()
     page.get_by_role("button", name="Save").click()
     expect(page.get_by_text("Enough for").first).to_be_visible()
     look_at(owner, "editor")
+    page.goto(f"/work/{SLUG}/stock")
+    page.get_by_role("button", name="Edit Aged rum").click()
+    page.get_by_role("checkbox", name="sulphites").check()
+    page.get_by_role("button", name="Save allergens and ABV").click()
+    expect(page.get_by_text("Aged rum: saved.").first).to_be_visible()
 
 
 def begin_happy_hour(owner: Person) -> None:

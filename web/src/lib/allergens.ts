@@ -49,3 +49,12 @@ export function describeAllergens(contained: readonly string[], avoided: readonl
   const names = joinNames(found.map(nameAllergen));
   return t`Contains ${names}`;
 }
+
+/** Why somebody with these allergies should not order the drink; empty only if it is declared free of them. */
+export function warnOf(
+  drink: { allergens: readonly string[]; allergens_incomplete?: boolean },
+  avoided: readonly string[],
+): string {
+  const isUnknown = avoided.length > 0 && drink.allergens_incomplete !== false;
+  return describeAllergens(drink.allergens, avoided) || (isUnknown ? t`Allergens not declared` : "");
+}

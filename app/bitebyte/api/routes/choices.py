@@ -24,6 +24,7 @@ from bitebyte.api.schemas.choices import (
     reduced_answer,
 )
 from bitebyte.api.schemas.fields import Id, Name, RequestModel, ShortName, UnitName
+from bitebyte.api.schemas.labels import LabelAnswer, label_answer
 from bitebyte.api.schemas.prices import Price
 from bitebyte.api.schemas.product_details import AllergenName
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX, RECIPE_LINES_MAX
@@ -82,7 +83,7 @@ class GroupRequest(RequestModel):
 
 
 class ContentsRequest(RequestModel):
-    """An ingredient's contents, shared by all drinks with choices. Null means unknown."""
+    """An ingredient's contents, shared by all drinks. Null means unknown."""
 
     ingredient: Name
     abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
@@ -120,13 +121,10 @@ class ChangeAnswer(TypedDict):
     unit: NotRequired[str]
 
 
-class FactsAnswer(TypedDict):
+class FactsAnswer(LabelAnswer):
     """Of a drink with some options."""
 
     servings_left: int | None
-    abv_permille: int | None
-    allergens: list[str]
-    allergens_incomplete: bool
 
 
 class KeptOptionAnswer(OfferedOptionAnswer, FactsAnswer):
@@ -166,7 +164,7 @@ class ChoicesAnswer(TypedDict):
 class VariantAnswer(FactsAnswer, ReducedAnswer):
     """`available`: the drink can be ordered as selected. An option is `available` if it is
     compatible with the selections in other groups. `abv_permille` is null if unknown.
-    `allergens_incomplete`: an added ingredient has unknown allergens, so ask the bar."""
+    `allergens_incomplete`: an ingredient has undeclared allergens, so ask the bar."""
 
     available: bool
     price_minor: int
@@ -233,12 +231,7 @@ async def try_variant(
 
 
 def _facts_answer(variant: Variant) -> FactsAnswer:
-    return {
-        "servings_left": variant.servings_left,
-        "abv_permille": variant.product.details.abv_permille,
-        "allergens": list(variant.product.details.allergens),
-        "allergens_incomplete": variant.has_undeclared,
-    }
+    return {"servings_left": variant.servings_left, **label_answer(variant.label)}
 
 
 def _variant_answer(tried: Tried) -> VariantAnswer:

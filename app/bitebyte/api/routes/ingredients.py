@@ -12,10 +12,13 @@ from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.schemas.fields import Amount, Id, Name, PriceMinor, RequestModel, UnitName
 from bitebyte.api.schemas.prices import Price, price_of
+from bitebyte.api.schemas.product_details import AllergenName
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
 from bitebyte.domain.goods.barcodes import BARCODES_MAX, parse_barcode
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ingredient_details import CONVERSIONS_MAX, IngredientDetails
+from bitebyte.domain.menu.product_details import ABV_PERMILLE_MAX
+from bitebyte.domain.people.allergens import ALLERGENS
 from bitebyte.service.goods.inventory import IngredientUpdate, TypedConversion, TypedPack
 from bitebyte.service.goods.kept_ingredients import KeptIngredient
 from bitebyte.service.goods.quantities import TypedQuantity
@@ -128,6 +131,14 @@ class IngredientPatch(RequestModel):
     barcodes: Barcodes | None = None
 
 
+class DeclarationRequest(RequestModel):
+    """Null means not declared. An empty `allergens` list declares that there are none.
+    `abv_permille` is alcohol by volume in tenths of a percent."""
+
+    abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None
+    allergens: Annotated[list[AllergenName], Field(max_length=len(ALLERGENS))] | None
+
+
 class StockAnswer(TypedDict):
     """Stock levels: available = on_hand - reserved."""
 
@@ -153,7 +164,8 @@ class PackAnswer(TypedDict):
 
 
 class IngredientAnswer(TypedDict):
-    """An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front."""
+    """An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
+    `allergens` and `abv_permille` are null until they are declared."""
 
     id: str
     bar_id: str
@@ -167,6 +179,8 @@ class IngredientAnswer(TypedDict):
     conversions: list[ConversionAnswer]
     pack: PackAnswer | None
     barcodes: list[str]
+    abv_permille: int | None
+    allergens: list[str] | None
     open_alert_id: str | None
     version: int
     created_at: str
@@ -283,6 +297,32 @@ async def update_ingredient(
     return updated.to(ingredient_answer)
 
 
+@router.on(
+    "PUT /ingredients/{ingredient_id}/contents",
+    "Declare an ingredient's allergens and ABV",
+    "The updated ingredient",
+    412,
+    has_etag=True,
+)
+async def declare_contents(
+    ingredient_id: IngredientId,
+    body: DeclarationRequest,
+    caller: SignedIn,
+    services: WithServices,
+    expected_version: ExpectedVersion,
+) -> At[IngredientAnswer]:
+    """Owners only. Applies at once to every drink that can contain the ingredient, including those
+    already ordered."""
+    declared = await services.inventory.declare_contents(
+        caller,
+        ingredient_id,
+        abv_permille=body.abv_permille,
+        allergens=None if body.allergens is None else tuple(body.allergens),
+        expected_version=expected_version,
+    )
+    return declared.to(ingredient_answer)
+
+
 def _conversions(body: list[ConversionRequest] | None) -> tuple[TypedConversion, ...] | None:
     return None if body is None else tuple(conversion.typed() for conversion in body)
 
@@ -292,6 +332,7 @@ def ingredient_answer(kept: KeptIngredient) -> IngredientAnswer:
     ingredient = kept.ingredient
     base_unit, unit = ingredient.base_unit, ingredient.unit
     threshold = ingredient.threshold_base
+    allergens = None if kept.contents is None else kept.contents.allergens
     return {
         "id": ingredient.id,
         "bar_id": ingredient.bar_id,
@@ -323,6 +364,8 @@ def ingredient_answer(kept: KeptIngredient) -> IngredientAnswer:
         ],
         "pack": None if kept.details is None else _pack_answer(kept.details, ingredient),
         "barcodes": list(kept.barcodes),
+        "abv_permille": None if kept.contents is None else kept.contents.abv_permille,
+        "allergens": None if allergens is None else list(allergens),
         "open_alert_id": ingredient.open_alert_id,
         "version": ingredient.version,
         "created_at": time_answer(ingredient.created_at_ms),

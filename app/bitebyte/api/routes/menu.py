@@ -19,6 +19,7 @@ from bitebyte.api.schemas.choices import (
     offered_answer,
     reduced_answer,
 )
+from bitebyte.api.schemas.labels import LabelAnswer, label_answer
 from bitebyte.api.schemas.price_rules import ReductionAnswer, reduction_answer
 from bitebyte.api.schemas.product_details import (
     HoursAnswer,
@@ -52,10 +53,13 @@ class MenuChoicesAnswer(TypedDict):
     reductions: list[ReductionAnswer]
 
 
-class MenuProductAnswer(ReducedAnswer):
+class MenuProductAnswer(ReducedAnswer, LabelAnswer):
     """A product on the menu. `available`: it can be ordered now. `servings_left` is null if none of
-    its ingredients is counted. `ingredients` has names only, without stock levels. `abv_permille`
-    is alcohol by volume in tenths of a percent.
+    its ingredients is counted. `ingredients` has names only, without stock levels.
+
+    `allergens` and `abv_permille` (tenths of a percent) follow from the ingredients and their
+    substitutes. `may_contain` repeats the allergens that only a substitute would bring. If
+    `allergens_incomplete` is set, an ingredient has no declaration and others may be present.
 
     `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
     if it is discounted. A drink with `choices` is described with its defaults, and is available if
@@ -72,9 +76,7 @@ class MenuProductAnswer(ReducedAnswer):
     ingredients: list[str]
     eighty_sixed: bool
     glass: str
-    abv_permille: int | None
     tags: list[str]
-    allergens: list[str]
     hours: list[HoursAnswer]
     translations: list[TranslationAnswer]
     image: ImageAnswer | None
@@ -187,9 +189,8 @@ def menu_product_answer(
         "ingredients": list(item.ingredient_names),
         "eighty_sixed": product.is_eighty_sixed,
         "glass": details.glass,
-        "abv_permille": details.abv_permille,
         "tags": list(details.tags),
-        "allergens": list(details.allergens),
+        **label_answer(item.label),
         "hours": hours_answer(details),
         "translations": translations_answer(details),
         "image": image_answer(product),

@@ -60,7 +60,8 @@ async def search_menu(
         Query(
             max_length=100,
             description="Words that must all occur in the name, ingredients, tags or description. "
-            "Tolerates accents and typos; German words also match English ones.",
+            "Tolerates accents and typos; German words also match English ones. `no egg`, "
+            "`gluten-free`, `no alcohol` and `without mint` leave drinks out.",
             examples=["limettensaft"],
         ),
     ] = "",
@@ -69,7 +70,11 @@ async def search_menu(
     glass: Value = None,
     ingredient: Value = None,
     without: Annotated[
-        list[AllergenName] | None, Query(max_length=14, description="Allergens to avoid.")
+        list[AllergenName] | None,
+        Query(
+            max_length=14,
+            description="Allergens to avoid. Drinks with `allergens_incomplete` are left out too.",
+        ),
     ] = None,
     alcohol_free: Annotated[bool, Query(description="Only drinks listed as 0% alcohol.")] = False,
     available: Annotated[bool, Query(description="Only drinks that can be ordered now.")] = False,

@@ -21,8 +21,10 @@ from bitebyte.api.schemas.choices import (
     terms_answer,
 )
 from bitebyte.api.schemas.fields import Id, Note, Reason, RequestModel, required_text
+from bitebyte.api.schemas.labels import LabelAnswer, label_answer
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX, ORDER_LINES_MAX
+from bitebyte.domain.menu.variant_facts import UNDECLARED
 from bitebyte.domain.orders.order import Order, OrderHistory, OrderLine, OrderLineInput
 from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.domain.orders.terms import LineChoices
@@ -114,7 +116,8 @@ class SubstitutionAnswer(TypedDict):
 class OrderLineAnswer(TermsAnswer):
     """An order line as sold. `substitutions` and `choices` are present if any apply; `price_rule`
     and `regular_price_minor` if it was discounted. `recipe` (staff only) describes one serving if
-    choices changed it."""
+    choices changed it. `label` gives allergens and alcohol by the bar's current declarations. It is
+    absent if nothing is declared, and when placing an order or listing your own."""
 
     product_id: str
     name: str
@@ -124,6 +127,7 @@ class OrderLineAnswer(TermsAnswer):
     note: str
     substitutions: NotRequired[list[SubstitutionAnswer]]
     recipe: NotRequired[list[RecipeLineAnswer]]
+    label: NotRequired[LabelAnswer]
 
 
 class OrderHistoryAnswer(TypedDict):
@@ -394,6 +398,9 @@ def order_answer(order: Order, *, is_staff: bool) -> OrderAnswer:
 def seen_order_answer(seen: SeenOrder) -> OrderAnswer:
     """An order for whoever sees it."""
     answer = order_answer(seen.order, is_staff=seen.is_staff)
+    for number, label in enumerate(seen.labels):
+        if label != UNDECLARED:
+            answer["lines"][number]["label"] = label_answer(label)
     if seen.is_staff:
         answer["customer_name"] = seen.customer_name
     return answer

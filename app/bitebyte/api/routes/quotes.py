@@ -1,7 +1,6 @@
 """Quotes: the cart before it is ordered."""
 
 from functools import partial
-from typing import NotRequired
 
 from fastapi import Request
 from typing_extensions import TypedDict
@@ -14,17 +13,18 @@ from bitebyte.api.schemas.choices import (
     TermsAnswer,
     terms_answer,
 )
+from bitebyte.api.schemas.labels import LabelAnswer, label_answer
 from bitebyte.api.schemas.shortages import ShortageAnswer, shortage_answer
 from bitebyte.service.kernel.reading import At
 
 router = Routes("orders")
 
 
-class QuoteLineAnswer(TermsAnswer):
+class QuoteLineAnswer(TermsAnswer, LabelAnswer):
     """A line at the current price. `servings_left`: servings available after all other lines, or
     null if no ingredient is counted. `substitutions`: substitutes that would be used for short
-    ingredients. `allergens` covers the recipe and choices; ask the bar about substitutes, or if
-    `allergens_incomplete` is set. Choices and price rules appear as in an order."""
+    ingredients. Allergens and alcohol are as on the menu, for these choices and substitutes.
+    Choices and price rules appear as in an order."""
 
     product_id: str
     name: str
@@ -33,8 +33,6 @@ class QuoteLineAnswer(TermsAnswer):
     total_minor: int
     servings_left: int | None
     substitutions: list[SubstitutionAnswer]
-    allergens: list[str]
-    allergens_incomplete: NotRequired[bool]
 
 
 class QuoteAnswer(TypedDict):
@@ -74,11 +72,11 @@ async def quote_order(
                 "total_minor": line.total_minor,
                 "servings_left": left,
                 "substitutions": substitution_answers(line),
-                "allergens": list(allergens),
+                **label_answer(label),
                 **terms_answer(line),
             }
-            for line, left, allergens in zip(
-                quote.lines, quote.servings_left, quote.allergens, strict=True
+            for line, left, label in zip(
+                quote.lines, quote.servings_left, quote.labels, strict=True
             )
         ],
         "total_minor": quote.total_minor,
@@ -86,7 +84,4 @@ async def quote_order(
         "ordering_state": ordering_state(found),
         "shortages": [shortage_answer(shortage) for shortage in quote.shortages],
     }
-    for told, is_undeclared in zip(answer["lines"], quote.undeclared, strict=True):
-        if is_undeclared:
-            told["allergens_incomplete"] = True
     return At(answer, quoted.index)

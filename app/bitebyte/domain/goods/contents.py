@@ -1,4 +1,4 @@
-"""What an ingredient contains: by it, strength and allergens of a drink follow its choices."""
+"""What an ingredient contains: the allergens and strength of drinks follow from it."""
 
 from typing import ClassVar
 

@@ -106,16 +106,23 @@ def put_contents(
         ingredient_id = name_holder_id(changes, ingredient_scope(bar_id), fold(said.ingredient))
         if not ingredient_id:
             return FieldError(f"/contents/{number}/ingredient", _UNKNOWN)
-        fault = fault_of(
-            ProductDetails(abv_permille=said.abv_permille, allergens=said.allergens or ())
+        fault = put_contents_of(
+            changes, IngredientContents(ingredient_id, bar_id, said.abv_permille, said.allergens)
         )
         if fault is not None:
             return FieldError(f"/contents/{number}/{fault[0]}", fault[1])
-        allergens = said.allergens and tuple(sorted(set(said.allergens)))
-        after = IngredientContents(ingredient_id, bar_id, said.abv_permille, allergens)
-        if after != find_or(changes, IngredientContents(ingredient_id, bar_id)):
-            changes.put(after)
     return None
+
+
+def put_contents_of(changes: Changeset, said: IngredientContents) -> tuple[str, str] | None:
+    """The same for one ingredient; a fault is its field, and what is allowed."""
+    fault = fault_of(ProductDetails(abv_permille=said.abv_permille, allergens=said.allergens or ()))
+    if fault is None:
+        allergens = said.allergens and tuple(sorted(set(said.allergens)))
+        after = msgspec.structs.replace(said, allergens=allergens)
+        if after != find_or(changes, IngredientContents(said.ingredient_id, said.bar_id)):
+            changes.put(after)
+    return fault
 
 
 def _faults(groups: Groups, kept: dict[str, Ingredient]) -> Iterator[FieldError]:

@@ -4,6 +4,9 @@ every machine, because it is a pure function of the menu.
 A word of the query fits a word of the menu that is the same, begins with it or contains it; only if
 there is none at all, one that differs by a typing error (two from eight letters on). Bar words are
 found in English by their German names and the other way round. All words must fit.
+
+Short words are part of too many others ("gin" of "original", "Ei" of "ein"), so they fit less:
+never inside a word, and in prose or as a translation only whole.
 """
 
 import unicodedata
@@ -23,7 +26,7 @@ _BEGINS: Final = 5
 _CONTAINS: Final = 2
 _ONE_ERROR_LENGTH_MIN: Final = 4
 _TWO_ERRORS_LENGTH_MIN: Final = 8
-_CONTAINED_LENGTH_MIN: Final = 3
+_PART_LENGTH_MIN: Final = 4
 
 
 class SearchText(msgspec.Struct, frozen=True, gc=False):
@@ -31,6 +34,8 @@ class SearchText(msgspec.Struct, frozen=True, gc=False):
 
     text: str
     weight: int
+    is_ingredient: bool = False
+    is_prose: bool = False
 
 
 def fold_for_search(text: str) -> str:
@@ -71,13 +76,19 @@ class SearchIndex:
     def __init__(self, items: Iterable[Sequence[SearchText]]) -> None:
         """`items` in the order of the menu, each with its texts."""
         self._postings: dict[str, dict[int, int]] = {}
+        self._terms: dict[str, dict[int, int]] = {}
+        """The postings without prose."""
+        self._ingredients: dict[str, set[int]] = {}
         self._count = 0
         for number, texts in enumerate(items):
             self._count += 1
             for text in texts:
                 for word in search_words(text.text):
-                    found = self._postings.setdefault(word, {})
-                    found[number] = max(found.get(number, 0), text.weight)
+                    _keep_best(self._postings.setdefault(word, {}), {number: text.weight})
+                    if not text.is_prose:
+                        _keep_best(self._terms.setdefault(word, {}), {number: text.weight})
+                    if text.is_ingredient:
+                        self._ingredients.setdefault(word, set()).add(number)
         self._words = [(word, _letters(word)) for word in self._postings]
 
     def find(self, query: str) -> list[int]:
@@ -100,10 +111,27 @@ class SearchIndex:
         assert scores is not None
         return sorted(scores, key=lambda number: (-scores[number], number))
 
-    def _find_word(self, word: str) -> dict[int, int]:
+    def with_ingredient(self, word: str) -> set[int]:
+        """Numbers of the items that have an ingredient with this word in its name."""
+        names = (word, *OTHER_LANGUAGE.get(word, ()))
+        parts = [name for name in names if len(name) >= _PART_LENGTH_MIN]
+        return {
+            number
+            for candidate, numbers in self._ingredients.items()
+            if candidate in names or any(part in candidate for part in parts)
+            for number in numbers
+        }
+
+    def _find_in_both_languages(self, word: str) -> dict[int, int]:
         scores = self._find_literally(word)
         for translation in OTHER_LANGUAGE.get(word, ()):
-            _keep_best(scores, self._find_literally(translation))
+            if len(translation) >= _PART_LENGTH_MIN:
+                _keep_best(scores, self._find_literally(translation, has_prose=False))
+            _keep_best(scores, _times(self._postings.get(translation, {}), _SAME))
+        return scores
+
+    def _find_word(self, word: str) -> dict[int, int]:
+        scores = self._find_in_both_languages(word)
         parts = split_compound(word)
         if parts:
             _keep_best(scores, self._find_all(parts))
@@ -113,9 +141,7 @@ class SearchIndex:
         """Items with every part of a compound, each in either language."""
         found: dict[int, int] | None = None
         for part in parts:
-            scores = self._find_literally(part)
-            for translation in OTHER_LANGUAGE.get(part, ()):
-                _keep_best(scores, self._find_literally(translation))
+            scores = self._find_in_both_languages(part)
             found = (
                 scores
                 if found is None
@@ -123,7 +149,8 @@ class SearchIndex:
             )
         return found or {}
 
-    def _find_literally(self, word: str) -> dict[int, int]:
+    def _find_literally(self, word: str, *, has_prose: bool = True) -> dict[int, int]:
+        is_short = len(word) < _PART_LENGTH_MIN
         scores: dict[int, int] = {}
         letters = _letters(word)
         for candidate, its_letters in self._words:
@@ -133,11 +160,13 @@ class SearchIndex:
                 closeness = _SAME
             elif candidate.startswith(word):
                 closeness = _BEGINS
-            elif len(word) >= _CONTAINED_LENGTH_MIN and word in candidate:
+            elif not is_short and word in candidate:
                 closeness = _CONTAINS
             else:
                 continue
-            _keep_best(scores, self._weighted(candidate, closeness))
+            in_prose = closeness == _SAME or (closeness == _BEGINS and not is_short)
+            postings = self._postings if has_prose and in_prose else self._terms
+            _keep_best(scores, _times(postings.get(candidate, {}), closeness))
         return scores
 
     def _find_misspelled(self, word: str) -> dict[int, int]:
@@ -151,11 +180,12 @@ class SearchIndex:
                 and (letters ^ its_letters).bit_count() <= 2 * errors_max
                 and is_within(word, candidate, errors_max)
             ):
-                _keep_best(scores, self._weighted(candidate, 1))
+                _keep_best(scores, self._postings[candidate])
         return scores
 
-    def _weighted(self, word: str, closeness: int) -> dict[int, int]:
-        return {number: weight * closeness for number, weight in self._postings[word].items()}
+
+def _times(weights: dict[int, int], closeness: int) -> dict[int, int]:
+    return {number: weight * closeness for number, weight in weights.items()}
 
 
 def _keep_best(scores: dict[int, int], others: dict[int, int]) -> None:

@@ -1,7 +1,11 @@
-"""Strength and allergens of a drink whose recipe was changed. What is not known is not guessed."""
+"""The label of a drink: its allergens and alcohol content. What is not declared is not guessed.
 
-from collections.abc import Mapping
+Menu, search, cart and orders all get theirs from `label_of`. No command does, so it may change.
+"""
+
+from collections.abc import Collection, Mapping
 from fractions import Fraction
+from typing import Final
 
 import msgspec
 
@@ -16,27 +20,80 @@ Contents = Mapping[str, IngredientContents]
 """By the id of the ingredient."""
 
 
+class Label(msgspec.Struct, frozen=True, gc=False):
+    """What can be in the glass, as far as the bar has declared it."""
+
+    allergens: tuple[str, ...]
+    may_contain: tuple[str, ...]
+    """Those of `allergens` that only a substitute would bring."""
+    is_incomplete: bool
+    """Something has no declaration: the drink is not known to be free of any allergen."""
+    abv_permille: int | None
+    """0 only if the drink is without alcohol whichever substitute is used; None: unknown."""
+
+    def is_free_of(self, allergens: Collection[str]) -> bool:
+        """Whether it is declared to have none of them."""
+        return not allergens or (
+            not self.is_incomplete and set(allergens).isdisjoint(self.allergens)
+        )
+
+
+UNDECLARED: Final = Label((), (), is_incomplete=True, abv_permille=None)
+
+
+def label_of(product: Product, recipe: Recipe, contents: Contents) -> Label:
+    """Of the product when made by that recipe, with its garnishes and any of its substitutes.
+
+    The product's own allergens add to those of the ingredients. They are a whole declaration only
+    for a product that has no recipe.
+    """
+    possible = possible_ids(recipe)
+    declared = [_allergens_in(one, contents) for one in possible]
+    certain = _allergens(product, recipe, contents)
+    allergens = set(certain).union(*filter(None, declared))
+    is_incomplete = None in declared or not (product.recipe or product.details.allergens)
+    if is_incomplete:
+        allergens.update(product.details.allergens)
+    strength = _strength(product, recipe, contents)
+    if strength == 0 and any(line.substitute_ids for line in recipe):
+        strength = _strength(product, _strongest(recipe, contents), contents)
+    return Label(
+        tuple(sorted(allergens)), tuple(sorted(allergens - set(certain))), is_incomplete, strength
+    )
+
+
 def made_by(product: Product, recipe: Recipe, contents: Contents) -> Product:
     """The product as if that were its recipe. Its price stays."""
+    label = label_of(product, recipe, contents)
     details = msgspec.structs.replace(
-        product.details,
-        abv_permille=_strength(product, recipe, contents),
-        allergens=_allergens(product, recipe, contents),
+        product.details, abv_permille=label.abv_permille, allergens=label.allergens
     )
     return msgspec.structs.replace(product, recipe=recipe, details=details)
 
 
-def as_it_comes(product: Product, groups: Groups, contents: Contents) -> Product:
-    """The product with its defaults; by its own recipe if they no longer fit that."""
+def usual_recipe(product: Product, groups: Groups) -> Recipe:
+    """With the defaults; the product's own if they no longer fit that."""
     if not groups:
-        return product
+        return product.recipe
     recipe = recipe_with(product.recipe, options_of(groups, defaults_of(groups)))
-    return made_by(product, product.recipe if recipe is None else recipe, contents)
+    return product.recipe if recipe is None else recipe
+
+
+def as_it_comes(product: Product, groups: Groups, contents: Contents) -> Product:
+    """The product made by its `usual_recipe`."""
+    if not groups and not contents:
+        return product
+    return made_by(product, usual_recipe(product, groups), contents)
 
 
 def has_undeclared(product: Product, recipe: Recipe, contents: Contents) -> bool:
-    """Whether something was put in of whose allergens the bar has said nothing."""
-    return any(_allergens_in(one, contents) is None for one in _ids(recipe) - _ids(product.recipe))
+    """Whether something can be in it of whose allergens the bar has said nothing."""
+    return label_of(product, recipe, contents).is_incomplete
+
+
+def possible_ids(recipe: Recipe) -> set[str]:
+    """The ingredients of a recipe, and their substitutes."""
+    return _ids(recipe).union(*(line.substitute_ids for line in recipe))
 
 
 def _ids(recipe: Recipe) -> set[str]:
@@ -57,19 +114,47 @@ def _allergens(product: Product, recipe: Recipe, contents: Contents) -> tuple[st
     return tuple(sorted(allergens))
 
 
+def _abv_of(ingredient_id: str, contents: Contents) -> int | None:
+    return contents[ingredient_id].abv_permille if ingredient_id in contents else None
+
+
+def _strongest(recipe: Recipe, contents: Contents) -> Recipe:
+    """With the strongest choice for each line. What is not declared may be the strongest of all."""
+
+    def rank(ingredient_id: str) -> int:
+        abv = _abv_of(ingredient_id, contents)
+        return ABV_PERMILLE_MAX + 1 if abv is None else abv
+
+    # Substitutes first: among undeclared ones, the bar's figure vouches for the first choice only.
+    return tuple(
+        msgspec.structs.replace(
+            line, ingredient_id=max((*line.substitute_ids, line.ingredient_id), key=rank)
+        )
+        for line in recipe
+    )
+
+
 def _strength(product: Product, recipe: Recipe, contents: Contents) -> int | None:
-    """The bar's figure knows of the ice that melts, so it moves as that of the liquids does."""
-    stated = product.details.abv_permille
+    """The bar's figure knows of the ice that melts, so it moves as that of the liquids does.
+    Without a figure, or with a 0 that an ingredient contradicts, it is that of the liquids."""
+    stated, own = product.details.abv_permille, _ids(product.recipe)
+    if stated == 0 and any(_abv_of(one, contents) for one in own):
+        stated = None
     before, after = _shares(product.recipe), _shares(recipe)
-    others = _ids(recipe) - _ids(product.recipe) - after.keys()
-    if any(one in contents and contents[one].abv_permille for one in others):
+    solids = _ids(recipe) - after.keys() - (set() if stated is None else own)
+    of_solids = [_abv_of(one, contents) for one in solids]
+    if any(of_solids):
         return None  # A miniature of rum, counted by the piece.
-    if before == after:
-        return stated
-    old, new = _mixed(before, contents), _mixed(after, contents)
-    if stated is None or old is None or new is None or (stated and not old):
+    exact = _mixed(after, contents)
+    if stated is None:
+        exact = exact if product.recipe else None
+    elif before == after:
+        exact = Fraction(stated)
+    elif stated and exact is not None:
+        old = _mixed(before, contents)
+        exact = exact * stated / old if old else None
+    if exact is None or (not exact and None in of_solids):
         return None
-    exact = new * stated / old if stated else new
     rounded = divide_half_up(exact.numerator, exact.denominator)
     # 0 is read as "without alcohol".
     return min(max(rounded, 1), ABV_PERMILLE_MAX) if exact else 0
@@ -89,8 +174,8 @@ def _shares(recipe: Recipe) -> dict[str, Fraction]:
 def _mixed(shares: Mapping[str, Fraction], contents: Contents) -> Fraction | None:
     total = Fraction(0)
     for ingredient_id, share in shares.items():
-        said = contents.get(ingredient_id)
-        if said is None or said.abv_permille is None:
+        abv = _abv_of(ingredient_id, contents)
+        if abv is None:
             return None
-        total += share * said.abv_permille
+        total += share * abv
     return total

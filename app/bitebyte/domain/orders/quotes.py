@@ -11,14 +11,12 @@ from bitebyte.domain.goods.contents import IngredientContents
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel.results import Refused, Shortage
 from bitebyte.domain.kernel.view import View, find, require
-from bitebyte.domain.menu.choices import (
-    ProductChoices,
-)
 from bitebyte.domain.menu.prices import PriceRule
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.servings import servings_of
 from bitebyte.domain.menu.substitutes import servings_with_substitutes
-from bitebyte.domain.menu.variant_facts import has_undeclared, made_by
+from bitebyte.domain.menu.variant_facts import Label, possible_ids
+from bitebyte.domain.orders.line_labels import label_of_line
 from bitebyte.domain.orders.order import OrderLine, OrderLineInput
 from bitebyte.domain.orders.placing import Draft, draft_within_stock, products_on_menu, refuse_lines
 from bitebyte.domain.orders.terms import LineChoices, Sale, sales_of
@@ -32,12 +30,13 @@ class Quote(msgspec.Struct, frozen=True, gc=False):
     """For each line: how many of it there is enough for beside all other lines. None: nothing in
     it is counted."""
     allergens: tuple[tuple[str, ...], ...]
-    """What each line contains by its recipe, as the bar says."""
+    """Those of `labels`."""
     total_minor: int
     shortages: tuple[Shortage, ...]
     """Empty: it could be ordered now."""
     undeclared: tuple[bool, ...]
-    """For each line: whether its choices put in something whose allergens nobody has said."""
+    """For each line: whether its label is incomplete."""
+    labels: tuple[Label, ...] = ()
 
 
 def quote_order(
@@ -61,32 +60,34 @@ def quote_order(
         assert isinstance(sales.result, Refused)
         return sales.result
     draft, shortages = draft_within_stock(view, lines, sales)
-    declared = [_allergens(view, *both) for both in zip(products, sales, strict=True)]
+    labels = tuple(
+        _label(view, *of_one) for of_one in zip(products, sales, draft.lines, lines, strict=True)
+    )
     return Quote(
         draft.lines,
         tuple(
             _servings_left(view, sale.product, line, _taken_by_others(draft, index))
             for index, (sale, line) in enumerate(zip(sales, lines, strict=True))
         ),
-        tuple(allergens for allergens, _ in declared),
+        tuple(label.allergens for label in labels),
         draft.total_minor,
         tuple(shortages),
-        tuple(is_undeclared for _, is_undeclared in declared),
+        tuple(label.is_incomplete for label in labels),
+        labels,
     )
 
 
-def _allergens(view: View, product: Product, sale: Sale) -> tuple[tuple[str, ...], bool]:
-    choices = find(view, ProductChoices, product.id)
-    if choices is None or not choices.groups:
-        return product.details.allergens, False
+def _label(
+    view: View, product: Product, sale: Sale, line: OrderLine, wanted: OrderLineInput
+) -> Label:
     recipe = sale.product.recipe
     contents = {
-        line.ingredient_id: said
-        for line in (*product.recipe, *recipe)
-        if (said := find(view, IngredientContents, line.ingredient_id)) is not None
+        one: said
+        for one in possible_ids((*product.recipe, *recipe))
+        if (said := find(view, IngredientContents, one)) is not None
     }
-    made = made_by(product, recipe, contents)
-    return made.details.allergens, has_undeclared(product, recipe, contents)
+    is_settled = wanted.allows_substitutes is False
+    return label_of_line(line, product, recipe, contents, is_settled=is_settled)
 
 
 def _taken_by_others(draft: Draft, line_index: int) -> dict[str, int]:

@@ -13,6 +13,7 @@ from bitebyte.domain.goods.ledger import MovementKind, StockMovement
 from bitebyte.domain.goods.movements import RecordStockMovement
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.measures.units import QuantityError, find_unit
+from bitebyte.domain.menu.declaring import DeclareContents
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.people.accounts import Account
 from bitebyte.domain.people.bar import Bar
@@ -189,6 +190,27 @@ class Inventory:
             update.barcodes,
         )
         return At(await self._with_details(updated.value), updated.index)
+
+    async def declare_contents(
+        self,
+        caller: Caller,
+        ingredient_id: str,
+        *,
+        abv_permille: int | None,
+        allergens: tuple[str, ...] | None,
+        expected_version: int | None,
+    ) -> At[KeptIngredient]:
+        """Raises Denied `ingredient_not_found`, `owner_required` or `stale_version`."""
+        declared = await self._backend.propose(
+            caller,
+            DeclareContents(
+                ingredient_id=ingredient_id,
+                abv_permille=abv_permille,
+                allergens=allergens,
+                expected_version=expected_version,
+            ),
+        )
+        return At(await self._with_details(declared.value), declared.index)
 
     async def ingredient(
         self, caller: Caller, ingredient_id: str, intent: ReadIntent

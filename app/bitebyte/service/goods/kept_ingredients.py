@@ -5,6 +5,7 @@ from collections.abc import Collection, Mapping
 import msgspec
 
 from bitebyte.domain.goods.barcodes import IngredientBarcodes
+from bitebyte.domain.goods.contents import IngredientContents
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ingredient_details import IngredientDetails, KeptMeasures
 from bitebyte.domain.kernel.entity import Entity, Key
@@ -18,6 +19,7 @@ class KeptIngredient(msgspec.Struct, frozen=True, gc=False):
     ingredient: Ingredient
     details: IngredientDetails | None
     barcodes: tuple[str, ...] = ()
+    contents: IngredientContents | None = None
 
 
 async def kept_ingredients(
@@ -56,14 +58,16 @@ def measures_by_name(
     }
 
 
-def _keys_beside(ingredient_id: str) -> tuple[Key, Key]:
-    return IngredientDetails.at(ingredient_id), IngredientBarcodes.at(ingredient_id)
+def _keys_beside(ingredient_id: str) -> tuple[Key, ...]:
+    kinds = (IngredientDetails, IngredientBarcodes, IngredientContents)
+    return tuple(kind.at(ingredient_id) for kind in kinds)
 
 
 def _kept(ingredient: Ingredient, found: Mapping[Key, Entity]) -> KeptIngredient:
-    details, barcodes = map(found.get, _keys_beside(ingredient.id))
+    details, barcodes, contents = map(found.get, _keys_beside(ingredient.id))
     return KeptIngredient(
         ingredient,
         details if isinstance(details, IngredientDetails) else None,
         barcodes.barcodes if isinstance(barcodes, IngredientBarcodes) else (),
+        contents if isinstance(contents, IngredientContents) else None,
     )

@@ -22,7 +22,7 @@ from bitebyte.domain.menu.prices import Price, price_by
 from bitebyte.domain.menu.product import Product, ProductStatus
 from bitebyte.domain.menu.product_details import is_served_at
 from bitebyte.domain.menu.servings import cost_minor_of
-from bitebyte.domain.menu.variant_facts import has_undeclared, made_by
+from bitebyte.domain.menu.variant_facts import UNDECLARED, Label, label_of, made_by
 from bitebyte.domain.menu.variants import (
     Place,
     Selection,
@@ -54,6 +54,7 @@ class Variant(msgspec.Struct, frozen=True):
     servings_left: int | None
     has_undeclared: bool
     cost_minor: int | None
+    label: Label = UNDECLARED
 
 
 class Tried(msgspec.Struct, frozen=True):
@@ -94,16 +95,18 @@ class _Drink:
 
     def variant(self, selection: Selection) -> Variant:
         recipe = recipe_with(self.product.recipe, options_of(self.groups, selection))
-        made = self.product
-        if self.groups and recipe is not None:
-            made = made_by(made, recipe, self.contents)
+        made = made_by(
+            self.product, self.product.recipe if recipe is None else recipe, self.contents
+        )
+        label = label_of(self.product, made.recipe, self.contents)
         servings = self.offer().servings(selection)
         return Variant(
             made,
             tuple(dict.fromkeys(self.stock[line.ingredient_id].name for line in made.recipe)),
             servings.left if servings is not None and servings.is_makeable else 0,
-            has_undeclared(self.product, made.recipe, self.contents),
+            label.is_incomplete,
             None if recipe is None else cost_minor_of(made, self.details),
+            label,
         )
 
 

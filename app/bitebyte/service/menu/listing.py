@@ -10,6 +10,7 @@ from bitebyte.domain.menu.offer import Offer
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
 from bitebyte.domain.menu.servings import orderable_servings
+from bitebyte.domain.menu.variant_facts import UNDECLARED, Label
 from bitebyte.domain.menu.variants import Place, defaults_of
 
 Choosable = Mapping[str, tuple[Product, Groups]]
@@ -30,10 +31,15 @@ class MenuProduct(msgspec.Struct, frozen=True):
     """It cannot be ordered with its defaults alone."""
     choice_texts: tuple[str, ...] = ()
     """What a guest may read while choosing."""
+    label: Label = UNDECLARED
 
 
 def list_product(
-    product: Product, choosable: Choosable, stock: Mapping[str, Ingredient], minute: int
+    product: Product,
+    choosable: Choosable,
+    stock: Mapping[str, Ingredient],
+    minute: int,
+    label: Label = UNDECLARED,
 ) -> MenuProduct:
     """In that minute of the bar's week. It is available while it can be made in any way."""
     names = tuple(
@@ -44,12 +50,14 @@ def list_product(
     servings = orderable_servings(product, stock)
     is_served = not product.is_eighty_sixed and is_served_at(product.details, minute)
     if product.id not in choosable:
-        return MenuProduct(product, names, servings.left, servings.is_makeable and is_served)
+        return MenuProduct(
+            product, names, servings.left, servings.is_makeable and is_served, label=label
+        )
     own, groups = choosable[product.id]
     offer = Offer(own, groups, stock)
     offered = offer.options()
     if offered is None:
-        return MenuProduct(product, names, 0, is_available=False, groups=groups)
+        return MenuProduct(product, names, 0, is_available=False, groups=groups, label=label)
     needs_choice = not offer.is_orderable(defaults_of(groups))
     left = None if needs_choice else servings.left
     texts = (
@@ -57,5 +65,5 @@ def list_product(
         *(stock[one].name for one in ingredients_in(groups) if one in stock),
     )
     return MenuProduct(
-        product, names, left, is_served, groups, tuple(sorted(offered)), needs_choice, texts
+        product, names, left, is_served, groups, tuple(sorted(offered)), needs_choice, texts, label
     )

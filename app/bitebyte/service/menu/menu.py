@@ -2,6 +2,7 @@
 
 import asyncio
 from collections import OrderedDict
+from collections.abc import Mapping
 from functools import partial
 from hashlib import blake2b
 from typing import Final
@@ -14,6 +15,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE
 from bitebyte.domain.menu.search import fold_for_search
 from bitebyte.domain.menu.translations import TextTranslations
+from bitebyte.domain.menu.variant_facts import UNDECLARED, Label
 from bitebyte.domain.people.bar import Bar
 from bitebyte.domain.people.business_days import BusinessDays
 from bitebyte.service.kernel.backend import Backend
@@ -117,7 +119,9 @@ class Menus:
     async def _build(self, bar_id: str, minute: int) -> _Built:
         ingredients = await self._backend.queries.ingredients_all(bar_id)
         ready = await self._search.ready(bar_id, ingredients)
-        build = partial(build_sections, ready.products, ingredients, minute, ready.choosable)
+        build = partial(
+            build_sections, ready.products, ingredients, minute, ready.choosable, ready.labels
+        )
         # Finding out what can be chosen is a search, and orders must not wait for it.
         sections = await asyncio.to_thread(build) if ready.choosable else build()
         return _Built(sections, ready.translations, _digest(sections, ready.translations))
@@ -132,12 +136,14 @@ def build_sections(
     ingredients: tuple[Ingredient, ...],
     minute: int = ANY_MINUTE,
     choosable: Choosable | None = None,
+    labels: Mapping[str, Label] | None = None,
 ) -> tuple[MenuSection, ...]:
     """The menu of these products, which are in its order already, in that minute of the week."""
     by_id = {ingredient.id: ingredient for ingredient in ingredients}
     grouped: dict[str, list[MenuProduct]] = {}
     for product in products:
-        listed = list_product(product, choosable or {}, by_id, minute)
+        label = (labels or {}).get(product.id, UNDECLARED)
+        listed = list_product(product, choosable or {}, by_id, minute, label)
         grouped.setdefault(product.section, []).append(listed)
     return tuple(MenuSection(name, tuple(items)) for name, items in grouped.items())
 

@@ -16,14 +16,15 @@ from bitebyte.domain.menu.choices import (
     ingredients_in,
 )
 from bitebyte.domain.menu.product import Product
-from bitebyte.domain.menu.search import SearchIndex, SearchText, count_values
+from bitebyte.domain.menu.search import SearchIndex, SearchText, count_values, search_words
+from bitebyte.domain.menu.search_wishes import read_wishes
 from bitebyte.domain.menu.translations import (
     MenuTranslations,
     TextTranslations,
     TranslatedText,
     translations_of,
 )
-from bitebyte.domain.menu.variant_facts import as_it_comes
+from bitebyte.domain.menu.variant_facts import Label, as_it_comes, label_of, usual_recipe
 from bitebyte.domain.people.bar import Bar
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reading import At, ReadIntent
@@ -80,6 +81,8 @@ class ReadyMenu(msgspec.Struct, frozen=True):
     ingredient_names: tuple[tuple[str, ...], ...]
     translations: TextTranslations
     choosable: Choosable
+    labels: dict[str, Label] = {}
+    """By the id of the product."""
 
 
 class MenuSearch:
@@ -112,10 +115,11 @@ class MenuSearch:
         by_id = {ingredient.id: ingredient for ingredient in ingredients}
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)
         prices = await in_force(self._backend, bar.id, minute, identify)
-        named = (await self._index(bar.id, menu)).find(query.words)
+        named = find_in(menu, await self._index(bar.id, menu), query.words)
 
         def listed(number: int) -> MenuProduct:
-            return list_product(menu.products[number], menu.choosable, by_id, minute)
+            product = menu.products[number]
+            return list_product(product, menu.choosable, by_id, minute, menu.labels[product.id])
 
         def page() -> FoundMenu:
             fitting = [number for number in named if _fits(menu, number, query)]
@@ -130,7 +134,7 @@ class MenuSearch:
     async def matching_ids(self, bar_id: str, words: str) -> frozenset[str]:
         """The products on the menu in which all these words are found."""
         menu = await self.ready(bar_id, await self._backend.queries.ingredients_all(bar_id))
-        named = (await self._index(bar_id, menu)).find(words)
+        named = find_in(menu, await self._index(bar_id, menu), words)
         return frozenset(menu.products[number].id for number in named)
 
     async def ready(self, bar_id: str, ingredients: tuple[Ingredient, ...]) -> ReadyMenu:
@@ -195,6 +199,10 @@ def _build(
         *(one.name for group in groups for one in (group, *group.options)),
         *(names.get(ingredient_id, "") for ingredient_id in ingredients_in(groups)),
     ]
+    labels = {
+        one.id: label_of(one, usual_recipe(one, choices.of(one.id)), choices.contents)
+        for one in products
+    }
     products = tuple(as_it_comes(one, choices.of(one.id), choices.contents) for one in products)
     of_products = tuple(
         tuple(dict.fromkeys(names.get(line.ingredient_id, "") for line in product.recipe))
@@ -202,7 +210,7 @@ def _build(
     )
     sections = (product.section for product in products)
     translations = translations_of(chain(sections, *of_products, of_choices), said)
-    return ReadyMenu(products, of_products, translations, choosable)
+    return ReadyMenu(products, of_products, translations, choosable, labels)
 
 
 def _build_index(menu: ReadyMenu) -> SearchIndex:
@@ -221,11 +229,52 @@ def _texts_of(
     return [
         SearchText(product.name, _NAME),
         *(SearchText(translation.name, _NAME) for translation in details.translations),
-        *(SearchText(name, _INGREDIENT) for name in (*ingredient_names, *foreign)),
-        *(SearchText(tag, _INGREDIENT) for tag in details.tags),
-        SearchText(f"{product.description} {product.section} {details.glass}", _REST),
+        *(
+            SearchText(name, _INGREDIENT, is_ingredient=True)
+            for name in (*ingredient_names, *foreign)
+        ),
+        *(SearchText(tag, _INGREDIENT) for tag in (*details.tags, *details.allergens)),
+        SearchText(f"{product.section} {details.glass}", _REST),
+        SearchText(product.description, _REST, is_prose=True),
         *(SearchText(name, _REST) for name in section),
-        *(SearchText(translation.description, _REST) for translation in details.translations),
+        *(
+            SearchText(translation.description, _REST, is_prose=True)
+            for translation in details.translations
+        ),
+    ]
+
+
+def find_in(menu: ReadyMenu, index: SearchIndex, words: str) -> list[int]:
+    """Numbers of the products that fit what somebody typed, the best first."""
+    wishes = read_wishes(words, lambda word: bool(index.with_ingredient(word)))
+    unwanted = set[int]().union(*map(index.with_ingredient, wishes.without_words))
+    found = index.find(wishes.words)
+    if wishes.is_alcohol_free:
+        found = _alcohol_free(menu, found)
+    if unwanted:
+        # "Sin City" is still found by its name.
+        typed = search_words(words)
+        named = [n for n in index.find(words) if search_words(menu.products[n].name) == typed]
+        found = list(dict.fromkeys((*named, *(n for n in found if n not in unwanted))))
+    return [
+        number
+        for number in found
+        if menu.labels[menu.products[number].id].is_free_of(wishes.without_allergens)
+    ]
+
+
+def _alcohol_free(menu: ReadyMenu, found: list[int]) -> list[int]:
+    """By the label; or, with nothing declared, because the bar lists it under "Mocktails"."""
+
+    def is_listed_so(product: Product) -> bool:
+        texts = (product.name, product.section, *product.details.tags)
+        return any(read_wishes(text).is_alcohol_free for text in texts)
+
+    return [
+        number
+        for number in found
+        if (abv := menu.products[number].details.abv_permille) == 0
+        or (abv is None and is_listed_so(menu.products[number]))
     ]
 
 
@@ -237,7 +286,7 @@ def _fits(menu: ReadyMenu, number: int, query: MenuQuery) -> bool:
         and query.glass in {None, details.glass}
         and (query.ingredient is None or query.ingredient in menu.ingredient_names[number])
         and set(query.tags) <= set(details.tags)
-        and not set(query.without_allergens) & set(details.allergens)
+        and menu.labels[product.id].is_free_of(query.without_allergens)
         and (not query.is_alcohol_free or details.abv_permille == 0)
     )
 

@@ -7,6 +7,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte.domain.menu.variant_facts import Label
 from bitebyte.domain.orders.moving import TransitionOrder
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.recalling import RecallOrder
@@ -17,6 +18,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.kernel.reading import At, Consistency, ReadIntent
+from bitebyte.service.orders.order_labels import labels_of_orders
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.people.bars import Bars
 
@@ -30,6 +32,8 @@ class SeenOrder(msgspec.Struct, frozen=True):
     order: Order
     is_staff: bool
     customer_name: str = ""
+    labels: tuple[Label, ...] = ()
+    """One for each line."""
 
 
 @dataclass(frozen=True)
@@ -48,7 +52,7 @@ class Ordering:
         if order is None:
             raise order_not_found()
         if order.customer_id == caller.account_id:
-            return At(SeenOrder(order, is_staff=False), index)
+            return At(await self._seen_by_customer(order), index)
         if not await self._bars.is_staff(caller, order.bar_id, intent):
             raise order_not_found()
         return At(await self._seen_by_staff(order), index)
@@ -58,10 +62,17 @@ class Ordering:
         orders = tuple(orders)
         rows = await self._backend.rows({Account.at(order.customer_id) for order in orders})
         names = {row.id: row.display_name for row in rows.values() if isinstance(row, Account)}
+        labels = await labels_of_orders(self._backend, orders)
         return tuple(
-            SeenOrder(order, is_staff=True, customer_name=names.get(order.customer_id, ""))
-            for order in orders
+            SeenOrder(
+                order, is_staff=True, customer_name=names.get(order.customer_id, ""), labels=its
+            )
+            for order, its in zip(orders, labels, strict=True)
         )
+
+    async def _seen_by_customer(self, order: Order) -> SeenOrder:
+        (labels,) = await labels_of_orders(self._backend, (order,))
+        return SeenOrder(order, is_staff=False, labels=labels)
 
     async def _seen_by_staff(self, order: Order) -> SeenOrder:
         (seen,) = await self.named((order,))
@@ -212,7 +223,7 @@ class Ordering:
         order = moved.value
         # The domain let it happen, so whoever is not the customer works at the bar.
         if order.customer_id == caller.account_id:
-            return At(SeenOrder(order, is_staff=False), moved.index)
+            return At(await self._seen_by_customer(order), moved.index)
         return At(await self._seen_by_staff(order), moved.index)
 
 

@@ -59,7 +59,7 @@ class Quoting:
         keys.clear()
         for product in filter(None, (find(state, Product, one) for one in ids)):
             groups = find_or(state, ProductChoices(product.id, bar.id)).groups
-            kinds = (Ingredient, IngredientContents) if groups else (Ingredient,)
+            kinds = (Ingredient, IngredientContents)
             keys.update(kind.at(one) for one in ingredients_of(product, groups) for kind in kinds)
         state.store(tuple((await self._backend.rows(keys)).values()))
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)

@@ -46,7 +46,8 @@ export function useWorkingOrders(bar: string) {
   const refreshRecipes = () => void refreshQueries(queryClient, ["recipes", bar]);
   useLive(`/api/v1/bars/${encodeURIComponent(bar)}/events`, {
     onEvent: ({ kind, data }) => {
-      if (kind.startsWith("order.")) {
+      // The menu has the allergens of what is ordered.
+      if (kind.startsWith("order.") || kind === "menu.published") {
         noteNews(bar, data.index);
         refresh();
       }

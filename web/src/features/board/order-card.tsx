@@ -5,6 +5,7 @@ import { Icon, type IconName } from "~/components/icon";
 import { describeChoices } from "~/lib/choices";
 import type { OrderNames } from "~/lib/order-names";
 import { nextOf, textsOf } from "~/lib/order-status";
+import { describeLabel } from "~/lib/label";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Move, Order } from "./api";
 import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
@@ -135,7 +136,7 @@ function Drinks({ order, board: { names, onRecipe } }: { order: Order; board: On
   };
   return (
     <button type="button" className={styles.drinks} aria-haspopup="dialog" data-key="r" onClick={open}>
-      {order.lines.map(({ product_id: id, name, note, quantity, substitutions, choices }, index) => (
+      {order.lines.map(({ product_id: id, name, note, quantity, substitutions, choices, label }, index) => (
         <span key={index} className={styles.drink} data-line={index}>
           <span className={`${styles.quantity} number`}>{quantity}</span>{" "}
           <span className={styles.words}>
@@ -147,6 +148,9 @@ function Drinks({ order, board: { names, onRecipe } }: { order: Order; board: On
               <strong className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</strong>
             )}
             {note !== "" && <strong className={styles.note}>{note}</strong>}
+            <small className={styles.label} data-has-allergens={Boolean(label?.allergens.length)}>
+              {describeLabel(label)}
+            </small>
           </span>
         </span>
       ))}

@@ -8,6 +8,7 @@ import { showToast } from "~/components/toasts";
 import { describeChoices, withChoices } from "~/lib/choices";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
+import { describeContents } from "~/lib/label";
 import { describeSubstitutions } from "~/lib/substitutions";
 import type { Order } from "./api";
 import { useRecipes, useSellOut, type Product, type Recipes } from "./recipes-api";
@@ -16,8 +17,11 @@ import styles from "./recipe.module.css";
 
 export type RecipeLine = Pick<
   Order["lines"][number],
-  "product_id" | "name" | "quantity" | "note" | "substitutions" | "choices" | "recipe"
->;
+  "product_id" | "name" | "quantity" | "note" | "substitutions" | "choices" | "recipe" | "label"
+> & {
+  /** Of several orders, whose substitutes and so whose allergens may differ. */
+  isTotal?: boolean;
+};
 
 export interface OpenRecipe {
   /** What is made together. */
@@ -60,6 +64,7 @@ export function RecipeDialog({ bar, names, lines, first, onClose }: RecipeDialog
         {substitutions !== undefined && substitutions.length > 0 && (
           <p className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</p>
         )}
+        {line.isTotal !== true && <p>{describeContents(line.label)}</p>}
         {recipes.isPending && <Skeleton rows={3} label={t`Loading recipe`} />}
         {recipes.isError && recipes.data === undefined && (
           <ErrorState error={recipes.error} onRetry={() => void recipes.refetch()} />

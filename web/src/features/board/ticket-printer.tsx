@@ -3,6 +3,7 @@ import { useEffect, useRef } from "react";
 import { createPortal } from "react-dom";
 import { describeChoices } from "~/lib/choices";
 import { useBar } from "~/lib/bar";
+import { describeContents } from "~/lib/label";
 import { describeSubstitutions } from "~/lib/substitutions";
 import { formatClock } from "~/lib/time";
 import type { Order } from "./api";
@@ -55,7 +56,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
         {[order.table_name ?? "", order.customer_name ?? ""].filter((part) => part !== "").join(" · ")}
       </p>
       <ul>
-        {order.lines.map(({ name, note, quantity, substitutions, choices }, index) => (
+        {order.lines.map(({ name, note, quantity, substitutions, choices, label }, index) => (
           <li key={index}>
             <strong>{t`${quantity} × ${name}`}</strong>
             {choices !== undefined && <span>{describeChoices(choices)}</span>}
@@ -63,6 +64,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
               <span>{describeSubstitutions(substitutions, quantity)}</span>
             )}
             {note !== "" && <span>{note}</span>}
+            <small>{describeContents(label)}</small>
           </li>
         ))}
       </ul>

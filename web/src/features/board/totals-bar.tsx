@@ -32,7 +32,11 @@ export function TotalsBar({ batch, names, onMove, onRecipe }: TotalsBarProps) {
         </Button>
       ))}
       {chosen !== undefined && drinks.includes(chosen) && (
-        <Button onClick={() => onRecipe({ ...chosen.line, quantity: chosen.servings, note: "", substitutions: [] })}>
+        <Button
+          onClick={() =>
+            onRecipe({ ...chosen.line, quantity: chosen.servings, note: "", substitutions: [], isTotal: true })
+          }
+        >
           {t`Recipe for ${chosen.servings}`}
         </Button>
       )}

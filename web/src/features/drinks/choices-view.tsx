@@ -4,11 +4,9 @@ import { useState } from "react";
 import { getChoices, setChoices } from "~/client/sdk.gen";
 import type { ChoicesAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
-import { ManyOf } from "~/components/chips";
-import { Field, Select } from "~/components/field";
+import { Select } from "~/components/field";
 import { ErrorState, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
-import { ALLERGENS, describeAllergens, nameAllergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { joinNames } from "~/lib/lists";
 import { describeError } from "~/lib/problem";
@@ -16,16 +14,7 @@ import type { Product } from "./api";
 import { useKept, type Kept } from "./editor-api";
 import { GroupFields } from "./group-fields";
 import { errorsOf, matching, partsOf, SaveRow } from "./list-parts";
-import {
-  contentsRequest,
-  groupRequest,
-  NEW_GROUP,
-  pouredBy,
-  typedContents,
-  typedGroups,
-  type TypedContents,
-  type TypedGroup,
-} from "./typed-choices";
+import { groupRequest, NEW_GROUP, pouredBy, typedGroups, type TypedGroup } from "./typed-choices";
 import styles from "./terms.module.css";
 
 const GROUPS_MAX = 6; // The API's own bound.
@@ -67,10 +56,9 @@ function ChoicesForm({
   const { currency } = product;
   const [version, setVersion] = useState(saved.version);
   const [groups, setGroups] = useState(() => typedGroups(saved.choices, currency));
-  const [contents, setContents] = useState(new Map<string, TypedContents>());
   const save = useMutation({
     mutationFn: (lastError: unknown) => {
-      const body = { choices: groups.map(groupRequest), contents: [...contents].map(contentsRequest) };
+      const body = { choices: groups.map(groupRequest) };
       return unwrap(setChoices({ path: { product_id: product.id }, headers: matching(version, lastError), body }));
     },
     onSuccess: (now) => {
@@ -101,24 +89,7 @@ function ChoicesForm({
         disabled={groups.length >= GROUPS_MAX}
         onClick={() => setGroups([...groups, NEW_GROUP])}
       >{t`Add modifier group`}</Button>
-      {groups.length === 0 ? (
-        <CopyFrom products={kept.products} currency={currency} onCopy={setGroups} />
-      ) : (
-        <section>
-          <h2>{t`Ingredient ABV and allergens`}</h2>
-          <p
-            className={styles.muted}
-          >{t`Shared by all drinks. Fill in every ingredient so that ABV and allergens update when a guest picks a modifier.`}</p>
-          {inGlass.map((name) => (
-            <ContentsFields
-              key={name}
-              name={name}
-              value={contents.get(name) ?? typedContents(saved.contents.find(({ ingredient }) => ingredient === name))}
-              onChange={(value) => setContents(new Map(contents).set(name, value))}
-            />
-          ))}
-        </section>
-      )}
+      {groups.length === 0 && <CopyFrom products={kept.products} currency={currency} onCopy={setGroups} />}
       <SaveRow error={save.error} isPending={save.isPending} />
     </form>
   );
@@ -149,50 +120,5 @@ function CopyFrom({
       options={[["", "…"], ...others]}
       onChange={(id) => copy.mutate(id)}
     />
-  );
-}
-
-function ContentsFields({
-  name,
-  value,
-  onChange,
-}: {
-  name: string;
-  value: TypedContents;
-  onChange(value: TypedContents): void;
-}) {
-  const { abv, allergens } = value;
-  const said = [
-    abv === "" ? "" : `${abv} %`,
-    allergens && (describeAllergens(allergens, allergens) || t`No allergens`),
-  ];
-  // "None" is a statement, and no mark at all is not.
-  const mark = (marked: string[]) => {
-    const named = marked.at(-1) === "none" ? [] : marked.filter((one) => one !== "none");
-    onChange({ abv, allergens: marked.length === 0 ? null : named });
-  };
-  return (
-    <details onInvalid={(event) => event.currentTarget.toggleAttribute("open", true)}>
-      <summary>
-        <strong>{name}</strong> <span className={styles.muted}>{said.filter(Boolean).join(" · ") || t`not set`}</span>
-      </summary>
-      <div className={styles.card}>
-        <Field
-          label={t`ABV (%)`}
-          type="number"
-          min={0}
-          max={100}
-          step={0.1}
-          value={abv}
-          onChange={(event) => onChange({ allergens, abv: event.currentTarget.value })}
-        />
-        <ManyOf<string>
-          legend={t`Allergens`}
-          value={allergens?.length === 0 ? ["none"] : (allergens ?? [])}
-          options={[["none", t`No allergens`], ...ALLERGENS.map((one) => [one, nameAllergen(one)] as const)]}
-          onChange={mark}
-        />
-      </div>
-    </details>
   );
 }

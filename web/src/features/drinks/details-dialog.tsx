@@ -7,7 +7,7 @@ import { Field } from "~/components/field";
 import { FileField } from "~/components/file-field";
 import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
-import { ALLERGENS } from "~/lib/allergens";
+import { ALLERGENS, nameAllergen } from "~/lib/allergens";
 import { ApiProblem, ChangedMeanwhile, describeError } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
 import { useChangeDrink, useChangePicture, type Product } from "./api";
@@ -70,7 +70,7 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           inputMode="decimal"
           pattern="\d{1,3}([.,]\d)?"
           value={typed.abv}
-          hint={t`Enter 0 for alcohol-free drinks`}
+          hint={t`Leave empty to calculate it from the ingredients`}
           error={
             // The server's bound is in thousandths.
             problem?.messageAt("/abv_permille") === undefined ? undefined : t`Enter a value from 0 to 100.`
@@ -85,8 +85,9 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           error={problem?.errors.find(({ pointer }) => pointer.startsWith("/tags"))?.message}
           onChange={(event) => edit({ tags: event.currentTarget.value })}
         />
+        <p>{t`Allergens follow from the ingredients: declare them under Stock. Add only what the recipe doesn’t show.`}</p>
         <fieldset className={styles.allergens}>
-          <legend>{t`Allergens`}</legend>
+          <legend>{t`Additional allergens`}</legend>
           {ALLERGENS.map((allergen) => (
             <label key={allergen}>
               <input
@@ -100,7 +101,7 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
                   })
                 }
               />
-              {allergen}
+              {nameAllergen(allergen)}
             </label>
           ))}
         </fieldset>

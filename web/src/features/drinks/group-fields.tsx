@@ -4,7 +4,7 @@ import { Button } from "~/components/button";
 import { Chip } from "~/components/chips";
 import { Field, Select } from "~/components/field";
 import { Notice } from "~/components/states";
-import { describeAllergens } from "~/lib/allergens";
+import { describeContents } from "~/lib/label";
 import { formatMoney } from "~/lib/money";
 import { partsOf, textOf, type Part } from "./list-parts";
 import { NEW_CHANGE, NEW_OPTION, type TypedChange, type TypedGroup, type TypedOption } from "./typed-choices";
@@ -66,13 +66,13 @@ export function GroupFields({ part, pantry }: { part: Part<TypedGroup>; pantry: 
 }
 
 function describeSaved(option: KeptOptionAnswer, currency: string): string {
-  const { available, servings_left: left, cost_minor: costMinor, allergens } = option;
+  const { available, servings_left: left, cost_minor: costMinor } = option;
   if (!available) return t`Unavailable: an ingredient is out of stock, or this option no longer matches the recipe.`;
   const cost = formatMoney(costMinor ?? 0, currency);
   return [
     left ? t`Enough for ${left}` : "",
     costMinor === null ? "" : t`Ingredient cost ${cost}`,
-    describeAllergens(allergens, allergens),
+    describeContents(option),
   ]
     .filter(Boolean)
     .join(" · ");

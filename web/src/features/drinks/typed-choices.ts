@@ -1,12 +1,4 @@
-import type {
-  ChangeRequest,
-  ContentsAnswer,
-  ContentsRequest,
-  GroupRequest,
-  KeptGroupAnswer,
-  KeptOptionAnswer,
-} from "~/client/types.gen";
-import { ALLERGENS } from "~/lib/allergens";
+import type { ChangeRequest, GroupRequest, KeptGroupAnswer, KeptOptionAnswer } from "~/client/types.gen";
 import { moneyForField } from "~/lib/money";
 
 /** Choices as they stand in the form. */
@@ -33,12 +25,6 @@ export interface TypedGroup {
   min: string;
   max: string;
   options: TypedOption[];
-}
-
-export interface TypedContents {
-  /** In per cent; empty: not known. */
-  abv: string;
-  allergens: readonly string[] | null;
 }
 
 export const NEW_CHANGE: TypedChange = { kind: "scale", ingredient: "", replacement: "", percent: "200", amount: "" };
@@ -99,17 +85,4 @@ export function pouredBy(groups: readonly TypedGroup[]): string[] {
   return groups
     .flatMap(({ options }) => options.flatMap(({ changes }) => changes.map(changeRequest)))
     .flatMap(({ kind, ingredient, replacement }) => (kind === "add" ? ingredient : replacement) ?? []);
-}
-
-export function typedContents(said: ContentsAnswer | undefined): TypedContents {
-  const permille = said?.abv_permille ?? null;
-  return { abv: permille === null ? "" : String(permille / 10), allergens: said?.allergens ?? null };
-}
-
-export function contentsRequest([ingredient, { abv, allergens }]: [string, TypedContents]): ContentsRequest {
-  return {
-    ingredient,
-    abv_permille: abv === "" ? null : Math.round(Number(abv) * 10),
-    allergens: allergens && ALLERGENS.filter((allergen) => allergens.includes(allergen)),
-  };
 }

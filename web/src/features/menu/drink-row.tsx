@@ -3,7 +3,7 @@ import { memo, type ComponentType } from "react";
 import { Glass } from "~/components/glass";
 import { Pill } from "~/components/states";
 import { Reduced } from "~/components/reduced";
-import { describeAllergens } from "~/lib/allergens";
+import { warnOf } from "~/lib/allergens";
 import { joinNames } from "~/lib/lists";
 import { formatMoney } from "~/lib/money";
 import type { MenuWords } from "~/lib/translations";
@@ -37,7 +37,7 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
   const ingredients = drink.ingredients.map(words.ingredient);
   const of = ingredients[0]?.lang;
   const availability = describeAvailability(drink);
-  const warning = describeAllergens(drink.allergens, avoided);
+  const warning = warnOf(drink, avoided);
   const groups = joinNames(drink.choices?.groups.map((group) => words.ingredient(group.name).text) ?? []);
   const add = drink.choices?.needs_choice === true ? onOpen : onAdd;
   return (

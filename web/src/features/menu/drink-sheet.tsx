@@ -9,8 +9,7 @@ import { Stepper } from "~/components/stepper";
 import { Reduced } from "~/components/reduced";
 import type { Wanted } from "~/lib/choices";
 import { afterPaint } from "~/lib/after-paint";
-import { describeAllergens } from "~/lib/allergens";
-import { localized } from "~/lib/formats";
+import { describeAlcohol, describeLabel } from "~/lib/label";
 import { formatMoney } from "~/lib/money";
 import type { MenuWords } from "~/lib/translations";
 import type { Drink } from "./api";
@@ -92,7 +91,6 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
         <Reduced price={choosing.price} currency={drink.currency} />
         {description.text !== "" && <p lang={description.lang}>{description.text}</p>}
         <Facts drink={drink} />
-        {choosing.mustAsk && <p className={styles.allergens}>{t`Ask the bar about allergens in these options`}</p>}
         {drink.ingredients.length > 0 && (
           <>
             <h3 className={styles.heading}>{t`What’s in it`}</h3>
@@ -142,21 +140,13 @@ function describeHindrance({ lacking }: Choosing, words: MenuWords): string {
   return t`Choose: ${group}`;
 }
 
-const strength = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", maximumFractionDigits: 1 }));
-
-function describeAlcohol(abvPermille: number): string {
-  if (abvPermille === 0) return t`Alcohol-free`;
-  const percent = strength().format(abvPermille / 1000);
-  return t`${percent} ABV`;
-}
-
 function Facts({ drink }: { drink: Drink }) {
   const { abv_permille: abv, allergens, glass, tags } = drink;
-  const facts = [abv === null ? "" : describeAlcohol(abv), glass === "" ? "" : t`Served in: ${glass}`, ...tags];
+  const facts = [describeAlcohol(abv), glass === "" ? "" : t`Served in: ${glass}`, ...tags];
   return (
     <>
       <p>{facts.filter(Boolean).join(" · ")}</p>
-      {allergens.length > 0 && <p className={styles.allergens}>{describeAllergens(allergens, allergens)}</p>}
+      <p className={allergens.length > 0 ? styles.allergens : undefined}>{describeLabel(drink)}</p>
     </>
   );
 }

@@ -1,12 +1,21 @@
 import type { MenuProductAnswer as Drink } from "~/client/types.gen";
+import { warnOf } from "~/lib/allergens";
 import { foldedWords } from "~/lib/fold";
 import type { Search, Sections } from "./search";
 import { scoreOf, type OtherNames } from "./search-texts";
 
-function fits(drink: Drink, search: Search): boolean {
+// Only the node reads "no egg" or "gluten-free" (search_wishes.py). To the letter they find what is not wanted.
+const NEGATION =
+  /\b(no[nt]?|without|zero|ohne|kein(en?)?|sin|sans) \S|(free|frei(e[rs]?)?|less|mocktails?|nonalcoholic)\b|无|不/;
+
+export function isNegated({ words }: Search): boolean {
+  return NEGATION.test(foldedWords(words).join(" "));
+}
+
+export function fits(drink: Drink, search: Search): boolean {
   return (
     search.tags.every((tag) => drink.tags.includes(tag)) &&
-    !search.without.some((allergen) => drink.allergens.includes(allergen)) &&
+    warnOf(drink, search.without) === "" &&
     (!search.isAlcoholFree || drink.abv_permille === 0) &&
     (!search.isAvailable || drink.available)
   );
@@ -19,6 +28,7 @@ export function searchHere(sections: Sections, search: Search, otherNames: Other
   const drinks = sections.flatMap(({ products }) => products).filter((drink) => fits(drink, search));
   if (search.words.trim() === "") return drinks;
   if (words.length === 0) return []; // Nothing but signs.
+  if (isNegated(search)) return [];
   return drinks
     .map((drink) => ({ drink, score: scoreOf(drink, words, otherNames) }))
     .filter(({ score }) => score > 0)

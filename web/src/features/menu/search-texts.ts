@@ -8,12 +8,13 @@ const REST = 1;
 const SAME = 8;
 const BEGINS = 5;
 const CONTAINS = 2;
-const CONTAINED_LENGTH_MIN = 3;
+const PART_LENGTH_MIN = 4;
 
 interface SearchText {
   /** Folded words, each between two spaces. */
   words: string;
   weight: number;
+  isProse?: boolean;
 }
 
 /** What ingredients are called in other languages, by their names on the menu. */
@@ -54,7 +55,8 @@ function textsOf(drink: Drink, otherNames: OtherNames): readonly SearchText[] {
         words: join([...ingredients, ...ingredients.flatMap((one) => otherNames.get(one) ?? []), ...tags]),
         weight: INGREDIENT,
       },
-      { words: join([description, glass, ...translations.map((said) => said.description)]), weight: REST },
+      { words: join([glass]), weight: REST },
+      { words: join([description, ...translations.map((said) => said.description)]), weight: REST, isProse: true },
     ];
     ofMenu.set(drink, texts);
   }
@@ -77,11 +79,12 @@ export function prepareSearch(menu: Menu): () => void {
   return () => clearTimeout(timer);
 }
 
-function closeness(words: string, word: string): number {
+function closeness({ words, isProse = false }: SearchText, word: string): number {
   if (!words.includes(word)) return 0;
   if (words.includes(` ${word} `)) return SAME;
-  if (words.includes(` ${word}`)) return BEGINS;
-  return word.length >= CONTAINED_LENGTH_MIN ? CONTAINS : 0;
+  const isShort = word.length < PART_LENGTH_MIN;
+  if (words.includes(` ${word}`)) return isShort && isProse ? 0 : BEGINS;
+  return isShort || isProse ? 0 : CONTAINS;
 }
 
 /** How well a drink fits all of `words`, as `foldedWords` gives them; 0 if one of them is not in it. */
@@ -89,7 +92,7 @@ export function scoreOf(drink: Drink, words: readonly string[], otherNames: Othe
   const texts = textsOf(drink, otherNames);
   let sum = 0;
   for (const word of words) {
-    const best = Math.max(...texts.map((text) => closeness(text.words, word) * text.weight));
+    const best = Math.max(...texts.map((text) => closeness(text, word) * text.weight));
     if (best === 0) return 0;
     sum += best;
   }

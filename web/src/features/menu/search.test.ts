@@ -17,6 +17,8 @@ const drink = (name: string, ingredients: string[], more: Partial<Drink> = {}): 
   abv_permille: null,
   tags: [],
   allergens: [],
+  may_contain: [],
+  allergens_incomplete: false,
   hours: [],
   translations: [],
   image: null,
@@ -120,4 +122,16 @@ it.each([
 it("adds what only the node has found, and moves nothing", () => {
   const [daiquiri, pisco] = [drink("Daiquiri", []), drink("Pisco sour", [])];
   expect(withAnswer([daiquiri], [pisco, daiquiri])).toEqual([daiquiri, pisco]);
+});
+
+it("never offers an undeclared drink as free of an allergen", () => {
+  const products = [drink("Known", []), drink("Unknown", [], { allergens_incomplete: true })];
+  const found = searchHere([{ name: "", translations: [], products }], { ...WHOLE_MENU, without: ["eggs"] }, NO_NAMES);
+  expect(found.map(({ name }) => name)).toEqual(["Known"]);
+});
+
+it.each(["no egg", "Ohne Ei", "egg-free", "gin"])("does not take “%s” to the letter", (words) => {
+  const description = "No egg-free original, ohne Ei";
+  const products = [drink("Flip", ["Egg"], { description })];
+  expect(searchHere([{ name: "", translations: [], products }], { ...WHOLE_MENU, words }, NO_NAMES)).toEqual([]);
 });

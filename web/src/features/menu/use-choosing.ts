@@ -38,12 +38,17 @@ export function useChoosing(barId: string, drink: Drink) {
   const said = isPlaceholderData ? undefined : data;
   // What was said a moment ago stays while the answer is on its way, so that nothing jumps under a thumb.
   const shown = said ?? (fetchStatus === "fetching" ? data : undefined);
-  const isUnknown = shown === undefined && wanted.length > 0;
+  // Not so its label: that was said of other options.
+  const isUnknown = said === undefined && (wanted.length > 0 || shown !== undefined);
   return {
     wanted,
     price: priceOf(drink, wanted),
-    drink: { ...drink, ...shown, ...(isUnknown && { abv_permille: null }), available: drink.available },
-    mustAsk: shown?.allergens_incomplete ?? isUnknown,
+    drink: {
+      ...drink,
+      ...shown,
+      ...(isUnknown && { abv_permille: null, allergens_incomplete: true }),
+      available: drink.available,
+    },
     lacking: groups.find((group) => chosenIn(group, wanted).length < group.min),
     isPossible: said?.available ?? isOffered(drink, wanted),
     fits: (group: string, option: string) =>

@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import type { Drink, Menu } from "./api";
 import type { Search } from "./search";
 import { useMenuSearch } from "./search-api";
-import { searchHere, withAnswer } from "./search-here";
+import { fits, isNegated, searchHere, withAnswer } from "./search-here";
 import { otherNamesOf } from "./search-texts";
 
 const NOTHING: readonly Drink[] = [];
@@ -14,15 +14,16 @@ export function useFound(bar: string, menu: Menu, search: Search) {
   const answer = useMenuSearch(bar, search, false);
   const here = useMemo(() => searchHere(sections, search, otherNames), [sections, search, otherNames]);
   // Until the node has answered, what was found to the letter; the last answer if that is nothing.
-  const isAnswered = answer.data !== undefined && !answer.isError && (!answer.isPlaceholderData || here.length === 0);
+  const takesLast = here.length === 0 && !isNegated(search);
+  const isAnswered = answer.data !== undefined && !answer.isError && (!answer.isPlaceholderData || takesLast);
   const answered = isAnswered ? answer.data.items : NOTHING;
   const drinks = useMemo(() => {
     // What can be had is news, and the menu hears it first.
     const byId = new Map(sections.flatMap(({ products }) => products.map((drink) => [drink.id, drink])));
     return withAnswer(
       here,
-      answered.map((drink) => byId.get(drink.id) ?? drink),
+      answered.map((drink) => byId.get(drink.id) ?? drink).filter((drink) => fits(drink, search)),
     );
-  }, [here, answered, sections]);
+  }, [here, answered, sections, search]);
   return { drinks, isLooking: answer.isFetching };
 }

@@ -21,6 +21,8 @@ interface CartLineRowProps {
   short: readonly string[];
   /** What is replaced because it has run out; empty: nothing. */
   replaced: string;
+  /** Its allergens and alcohol. */
+  contents: string;
   /** What is in it that the guest must not have; empty: nothing. */
   warning: string;
   isLocked: boolean;
@@ -36,6 +38,7 @@ export function CartLineRow({
   names,
   short,
   replaced,
+  contents,
   warning,
   isLocked,
   onChange,
@@ -68,6 +71,7 @@ export function CartLineRow({
             {warning}
           </span>
         )}
+        {contents !== warning && <span className={styles.note}>{contents}</span>}
         {replaced !== "" && (
           <span className={styles.note} data-testid="replaced">
             {t`With ${replaced}`}

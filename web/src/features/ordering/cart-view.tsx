@@ -6,7 +6,8 @@ import { Button, ButtonLink } from "~/components/button";
 import { EmptyState, Notice, Skeleton } from "~/components/states";
 import type { QuoteLineAnswer } from "~/client/types.gen";
 import { isOffered, priceOf } from "~/lib/choices";
-import { describeAllergens } from "~/lib/allergens";
+import { warnOf } from "~/lib/allergens";
+import { describeContents, type Label } from "~/lib/label";
 import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
@@ -32,17 +33,10 @@ interface CartViewProps {
   currency: string;
 }
 
-/** What the bar says of the recipe it does not say of a substitute. */
-function warn(line: QuoteLineAnswer | undefined, avoided: readonly string[]): string {
-  if (line === undefined || avoided.length === 0) return "";
-  const isReplaced = line.substitutions.length > 0;
-  return [
-    describeAllergens(line.allergens, avoided),
-    isReplaced ? t`Ask the bar what the substitute contains` : "",
-    line.allergens_incomplete === true ? t`Ask the bar about allergens in these options` : "",
-  ]
-    .filter(Boolean)
-    .join(". ");
+/** The quote knows a line's options and substitutes. Until it is here, the menu speaks for a drink as it comes. */
+function labelOf(line: CartLine, drink: OfferedDrink | undefined, quoted: QuoteLineAnswer | undefined): Label {
+  if (quoted !== undefined) return quoted;
+  return drink !== undefined && line.choices === undefined ? drink : { allergens: drink?.allergens ?? [] };
 }
 
 /** The menu says what is in a drink as it comes. Of one that was changed, the quote tells whether it lacks anything. */
@@ -67,7 +61,12 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
   const isLocked = sent !== null;
   const { lines } = sent ?? cart;
   const addedCount = countInCart(cart) - countInCart({ lines });
-  const quote = useQuote(barId, lines, !isLocked && placed === undefined, offered).data;
+  const { data: quote, isPlaceholderData: isOfOtherCart } = useQuote(
+    barId,
+    lines,
+    !isLocked && placed === undefined,
+    offered,
+  );
   const refused = shortagesOf(error);
   const shortages = refused.length > 0 ? refused : readShortages(quote?.shortages);
   const isPaused = quote?.ordering_state === "paused";
@@ -108,6 +107,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
         {lines.map((line, index) => {
           const drink = offered.get(line.productId);
           const quoted = quote?.lines[index];
+          const label = labelOf(line, drink, isOfOtherCart ? undefined : quoted);
           const short = shortIngredients(ingredientsAtStake(line, drink, quoted, shortages), shortages);
           const isInTrouble = short.length > 0 || drink?.available !== true || !isOffered(drink, line.choices);
           return (
@@ -119,7 +119,8 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
               isLocked={isLocked}
               short={short}
               replaced={describeSubstitutions(quoted?.substitutions, line.quantity, names)}
-              warning={warn(quoted, avoided)}
+              contents={describeContents(label)}
+              warning={warnOf(label, avoided)}
               onChange={(quantity) => change(index, quantity)}
               onAllowSubstitutes={(isAllowed) => {
                 reset();

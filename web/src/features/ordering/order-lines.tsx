@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { BothNames } from "~/components/both-names";
 import { Reduced } from "~/components/reduced";
 import { describeChoices } from "~/lib/choices";
+import { describeContents } from "~/lib/label";
 import { formatMoney } from "~/lib/money";
 import { useMenuNames } from "./menu-names";
 import type { Order } from "./orders-api";
@@ -28,6 +29,7 @@ export function OrderLines({ order }: { order: Order }) {
                   {describeSubstitutions(line.substitutions, line.quantity, names)}
                 </em>
               )}
+              <span className={styles.receiptNote}>{describeContents(line.label)}</span>
               {line.note !== undefined && line.note !== "" && <em className={styles.receiptNote}>{line.note}</em>}
             </span>
             <span className="number">{formatMoney(line.total_minor, order.currency)}</span>

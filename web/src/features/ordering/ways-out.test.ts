@@ -11,6 +11,7 @@ const drink = (name: string, ingredients: string[], change: Partial<OfferedDrink
   servings_left: null,
   ingredients,
   allergens: [],
+  allergens_incomplete: false,
   ...change,
 });
 const negroni = drink("Negroni", ["Gin", "Bitter", "Vermouth"]);
@@ -44,6 +45,7 @@ it.each([
   ["needs the same missing thing", { ingredients: ["Gin", "Bitter"] }],
   ["has nothing in common", { ingredients: ["Cognac"] }],
   ["the guest must not have", { allergens: ["sulphites"] }],
+  ["has undeclared allergens", { allergens_incomplete: true }],
 ])("offers no drink that %s", (_, change) => {
   expect(similar([{ ...martini, ...change }], {}, [line], ["sulphites"])).toBeUndefined();
 });

@@ -1,3 +1,4 @@
+import { warnOf } from "~/lib/allergens";
 import { isOffered, type Priced } from "~/lib/choices";
 import type { CartLine } from "./cart";
 
@@ -13,6 +14,7 @@ export interface OfferedDrink extends Priced {
   /** The main one first. */
   ingredients: readonly string[];
   allergens: readonly string[];
+  allergens_incomplete?: boolean;
 }
 
 export interface Trouble {
@@ -56,7 +58,7 @@ export function findSimilar(
         (other.servings_left ?? line.quantity) >= line.quantity &&
         !cart.some(({ productId }) => productId === other.id) &&
         !other.ingredients.some((ingredient) => short.includes(ingredient)) &&
-        !other.allergens.some((allergen) => avoided.includes(allergen)) &&
+        warnOf(other, avoided) === "" &&
         score(other) > 0,
     )
     .toSorted((one, other) => score(other) - score(one) || one.price_minor - other.price_minor)[0];

@@ -19,6 +19,7 @@ export function describeAction(action: string): string {
     lay_out_menu: t`rearranged the menu`,
     commit_menu_import: t`imported a menu`,
     create_ingredient: t`added an ingredient`,
+    declare_contents: t`declared an ingredient’s allergens and ABV`,
     update_ingredient: t`changed an ingredient`,
     transition_order: t`updated an order`,
     recall_order: t`recalled an order`,

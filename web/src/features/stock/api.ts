@@ -1,6 +1,7 @@
 import { useInfiniteQuery, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import {
   createIngredient,
+  declareContents,
   getBar,
   getIngredient,
   listIngredients,
@@ -8,7 +9,7 @@ import {
   recordStockMovement,
   updateIngredient,
 } from "~/client/sdk.gen";
-import type { IngredientAnswer, IngredientRequest, LedgerLineAnswer } from "~/client/types.gen";
+import type { DeclarationRequest, IngredientAnswer, IngredientRequest, LedgerLineAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { useLive } from "~/lib/live";
 import { refreshQueries } from "~/lib/refresh-queries";
@@ -119,6 +120,20 @@ export function useChangeIngredient(bar: string) {
       return saveChange(ingredient, change, {
         read: () => unwrap(getIngredient({ path, query: { consistency: "linearizable" } })),
         write: (body, version) => unwrap(updateIngredient({ path, headers: { "If-Match": `"${version}"` }, body })),
+      });
+    },
+    onSettled: () => queryClient.invalidateQueries({ queryKey: ["stock", bar] }),
+  });
+}
+
+export function useDeclareContents(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: ({ ingredient, ...declaration }: DeclarationRequest & { ingredient: Ingredient }) => {
+      const path = { ingredient_id: ingredient.id };
+      return saveChange(ingredient, declaration, {
+        read: () => unwrap(getIngredient({ path, query: { consistency: "linearizable" } })),
+        write: (body, version) => unwrap(declareContents({ path, headers: { "If-Match": `"${version}"` }, body })),
       });
     },
     onSettled: () => queryClient.invalidateQueries({ queryKey: ["stock", bar] }),

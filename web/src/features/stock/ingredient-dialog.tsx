@@ -7,6 +7,7 @@ import { showToast } from "~/components/toasts";
 import { describeError } from "~/lib/problem";
 import { AboutForm } from "./about-form";
 import { useChangeIngredient, type Ingredient } from "./api";
+import { ContentsForm } from "./contents-form";
 import { MovementForm } from "./movement-form";
 import { PackForm } from "./pack-form";
 import styles from "./stock.module.css";
@@ -38,6 +39,8 @@ export function IngredientDialog({ bar, ingredient, onClose }: IngredientDialogP
             <ThresholdForm bar={bar} opened={opened} onDone={onClose} />
           </>
         )}
+        <hr className={styles.rule} />
+        <ContentsForm bar={bar} opened={opened} onDone={onClose} />
         <hr className={styles.rule} />
         <PackForm bar={bar} opened={opened} onDone={onClose} />
         <hr className={styles.rule} />

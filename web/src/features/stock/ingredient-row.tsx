@@ -3,6 +3,7 @@ import { Button } from "~/components/button";
 import { Pill } from "~/components/states";
 import { formatQuantity, type Quantity } from "~/lib/quantity";
 import type { Ingredient } from "./api";
+import { describeIngredient } from "./contents-form";
 import { LEVEL_WORDS, levelOf, levelRatio, type Level } from "./level";
 import styles from "./stock.module.css";
 
@@ -29,6 +30,7 @@ export function IngredientRow({ ingredient, onOpen }: IngredientRowProps) {
         <span className={`${styles.detail} number`}>
           {isCounted ? describeOnHand(onHand, reserved) : t`Available until marked out of stock`}
         </span>
+        <span className={styles.detail}>{describeIngredient(ingredient)}</span>
         {isCounted && (
           <svg className={styles.gauge} viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
             <rect width="100" height="6" className={styles.gaugeBack} />

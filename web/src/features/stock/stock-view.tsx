@@ -12,7 +12,7 @@ import { IngredientRow } from "./ingredient-row";
 import { levelOf } from "./level";
 import styles from "./stock.module.css";
 
-type Filter = "all" | "short";
+type Filter = "all" | "short" | "undeclared";
 
 /** What there is of everything, and the ways to change it. */
 export function StockView({ bar }: { bar: string }) {
@@ -22,15 +22,17 @@ export function StockView({ bar }: { bar: string }) {
   const [openId, setOpenId] = useState<string | null>(null);
   const all = ingredients.data;
   const short = useMemo(() => all?.filter((item) => ["out", "low"].includes(levelOf(item))) ?? [], [all]);
+  const undeclared = useMemo(() => all?.filter(({ allergens }) => !allergens) ?? [], [all]);
   const shown = useMemo(() => {
     const words = fold(query);
-    return (filter === "short" ? short : (all ?? [])).filter(({ name }) => fold(name).includes(words));
-  }, [all, short, filter, query]);
+    return { all: all ?? [], short, undeclared }[filter].filter(({ name }) => fold(name).includes(words));
+  }, [all, short, undeclared, filter, query]);
   const [isAdding, setIsAdding] = useState(false);
   const open = all?.find(({ id }) => id === openId);
 
   if (ingredients.isPending) return <Skeleton rows={6} label={t`Loading stock`} />;
   if (all === undefined) return <ErrorState error={ingredients.error} onRetry={() => void ingredients.refetch()} />;
+  const nothing = filter === "short" ? t`Nothing is running low.` : t`All allergens are declared.`;
   const adding = isAdding && (
     <Dialog title={t`New ingredient`} onClose={() => setIsAdding(false)}>
       <AboutForm
@@ -74,12 +76,13 @@ export function StockView({ bar }: { bar: string }) {
           options={[
             ["all", t`All ${all.length}`],
             ["short", t`Low or out: ${short.length}`],
+            ["undeclared", t`Allergens missing: ${undeclared.length}`],
           ]}
         />
       </div>
       <div className={styles.add}>{add("secondary")}</div>
       {shown.length === 0 && (
-        <p className={styles.none}>{query === "" ? t`Nothing is running low.` : t`No ingredients match “${query}”.`}</p>
+        <p className={styles.none}>{query === "" ? nothing : t`No ingredients match “${query}”.`}</p>
       )}
       <ul className={styles.rows}>
         {shown.map((ingredient) => (

@@ -1,0 +1,48 @@
+"""The labels of placed orders, for the board, the ticket and the guest.
+
+They are not stored: a declaration that is corrected must reach the orders that are still open.
+"""
+
+from collections.abc import Sequence
+
+from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.variant_facts import UNDECLARED, Label, possible_ids
+from bitebyte.domain.menu.variants import Recipe
+from bitebyte.domain.orders.line_labels import label_of_line
+from bitebyte.domain.orders.order import Order, OrderLine
+from bitebyte.service.kernel.backend import Backend
+
+
+async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tuple[Label, ...]]:
+    """For each order, one for each line: by the recipe as it was sold, and today's declarations."""
+    lines = [line for order in orders for line in order.lines]
+    rows = await backend.rows({Product.at(line.product_id) for line in lines})
+    products = {row.id: row for row in rows.values() if isinstance(row, Product)}
+    recipes = {(one.id, one.recipe_version): one.recipe for one in products.values()}
+
+    def recipe_of(line: OrderLine) -> Recipe | None:
+        if not isinstance(line.terms, int) and line.terms.recipe is not None:
+            return line.terms.recipe
+        return recipes.get((line.product_id, line.recipe_version))
+
+    for product_id in {line.product_id for line in lines if recipe_of(line) is None}:
+        for revision in await backend.queries.recipe_revisions(product_id):
+            recipes[product_id, revision.recipe_version] = revision.recipe
+    needed = {*filter(None, map(recipe_of, lines)), *(one.recipe for one in products.values())}
+    rows = await backend.rows(
+        {IngredientContents.at(one) for recipe in needed for one in possible_ids(recipe)}
+    )
+    contents = {
+        row.ingredient_id: row for row in rows.values() if isinstance(row, IngredientContents)
+    }
+    # A full board has few different lines.
+    labels = dict[OrderLine, Label]()
+    for line in set(lines):
+        product, recipe = products.get(line.product_id), recipe_of(line)
+        labels[line] = (
+            UNDECLARED
+            if product is None or recipe is None
+            else label_of_line(line, product, recipe, contents, is_settled=True)
+        )
+    return [tuple(labels[line] for line in order.lines) for order in orders]

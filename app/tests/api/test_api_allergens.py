@@ -1,0 +1,133 @@
+"""A drink's allergens and alcohol follow from what goes into it, wherever it is shown."""
+
+from typing import Any
+
+import pytest
+from api_scene import Bar, BarScene, Http, new_number, open_bar, receive
+
+pytestmark = pytest.mark.anyio
+
+
+async def declare(owner: Http, ingredient_id: str, abv: int | None, allergens: Any) -> Any:
+    body = {"abv_permille": abv, "allergens": allergens}
+    answer = await owner.send("PUT", f"/ingredients/{ingredient_id}/contents", body)
+    assert answer.status_code == 200, answer.text
+    return answer.json()
+
+
+async def stocked(owner: Http, bar: Bar, name: str, ml: int = 1000) -> str:
+    made = await owner.post(f"/bars/{bar.slug}/ingredients", {"name": name, "unit": "ml"})
+    await receive(owner, bar.slug, made["id"], ml)
+    return made["id"]
+
+
+async def make_with(owner: Http, product_id: str, *lines: tuple[str, ...]) -> None:
+    recipe = [
+        {"ingredient_id": first, "amount": "50", "unit": "ml", "substitutes": others}
+        for first, *others in lines
+    ]
+    answer = await owner.send("PATCH", f"/products/{product_id}", {"recipe": recipe})
+    assert answer.status_code == 200, answer.text
+
+
+def label(one: Any) -> tuple[Any, ...]:
+    return one["allergens"], one["may_contain"], one["allergens_incomplete"], one["abv_permille"]
+
+
+async def found(who: Http, bar: Bar, query: str) -> dict[str, tuple[Any, ...]]:
+    page = await who.get(f"/bars/{bar.slug}/menu/search?consistency=linearizable&{query}")
+    return {one["name"]: label(one) for one in page["items"]}
+
+
+async def test_one_declaration_marks_every_drink_and_undeclared_is_never_safe(
+    scene: BarScene,
+) -> None:
+    owner, guest = scene.merchant, scene.customer
+    bar = await open_bar(owner)
+    egg = await stocked(owner, bar, "Egg white")
+    await make_with(owner, bar.martini, (bar.gin,), (egg,))
+    await make_with(owner, bar.gin_and_tonic, (bar.gin,))
+    assert (await owner.get(f"/ingredients/{egg}"))["allergens"] is None
+
+    assert (await declare(owner, egg, 0, ["eggs", "eggs"]))["allergens"] == ["eggs"]
+    menu = await guest.get(f"/bars/{bar.slug}/menu?consistency=linearizable")
+    assert {one["name"]: label(one) for part in menu["sections"] for one in part["products"]} == {
+        "Martini": (["eggs"], [], True, None),
+        "Gin & Tonic": ([], [], True, None),
+    }
+    assert await found(guest, bar, "without=eggs") == await found(guest, bar, "q=no egg") == {}
+
+    await declare(owner, bar.gin, 400, [])
+    for query in ("without=eggs", "q=no egg", "q=egg-free gin", "q=ohne Ei"):
+        assert await found(guest, bar, query) == {"Gin & Tonic": ([], [], False, 400)}, query
+    assert await found(guest, bar, "q=egg") == {"Martini": (["eggs"], [], False, 200)}
+
+    await declare(owner, bar.gin, None, None)
+    assert await found(guest, bar, "without=eggs") == {}
+
+
+async def test_a_substitute_shows_on_the_menu_in_the_cart_and_on_the_order(scene: BarScene) -> None:
+    owner, guest = scene.merchant, scene.customer
+    bar = await open_bar(owner)
+    syrup, amaretto = await stocked(owner, bar, "Syrup", 50), await stocked(owner, bar, "Amaretto")
+    await declare(owner, syrup, 0, [])
+    await declare(owner, amaretto, 280, ["nuts"])
+    await make_with(owner, bar.martini, (syrup, amaretto))
+    await owner.send("PATCH", f"/products/{bar.martini}", {"abv_permille": 0})
+    possible, plain = (["nuts"], ["nuts"], False, 280), ([], [], False, 0)
+    replaced = (["nuts"], [], False, 280)
+    assert await found(guest, bar, "q=martini") == {"Martini": possible}
+    for query in ("without=nuts", "alcohol_free=true", "q=no alcohol"):
+        assert await found(guest, bar, query) == {}, query
+
+    def cart(**more: Any) -> Any:
+        return {"lines": [{"product_id": bar.martini, "quantity": 1, **more}]}
+
+    async def quoted(**more: Any) -> tuple[Any, ...]:
+        path = f"/bars/{bar.slug}/quotes?consistency=linearizable"
+        return label((await guest.post(path, cart(**more), status=200))["lines"][0])
+
+    async def on_board() -> list[tuple[Any, ...]]:
+        queue = await owner.get(f"/bars/{bar.slug}/queue?consistency=linearizable")
+        return [label(one["lines"][0]["label"]) for one in queue["items"]]
+
+    assert (await quoted(), await quoted(allow_substitutes=False)) == (possible, plain)
+    assert await quoted(quantity=2) == replaced
+    orders = [
+        await guest.post(f"/bars/{bar.slug}/orders", cart(), headers={"Idempotency-Key": key})
+        for key in (f"first-{new_number()}", f"second-{new_number()}")
+    ]
+    assert await on_board() == [plain, replaced]
+    assert label((await guest.get(f"/orders/{orders[1]['id']}"))["lines"][0]["label"]) == replaced
+
+    # An order keeps the recipe that it was sold with, but follows a corrected declaration.
+    await make_with(owner, bar.martini, (bar.gin,))
+    await declare(owner, syrup, 0, ["sulphites"])
+    assert [one[0] for one in await on_board()] == [["sulphites"], ["nuts"]]
+
+
+async def test_a_drink_listed_as_alcohol_free_is_not_if_an_ingredient_has_alcohol(
+    scene: BarScene,
+) -> None:
+    owner = scene.merchant
+    bar = await open_bar(owner)
+    await make_with(owner, bar.martini, (bar.gin,))
+    await owner.send("PATCH", f"/products/{bar.martini}", {"abv_permille": 0})
+    assert list(await found(owner, bar, "alcohol_free=true")) == ["Martini"]
+    await declare(owner, bar.gin, 400, None)
+    assert await found(owner, bar, "alcohol_free=true") == {}
+
+
+@pytest.mark.parametrize(
+    ("body", "pointer"),
+    [
+        ({"abv_permille": 1001, "allergens": []}, "/abv_permille"),
+        ({"abv_permille": 0, "allergens": ["mondays"]}, "/allergens/0"),
+        ({"abv_permille": 0}, "/allergens"),
+    ],
+)
+async def test_a_wrong_declaration_names_its_field(
+    scene: BarScene, body: Any, pointer: str
+) -> None:
+    refused = await scene.merchant.send("PUT", f"/ingredients/{scene.bar.gin}/contents", body)
+    assert (refused.status_code, refused.json()["errors"][0]["pointer"]) == (422, pointer)

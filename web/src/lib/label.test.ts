@@ -1,0 +1,15 @@
+import { expect, it } from "vitest";
+import { describeContents } from "./label";
+
+it.each([
+  [undefined, "Allergens not declared"],
+  [{ allergens: [] }, "Allergens not declared"],
+  [{ allergens: [], allergens_incomplete: false, abv_permille: 0 }, "No allergens · Alcohol-free"],
+  [{ allergens: ["eggs"], allergens_incomplete: true }, "Contains eggs · Other allergens not declared"],
+  [
+    { allergens: ["eggs", "nuts"], may_contain: ["nuts"], allergens_incomplete: false },
+    "Contains eggs · May contain nuts",
+  ],
+])("tells “none” from “not declared”: %j", (label, text) => {
+  expect(describeContents(label)).toBe(text);
+});
