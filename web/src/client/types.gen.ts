@@ -713,7 +713,7 @@ export type ContentsAnswer = {
 /**
  * ContentsRequest
  *
- * An ingredient's contents, shared by all drinks with choices. Null means unknown.
+ * An ingredient's contents, shared by all drinks. Null means unknown.
  */
 export type ContentsRequest = {
     /**
@@ -857,6 +857,23 @@ export type DaySalesAnswer = {
      * Sold
      */
     sold: number;
+};
+
+/**
+ * DeclarationRequest
+ *
+ * Null means not declared. An empty `allergens` list declares that there are none.
+ * `abv_permille` is alcohol by volume in tenths of a percent.
+ */
+export type DeclarationRequest = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
+    /**
+     * Allergens
+     */
+    allergens: Array<'celery' | 'crustaceans' | 'eggs' | 'fish' | 'gluten' | 'lupin' | 'milk' | 'molluscs' | 'mustard' | 'nuts' | 'peanuts' | 'sesame' | 'soybeans' | 'sulphites'> | null;
 };
 
 /**
@@ -1437,8 +1454,17 @@ export type ImportSummaryAnswer = {
  * IngredientAnswer
  *
  * An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
+ * `allergens` and `abv_permille` are null until they are declared.
  */
 export type IngredientAnswer = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
+    /**
+     * Allergens
+     */
+    allergens: Array<string> | null;
     /**
      * Bar Id
      */
@@ -1703,6 +1729,10 @@ export type KeptOptionAnswer = {
      */
     default: boolean;
     /**
+     * May Contain
+     */
+    may_contain: Array<string>;
+    /**
      * Name
      */
     name: string;
@@ -1714,6 +1744,33 @@ export type KeptOptionAnswer = {
      * Servings Left
      */
     servings_left: number | null;
+};
+
+/**
+ * LabelAnswer
+ *
+ * `allergens` lists every declared allergen that can be in the glass; `may_contain` repeats
+ * those that only a substitute would bring. `allergens_incomplete`: some ingredient or substitute
+ * has no declaration, so an allergen that is not listed may still be present. `abv_permille` is
+ * alcohol by volume in tenths of a percent, or null if unknown.
+ */
+export type LabelAnswer = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
+    /**
+     * Allergens
+     */
+    allergens: Array<string>;
+    /**
+     * Allergens Incomplete
+     */
+    allergens_incomplete: boolean;
+    /**
+     * May Contain
+     */
+    may_contain: Array<string>;
 };
 
 /**
@@ -1994,8 +2051,11 @@ export type MenuOrderRequest = {
  * MenuProductAnswer
  *
  * A product on the menu. `available`: it can be ordered now. `servings_left` is null if none of
- * its ingredients is counted. `ingredients` has names only, without stock levels. `abv_permille`
- * is alcohol by volume in tenths of a percent.
+ * its ingredients is counted. `ingredients` has names only, without stock levels.
+ *
+ * `allergens` and `abv_permille` (tenths of a percent) follow from the ingredients and their
+ * substitutes. `may_contain` repeats the allergens that only a substitute would bring. If
+ * `allergens_incomplete` is set, an ingredient has no declaration and others may be present.
  *
  * `price_minor` is the caller's current price; `price_rule` and `regular_price_minor` are present
  * if it is discounted. A drink with `choices` is described with its defaults, and is available if
@@ -2010,6 +2070,10 @@ export type MenuProductAnswer = {
      * Allergens
      */
     allergens: Array<string>;
+    /**
+     * Allergens Incomplete
+     */
+    allergens_incomplete: boolean;
     /**
      * Available
      */
@@ -2044,6 +2108,10 @@ export type MenuProductAnswer = {
      * Ingredients
      */
     ingredients: Array<string>;
+    /**
+     * May Contain
+     */
+    may_contain: Array<string>;
     /**
      * Name
      */
@@ -2797,13 +2865,15 @@ export type OrderHistoryAnswer = {
  *
  * An order line as sold. `substitutions` and `choices` are present if any apply; `price_rule`
  * and `regular_price_minor` if it was discounted. `recipe` (staff only) describes one serving if
- * choices changed it.
+ * choices changed it. `label` gives allergens and alcohol by the bar's current declarations. It is
+ * absent if nothing is declared, and when placing an order or listing your own.
  */
 export type OrderLineAnswer = {
     /**
      * Choices
      */
     choices?: Array<ChosenAnswer>;
+    label?: LabelAnswer;
     /**
      * Name
      */
@@ -3924,10 +3994,14 @@ export type QuoteAnswer = {
  *
  * A line at the current price. `servings_left`: servings available after all other lines, or
  * null if no ingredient is counted. `substitutions`: substitutes that would be used for short
- * ingredients. `allergens` covers the recipe and choices; ask the bar about substitutes, or if
- * `allergens_incomplete` is set. Choices and price rules appear as in an order.
+ * ingredients. Allergens and alcohol are as on the menu, for these choices and substitutes.
+ * Choices and price rules appear as in an order.
  */
 export type QuoteLineAnswer = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
     /**
      * Allergens
      */
@@ -3935,11 +4009,15 @@ export type QuoteLineAnswer = {
     /**
      * Allergens Incomplete
      */
-    allergens_incomplete?: boolean;
+    allergens_incomplete: boolean;
     /**
      * Choices
      */
     choices?: Array<ChosenAnswer>;
+    /**
+     * May Contain
+     */
+    may_contain: Array<string>;
     /**
      * Name
      */
@@ -6333,7 +6411,7 @@ export type UpkeepAnswer = {
  *
  * `available`: the drink can be ordered as selected. An option is `available` if it is
  * compatible with the selections in other groups. `abv_permille` is null if unknown.
- * `allergens_incomplete`: an added ingredient has unknown allergens, so ask the bar.
+ * `allergens_incomplete`: an ingredient has undeclared allergens, so ask the bar.
  */
 export type VariantAnswer = {
     /**
@@ -6364,6 +6442,10 @@ export type VariantAnswer = {
      * Ingredients
      */
     ingredients: Array<string>;
+    /**
+     * May Contain
+     */
+    may_contain: Array<string>;
     /**
      * Price Minor
      */
@@ -8609,7 +8691,7 @@ export type SearchMenuData = {
         /**
          * Q
          *
-         * Words that must all occur in the name, ingredients, tags or description. Tolerates accents and typos; German words also match English ones.
+         * Words that must all occur in the name, ingredients, tags or description. Tolerates accents and typos; German words also match English ones. `no egg`, `gluten-free`, `no alcohol` and `without mint` leave drinks out.
          */
         q?: string;
         /**
@@ -8631,7 +8713,7 @@ export type SearchMenuData = {
         /**
          * Without
          *
-         * Allergens to avoid.
+         * Allergens to avoid. Drinks with `allergens_incomplete` are left out too.
          */
         without?: Array<'celery' | 'crustaceans' | 'eggs' | 'fish' | 'gluten' | 'lupin' | 'milk' | 'molluscs' | 'mustard' | 'nuts' | 'peanuts' | 'sesame' | 'soybeans' | 'sulphites'> | null;
         /**
@@ -15692,6 +15774,86 @@ export type UpdateIngredientResponses = {
 };
 
 export type UpdateIngredientResponse = UpdateIngredientResponses[keyof UpdateIngredientResponses];
+
+export type DeclareContentsData = {
+    body: DeclarationRequest;
+    headers?: {
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: never;
+    url: '/api/v1/ingredients/{ingredient_id}/contents';
+};
+
+export type DeclareContentsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type DeclareContentsError = DeclareContentsErrors[keyof DeclareContentsErrors];
+
+export type DeclareContentsResponses = {
+    /**
+     * The updated ingredient
+     */
+    200: IngredientAnswer;
+};
+
+export type DeclareContentsResponse = DeclareContentsResponses[keyof DeclareContentsResponses];
 
 export type GetProfileData = {
     body?: never;
