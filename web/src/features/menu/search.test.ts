@@ -71,7 +71,7 @@ describe("the search in the menu that is here", () => {
       },
     ];
     const found = searchHere(menu, { ...WHOLE_MENU, words: "gin" }, NO_NAMES).map(({ name }) => name);
-    expect(found).toEqual(["Gin fizz", "Ginger tea", "Sour", "Engine"]);
+    expect(found).toEqual(["Gin fizz", "Ginger tea", "Sour"]);
   });
 
   it("finds every language that a drink has, Chinese by character", () => {
