@@ -6,5 +6,6 @@ only watches: it says who leads, and starts a node again when it dies.
 
 Pure: `plan` (what to start), `cluster_file` (what the data folder remembers), `cluster_view`
 (what the nodes' answers say together), `stock_file`, `wording` (what to print).
-IO: `data_folder`, `ports`, `node_process`, `keeper`, `public_api`, `bar_loader`, `screen`, `run`.
+IO: `data_folder`, `ports`, `node_process`, `keeper`, `public_api`, `bar_loader`,
+`sample_evening`, `screen`, `run`.
 """

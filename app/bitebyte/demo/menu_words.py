@@ -11,7 +11,7 @@ from collections.abc import Iterator, Mapping
 from importlib import resources
 
 from bitebyte.demo.choices import CHOICE_NAMES, CHOICES
-from bitebyte.demo.stock_file import menu_csv
+from bitebyte.demo.stock_file import menu_csv, parse_stock, stock_csv
 
 LANGUAGES = ("zh-CN", "de", "es", "fr")
 """Besides English, in which the bar writes. As many as a product may have."""
@@ -52,10 +52,15 @@ def menu_document(currency: str, words: MenuWords) -> dict[str, object]:
                 **({"choices": CHOICES[row["product"]]} if row["product"] in CHOICES else {}),
             }
         )
+    contents = tomllib.loads(_read("contents.toml"))
     return {
         "format": "bitebyte-menu",
         "version": 1,
         "currency": currency,
+        "ingredients": [
+            {"name": item.ingredient, "unit": item.unit, "contents": contents[item.ingredient]}
+            for item in parse_stock(stock_csv())
+        ],
         "sections": [{"name": name, "products": drinks} for name, drinks in sections.items()],
     }
 

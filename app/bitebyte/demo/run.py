@@ -29,6 +29,7 @@ from bitebyte.demo.plan import (
 )
 from bitebyte.demo.ports import check_ports
 from bitebyte.demo.public_api import PublicApi, Unreachable, call
+from bitebyte.demo.sample_evening import play_evening, table_path
 from bitebyte.demo.screen import Screen
 from bitebyte.demo.wording import (
     NodeSight,
@@ -38,6 +39,7 @@ from bitebyte.demo.wording import (
     welcome,
     where_to_look,
 )
+from bitebyte.service.kernel.clock import SystemClock
 
 READY_DEADLINE_S = 180.0
 """The first start initialises three databases; two busy cores need a fraction of this."""
@@ -160,12 +162,12 @@ class _Demo:
             members = await self._until_ready()
             if self._stopping.is_set():
                 return
-            await asyncio.to_thread(self._load_bar, members)
+            table = await asyncio.to_thread(self._load_bar, members)
         except DemoError:
             if self._stopping.is_set():
                 return  # stopping is what made it fail
             raise
-        self._screen.say(welcome(self._options, members))
+        self._screen.say(welcome(self._options, members, table))
         if self._options.rules_path is not None:
             self._screen.say(where_to_look(self._options, has_prometheus=bool(self._prometheus)))
         while not self._stopping.is_set():
@@ -195,18 +197,23 @@ class _Demo:
                 raise NodesNotReady(f"not ready after {READY_DEADLINE_S:.0f} s: {named}")
             await self._pause(0.25)
 
-    def _load_bar(self, members: Sequence[NodePlan]) -> None:
+    def _load_bar(self, members: Sequence[NodePlan]) -> str | None:
+        """Returns the path of a table's link."""
         api = PublicApi(
             [plan.url for plan in members],
             deadline_s=LOAD_DEADLINE_S,
             stopping=self._threads_stopping,
         )
         if self._cluster.is_bar_loaded and is_bar_there(api):
-            return
-        self._screen.say("Loading the demo bar through the API: menu, thresholds, stock.")
+            return table_path(api)
+        self._screen.say(
+            "Loading the demo bar through the API: menu, stock, tables, sample orders."
+        )
         stock = stock_file.parse_stock(stock_file.stock_csv())
         load_bar(api, stock=stock)
+        play_evening(api, now_ms=SystemClock().now_ms())
         self._remember(self._cluster.with_bar_loaded())
+        return table_path(api)
 
     async def _look(self) -> Sequence[_Answers]:
         """Asks every node how it is, and shows the answers."""

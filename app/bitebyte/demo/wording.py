@@ -64,7 +64,7 @@ def status_line(sight: NodeSight) -> StatusLine:
     return StatusLine(text=f"{head}  applied {applied}  lag {lag}  {pid}", gist=gist)
 
 
-def welcome(options: DemoOptions, plans: Sequence[NodePlan]) -> str:
+def welcome(options: DemoOptions, plans: Sequence[NodePlan], table_path: str | None = None) -> str:
     """What to open, who to be and what to try."""
     lines = [
         "",
@@ -82,7 +82,10 @@ def welcome(options: DemoOptions, plans: Sequence[NodePlan]) -> str:
             f"  The menu: {plans[0].url}/api/v1/bars/{BAR_SLUG}/menu",
             "",
         ]
+    elif table_path is not None:
+        lines += ["  Order from a table, without an account:", f"  {plans[0].url}{table_path}", ""]
     lines += [
+        "  Orders and sales are samples. The allergens are model-labelled: do not rely on them.",
         "  Try: order as the guest at one node and watch the merchant's board at another. Then",
         "  kill the leader (kill -9 with the pid shown for it) and keep ordering.",
         f"  Ctrl-C stops everything; orders are kept in {options.data_dir}.",

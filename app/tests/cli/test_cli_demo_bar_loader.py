@@ -1,11 +1,14 @@
 """The bar is loaded through the public API of a real node, once, whatever interrupts it."""
 
+import contextlib
 import random
 import subprocess
 import sys
 import threading
 from collections.abc import Generator
 from pathlib import Path
+from typing import Any
+from urllib.parse import quote
 
 import pytest
 from port_blocks import free_port
@@ -14,8 +17,10 @@ from bitebyte.demo.bar_loader import BAR_SLUG, is_bar_there, load_bar
 from bitebyte.demo.menu_words import LANGUAGES
 from bitebyte.demo.plan import Entry, NodePlan, node_command
 from bitebyte.demo.public_api import Answer, PublicApi, Unreachable
+from bitebyte.demo.sample_evening import ROUNDS, TABLES, play_evening, table_path
 from bitebyte.demo.stock_file import menu_csv, parse_stock, stock_csv
 from bitebyte.domain.measures.units import parse_quantity
+from bitebyte.service.kernel.clock import SystemClock
 
 READY_DEADLINE_S = 60.0
 STOCK = parse_stock(stock_csv())
@@ -123,6 +128,36 @@ def assert_bar_is_as_written(api: PublicApi) -> None:
     assert {"text": "Gin", "translations": [{"locale": "zh-CN", "name": "金酒"}]} in texts
 
 
+def assert_search_finds_what_is_meant(api: PublicApi) -> None:
+    def found(words: str, more: str = "") -> set[str]:
+        path = f"/bars/{BAR_SLUG}/menu/search?limit=100&q={quote(words)}{more}"
+        drinks: Any = api.request("GET", path).field("items")
+        return {drink["name"] for drink in drinks}
+
+    with_egg = {"Whiskey Sour", "Amaretto Sour", "Pisco Sour", "Clover Club", "White Lady"}
+    assert found("egg") == found("eggs") == found("Eiweiß") == with_egg
+    undeclared = {"Paper Plane"}
+    assert found("no egg") == found("", "&without=eggs") == found("") - with_egg - undeclared
+    dry = found("", "&section=Without%20Alcohol")
+    assert len(dry) == 6
+    assert found("No alcohol") == found("mocktails") == found("", "&alcohol_free=true") == dry
+
+
+def assert_evening_is_as_written(api: PublicApi) -> None:
+    bar = f"/bars/{BAR_SLUG}"
+    orders = [(one["customer_name"], one["status"]) for one in items(api, f"{bar}/orders")]
+    assert orders[::-1] == [(one.guest, one.status) for one in ROUNDS]
+    paid = sum(bool(one.paid_by) for one in ROUNDS)
+    assert len(items(api, f"{bar}/receipts")) == paid
+    assert len(items(api, f"{bar}/tabs")) == len(ROUNDS) - paid
+    assert len(items(api, f"{bar}/tables")) == len(TABLES)
+    assert items(api, f"{bar}/alerts") == []
+    assert "Happy hour" in api.request("GET", f"{bar}/menu").content.decode()
+    assert "Negroni" in api.request("GET", f"{bar}/reports/sales").content.decode()
+    api.token = None  # As at a later start.
+    assert (table_path(api) or "").startswith(f"{bar}/tables/")
+
+
 def test_a_load_that_was_interrupted_is_finished_and_repeated_without_doubling(
     node_url: str,
 ) -> None:
@@ -135,3 +170,13 @@ def test_a_load_that_was_interrupted_is_finished_and_repeated_without_doubling(
         load_bar(api, stock=STOCK)
         assert_bar_is_as_written(api)
     assert is_bar_there(api)
+    assert_search_finds_what_is_meant(api)
+
+    for calls_max in (4, 12, 15, 40, 30):
+        interrupted = InterruptedApi(node_url, calls_max=calls_max)
+        interrupted.token = api.token
+        with contextlib.suppress(Unreachable):
+            play_evening(interrupted, now_ms=SystemClock().now_ms())
+    for _ in range(2):
+        play_evening(api, now_ms=SystemClock().now_ms())
+        assert_evening_is_as_written(api)

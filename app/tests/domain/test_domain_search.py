@@ -5,6 +5,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from bitebyte.domain.menu.search import SearchIndex, SearchText, is_within, search_words
+from bitebyte.domain.menu.search_wishes import Wishes, read_wishes
 from bitebyte.domain.menu.search_words import OTHER_LANGUAGE
 
 MENU = {
@@ -76,3 +77,29 @@ def test_whatever_is_typed_is_searched(query: str) -> None:
 
 def test_the_words_of_both_languages_are_as_they_are_compared() -> None:
     assert all(search_words(word) == [word] for word in OTHER_LANGUAGE)
+
+
+@pytest.mark.parametrize("query", ["egg", "ei", "gin", "ice", "rum", "tea"])
+def test_a_short_word_is_not_found_as_part_of_another(query: str) -> None:
+    prose = SearchText("Ein original eiskalter Drink, teasing, with rumour", 1, is_prose=True)
+    assert SearchIndex([[SearchText("Virgin juice crumble", 2), prose]]).find(query) == []
+
+
+@pytest.mark.parametrize(
+    ("queries", "wishes"),
+    [
+        (
+            "No alcohol|non-alcoholic|alcohol-free|mocktail|alkoholfreie|sans alcool|无酒精",
+            Wishes("", is_alcohol_free=True),
+        ),
+        ("no egg|without egg white|eggless|ohne Ei|sin huevo|不含鸡蛋", Wishes("", ("eggs",))),
+        ("sour no nuts or dairy|nut-free sour laktosefrei", Wishes("sour", ("nuts", "milk"))),
+        ("rum without mint", Wishes("rum", without_words=("mint",))),
+        ("Reviver No. 2", Wishes("Reviver No. 2")),
+        ("egg", Wishes("egg")),
+        ("no", Wishes("no")),
+    ],
+)
+def test_a_negation_is_a_filter(queries: str, wishes: Wishes) -> None:
+    for query in queries.split("|"):
+        assert read_wishes(query, lambda word: word == "mint") == wishes, query

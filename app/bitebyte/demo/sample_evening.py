@@ -1,0 +1,166 @@
+"""An evening under way at the demo bar: tables, a happy hour, sales, open tabs and a busy board.
+
+Played through the public API like the rest. Every step looks first at what is there, so an
+interrupted evening is finished by the next start, and nobody orders or pays twice.
+"""
+
+from collections.abc import Generator
+from contextlib import contextmanager
+from datetime import datetime
+from typing import Any, Final, NamedTuple
+from zoneinfo import ZoneInfo
+
+from bitebyte.demo.bar_loader import BAR_NAME, BAR_SLUG, MERCHANT, TIMEZONE
+from bitebyte.demo.errors import BarNotLoaded
+from bitebyte.demo.public_api import PublicApi
+
+TABLES: Final = ("Table 1", "Table 2", "Table 3", "Table 4", "Terrace", "Counter")
+"""The first is left free for whoever tries the demo."""
+HAPPY_HOURS: Final = 3
+_BAR: Final = f"/bars/{BAR_SLUG}"
+_STEPS: Final = ("placed", "accepted", "preparing", "ready", "completed")
+_DAYS: Final = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
+
+
+class Round(NamedTuple):
+    """The order of one sample guest, and how far it has come."""
+
+    guest: str
+    table: str
+    drinks: dict[str, int]
+    status: str = "completed"
+    paid_by: str = ""
+    """A payment method; empty: the tab stays open."""
+    tip_minor: int = 0
+    note: str = ""
+
+
+ROUNDS: Final = (
+    Round(
+        "Ada", "Terrace", {"Venetian Spritz": 4, "Lime Rickey": 1}, paid_by="card", tip_minor=400
+    ),
+    Round("Ben", "Counter", {"Negroni": 2}, paid_by="cash", tip_minor=200),
+    Round("Chen", "Table 2", {"Margarita": 3, "Paloma": 1}, paid_by="card", tip_minor=500),
+    Round("Dana", "Table 3", {"Mojito": 2, "Virgin Mojito": 2}, paid_by="cash"),
+    Round("Emil", "Counter", {"Old Fashioned": 1, "Manhattan": 1}, paid_by="card", tip_minor=250),
+    Round("Farah", "Table 4", {"Espresso Martini": 4}, paid_by="card", tip_minor=450),
+    Round("Gil", "Terrace", {"Venetian Spritz": 2, "Negroni": 3}, paid_by="cash", tip_minor=300),
+    Round("Hana", "Table 2", {"Whiskey Sour": 2, "Daiquiri": 2}, paid_by="card"),
+    Round("Ivo", "Table 3", {"Moscow Mule": 3, "Cinderella": 1}),
+    Round("Jun", "Counter", {"Dry Martini": 1}, "ready"),
+    Round("Kira", "Table 4", {"Pisco Sour": 1, "Mai Tai": 1}, "preparing"),
+    Round("Leo", "Terrace", {"Venetian Spritz": 3}, "accepted"),
+    Round("Mina", "Table 2", {"Mojito": 2}, "accepted", note="Less sugar, please"),
+    Round("Noor", "Table 3", {"Negroni": 1, "Shirley Temple": 1}, "placed"),
+)
+
+
+def play_evening(api: PublicApi, *, now_ms: int) -> None:
+    """`api` is signed in as the owner of the loaded bar. Raises BarNotLoaded or Unreachable."""
+    _open_till(api)
+    _begin_happy_hour(api, now_ms)
+    tables = {table["name"]: table for table in _items(api, "tables")}
+    for name in TABLES:
+        if name not in tables:
+            body = {"name": name, "code_kind": "permanent"}
+            tables[name] = _ask(api, "POST", f"{_BAR}/tables", body)
+    drinks = {drink["name"]: drink["id"] for drink in _items(api, "products")}
+    orders = {order["customer_name"]: order for order in _items(api, "orders")}
+    for one in ROUNDS:
+        order = orders.get(one.guest) or _order(api, one, tables[one.table], drinks)
+        if order["status"] in _STEPS:
+            for to in _STEPS[_STEPS.index(order["status"]) + 1 : _STEPS.index(one.status) + 1]:
+                path = f"/orders/{order['id']}/transitions"
+                _ask(api, "POST", path, {"to": to}, unless="invalid_transition", if_match="*")
+    tabs = {guest: tab for tab in _items(api, "tabs") for guest in tab["guest_names"]}
+    for one in ROUNDS:
+        if one.paid_by and one.guest in tabs:
+            _pay(api, one, tabs[one.guest])
+
+
+def table_path(api: PublicApi) -> str | None:
+    """What a table's QR code opens, after the address of a node. None if whoever tries the demo
+    has since removed the tables, or changed how the owner signs in."""
+    if api.token is None:
+        body = {"email": MERCHANT.email, "password": MERCHANT.password}
+        token = api.request("POST", "/session", json=body).field("token")
+        api.token = token if isinstance(token, str) else None
+    tables: Any = api.request("GET", f"{_BAR}/tables").field("items")
+    for table in tables or ():
+        if table["name"] == TABLES[0]:
+            return f"{_BAR}/tables/{table['id']}#{table['code']}"
+    return None
+
+
+def _open_till(api: PublicApi) -> None:
+    settings = {
+        "is_on": True,
+        "tax_classes": [{"name": "Standard", "taxes": [{"name": "VAT", "rate_ppm": 190_000}]}],
+        "tip_percents": [5, 10, 15],
+        "seller": {"name": BAR_NAME, "country": "DE", "footer": "Sample data, not a real receipt."},
+    }
+    _ask(api, "PUT", f"{_BAR}/tab-settings", settings)
+    float_ = {"float_minor": 15_000}
+    _ask(api, "POST", f"{_BAR}/till/opening", float_, idempotency_key="demo-opening-float")
+
+
+def _begin_happy_hour(api: PublicApi, now_ms: int) -> None:
+    """Daily, from the hour of the first start: at a fixed time, most visitors would miss it."""
+    hour = datetime.fromtimestamp(now_ms // 1000, ZoneInfo(TIMEZONE)).hour
+    hours = {"days": _DAYS, "from": f"{hour:02}:00", "until": f"{(hour + HAPPY_HOURS) % 24:02}:00"}
+    rule = {
+        "name": "Happy hour",
+        "kind": "percent_off",
+        "percent": 20,
+        "sections": ["Stirred & Strong", "Aperitivo & Sparkling"],
+        "hours": [hours],
+    }
+    _ask(api, "PUT", f"{_BAR}/price-rules", {"rules": [rule]})
+
+
+def _order(api: PublicApi, one: Round, table: Any, drinks: dict[str, str]) -> Any:
+    lines = [
+        {"product_id": drinks[name], "quantity": quantity, "note": one.note}
+        for name, quantity in one.drinks.items()
+    ]
+    seat = {"code": table["code"], "display_name": one.guest}
+    with _signed_in(api, None):
+        token = _ask(api, "POST", f"{_BAR}/tables/{table['id']}/guests", seat)["token"]
+    with _signed_in(api, token):
+        return _ask(api, "POST", f"{_BAR}/orders", {"lines": lines}, idempotency_key="demo-round")
+
+
+def _pay(api: PublicApi, one: Round, tab: Any) -> None:
+    payment = {
+        "method": one.paid_by,
+        "amount_minor": tab["balance_minor"],
+        "tip_minor": one.tip_minor,
+        "payments_seen": 0,
+    }
+    path = f"{_BAR}/tabs/{tab['id']}/payments"
+    _ask(api, "POST", path, payment, idempotency_key=f"demo-payment-{tab['id']}")
+
+
+@contextmanager
+def _signed_in(api: PublicApi, token: str | None) -> Generator[None]:
+    """One client for everybody, so that each reads what the others wrote."""
+    before, api.token = api.token, token
+    try:
+        yield
+    finally:
+        api.token = before
+
+
+def _items(api: PublicApi, name: str) -> list[Any]:
+    """The first page of a list, which holds all that the demo has."""
+    return _ask(api, "GET", f"{_BAR}/{name}?consistency=linearizable")["items"]
+
+
+def _ask(
+    api: PublicApi, method: str, path: str, body: object = None, *, unless: str = "", **headers: Any
+) -> Any:
+    """The response's body. `unless` is the error of a repeat whose first response was lost."""
+    answer = api.request(method, path, json=body, **headers)
+    if answer.status >= 300 and answer.field("code") != unless:
+        raise BarNotLoaded(f"the sample evening failed at {method} {path}: {answer.text}")
+    return answer.body
