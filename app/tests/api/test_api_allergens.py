@@ -118,6 +118,28 @@ async def test_a_drink_listed_as_alcohol_free_is_not_if_an_ingredient_has_alcoho
     assert await found(owner, bar, "alcohol_free=true") == {}
 
 
+async def test_a_choice_that_is_still_open_counts_with_all_its_options(scene: BarScene) -> None:
+    owner = scene.merchant
+    bar = await open_bar(owner)
+    soda, amaretto = await stocked(owner, bar, "Soda"), await stocked(owner, bar, "Amaretto")
+    await declare(owner, soda, 0, [])
+    await declare(owner, amaretto, 280, ["nuts"])
+    await make_with(owner, bar.martini, (soda,))
+    await owner.send("PATCH", f"/products/{bar.martini}", {"tags": ["mocktail"]})
+    await owner.send("PATCH", f"/products/{bar.gin_and_tonic}", {"tags": ["mocktail"]})
+    shot = {"kind": "add", "ingredient": "Amaretto", "amount": "50", "unit": "ml"}
+    group = {"name": "Shot", "min": 1, "options": [{"name": "Amaretto", "changes": [shot]}]}
+    await owner.send("PUT", f"/products/{bar.martini}/choices", {"choices": [group]})
+    assert await found(owner, bar, "q=martini") == {"Martini": (["nuts"], ["nuts"], False, None)}
+    assert await found(owner, bar, "alcohol_free=true") == {}
+    # Nothing is declared of the other drink, so the bar's tag stands.
+    assert list(await found(owner, bar, "q=no alcohol")) == ["Gin & Tonic"]
+
+    chosen = {"product_id": bar.martini, "choices": [{"group": "Shot", "options": ["Amaretto"]}]}
+    variant = await owner.post(f"/bars/{bar.slug}/variants", chosen, status=200)
+    assert label(variant) == (["nuts"], [], False, 140)
+
+
 @pytest.mark.parametrize(
     ("body", "pointer"),
     [

@@ -84,7 +84,7 @@ async def test_quote_order_board_history_and_report_tell_the_same(scene: BarScen
     assert (await guest.get("/me/orders"))["items"][0]["lines"] == [line]
     (on_board,) = (await owner.get(f"/bars/{bar.slug}/orders"))["items"][0]["lines"]
     assert [one["amount"] for one in on_board.pop("recipe")] == ["100", "150"]
-    assert on_board == line  # No label: the vodka is undeclared.
+    assert on_board == line
     report = await owner.get(f"/bars/{bar.slug}/reports/choices")
     assert {one["option"]: one["extra_minor"] for one in report["options"]} == {
         "Double": 300,

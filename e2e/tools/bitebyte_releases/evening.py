@@ -145,6 +145,8 @@ class Evening:
             await self.ask("POST", f"{BAR}/stock-movements", counted)
         out = {"is_out": True}
         await self.ask("PATCH", f"/api/v1/ingredients/{self.ingredients['Olive']}", out)
+        brine = {"abv_permille": 0, "allergens": ["sulphites"]}
+        await self.ask("PUT", f"/api/v1/ingredients/{self.ingredients['Olive']}/contents", brine)
 
     def _takes(self, name: str, amount: str, **more: Any) -> Any:
         return {"ingredient_id": self.ingredients[name], "amount": amount, "unit": "ml"} | more

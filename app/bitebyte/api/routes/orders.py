@@ -24,7 +24,6 @@ from bitebyte.api.schemas.fields import Id, Note, Reason, RequestModel, required
 from bitebyte.api.schemas.labels import LabelAnswer, label_answer
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX, ORDER_LINES_MAX
-from bitebyte.domain.menu.variant_facts import UNDECLARED
 from bitebyte.domain.orders.order import Order, OrderHistory, OrderLine, OrderLineInput
 from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.domain.orders.terms import LineChoices
@@ -399,7 +398,7 @@ def seen_order_answer(seen: SeenOrder) -> OrderAnswer:
     """An order for whoever sees it."""
     answer = order_answer(seen.order, is_staff=seen.is_staff)
     for number, label in enumerate(seen.labels):
-        if label != UNDECLARED:
+        if label.allergens or not label.is_incomplete or label.abv_permille is not None:
             answer["lines"][number]["label"] = label_answer(label)
     if seen.is_staff:
         answer["customer_name"] = seen.customer_name

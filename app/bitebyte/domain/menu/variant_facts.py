@@ -14,7 +14,15 @@ from bitebyte.domain.measures.units import divide_half_up
 from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ABV_PERMILLE_MAX
-from bitebyte.domain.menu.variants import Recipe, base_unit_of, defaults_of, options_of, recipe_with
+from bitebyte.domain.menu.variants import (
+    Recipe,
+    Selection,
+    base_unit_of,
+    defaults_of,
+    lacking,
+    options_of,
+    recipe_with,
+)
 
 Contents = Mapping[str, IngredientContents]
 """By the id of the ingredient."""
@@ -25,11 +33,13 @@ class Label(msgspec.Struct, frozen=True, gc=False):
 
     allergens: tuple[str, ...]
     may_contain: tuple[str, ...]
-    """Those of `allergens` that only a substitute would bring."""
+    """Those of `allergens` that only a substitute, or an option yet to be chosen, would bring."""
     is_incomplete: bool
     """Something has no declaration: the drink is not known to be free of any allergen."""
     abv_permille: int | None
     """0 only if the drink is without alcohol whichever substitute is used; None: unknown."""
+    may_have_alcohol: bool = False
+    """Something in it is declared to have alcohol, even if the strength is unknown."""
 
     def is_free_of(self, allergens: Collection[str]) -> bool:
         """Whether it is declared to have none of them."""
@@ -41,13 +51,16 @@ class Label(msgspec.Struct, frozen=True, gc=False):
 UNDECLARED: Final = Label((), (), is_incomplete=True, abv_permille=None)
 
 
-def label_of(product: Product, recipe: Recipe, contents: Contents) -> Label:
+def label_of(
+    product: Product, recipe: Recipe, contents: Contents, pending_ids: Collection[str] = ()
+) -> Label:
     """Of the product when made by that recipe, with its garnishes and any of its substitutes.
+    `pending_ids` are ingredients that may yet go in.
 
     The product's own allergens add to those of the ingredients. They are a whole declaration only
     for a product that has no recipe.
     """
-    possible = possible_ids(recipe)
+    possible = possible_ids(recipe).union(pending_ids)
     declared = [_allergens_in(one, contents) for one in possible]
     certain = _allergens(product, recipe, contents)
     allergens = set(certain).union(*filter(None, declared))
@@ -57,9 +70,30 @@ def label_of(product: Product, recipe: Recipe, contents: Contents) -> Label:
     strength = _strength(product, recipe, contents)
     if strength == 0 and any(line.substitute_ids for line in recipe):
         strength = _strength(product, _strongest(recipe, contents), contents)
+    if strength == 0 and any(_abv_of(one, contents) != 0 for one in pending_ids):
+        strength = None
     return Label(
-        tuple(sorted(allergens)), tuple(sorted(allergens - set(certain))), is_incomplete, strength
+        tuple(sorted(allergens)),
+        tuple(sorted(allergens - set(certain))),
+        is_incomplete,
+        strength,
+        any(_abv_of(one, contents) for one in possible),
     )
+
+
+def label_as_chosen(
+    product: Product, groups: Groups, selection: Selection, contents: Contents
+) -> Label:
+    """Where a guest has yet to choose, any option counts: tonic with a choice of spirit is not
+    alcohol-free."""
+    pending_ids = {
+        change.replacement or change.ingredient
+        for at in set(lacking(groups, selection))
+        for option in groups[at].options
+        for change in option.changes
+        if change.kind in {"add", "replace"}
+    }
+    return label_of(product, _recipe_as_chosen(product, groups, selection), contents, pending_ids)
 
 
 def made_by(product: Product, recipe: Recipe, contents: Contents) -> Product:
@@ -71,19 +105,19 @@ def made_by(product: Product, recipe: Recipe, contents: Contents) -> Product:
     return msgspec.structs.replace(product, recipe=recipe, details=details)
 
 
-def usual_recipe(product: Product, groups: Groups) -> Recipe:
-    """With the defaults; the product's own if they no longer fit that."""
+def _recipe_as_chosen(product: Product, groups: Groups, selection: Selection) -> Recipe:
+    """The product's own if the options no longer fit that."""
     if not groups:
         return product.recipe
-    recipe = recipe_with(product.recipe, options_of(groups, defaults_of(groups)))
+    recipe = recipe_with(product.recipe, options_of(groups, selection))
     return product.recipe if recipe is None else recipe
 
 
 def as_it_comes(product: Product, groups: Groups, contents: Contents) -> Product:
-    """The product made by its `usual_recipe`."""
+    """The product with its defaults."""
     if not groups and not contents:
         return product
-    return made_by(product, usual_recipe(product, groups), contents)
+    return made_by(product, _recipe_as_chosen(product, groups, defaults_of(groups)), contents)
 
 
 def has_undeclared(product: Product, recipe: Recipe, contents: Contents) -> bool:

@@ -22,7 +22,7 @@ from bitebyte.domain.menu.prices import Price, price_by
 from bitebyte.domain.menu.product import Product, ProductStatus
 from bitebyte.domain.menu.product_details import is_served_at
 from bitebyte.domain.menu.servings import cost_minor_of
-from bitebyte.domain.menu.variant_facts import UNDECLARED, Label, label_of, made_by
+from bitebyte.domain.menu.variant_facts import UNDECLARED, Label, label_as_chosen, made_by
 from bitebyte.domain.menu.variants import (
     Place,
     Selection,
@@ -98,7 +98,7 @@ class _Drink:
         made = made_by(
             self.product, self.product.recipe if recipe is None else recipe, self.contents
         )
-        label = label_of(self.product, made.recipe, self.contents)
+        label = label_as_chosen(self.product, self.groups, selection, self.contents)
         servings = self.offer().servings(selection)
         return Variant(
             made,

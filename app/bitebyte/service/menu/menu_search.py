@@ -24,7 +24,8 @@ from bitebyte.domain.menu.translations import (
     TranslatedText,
     translations_of,
 )
-from bitebyte.domain.menu.variant_facts import Label, as_it_comes, label_of, usual_recipe
+from bitebyte.domain.menu.variant_facts import Label, as_it_comes, label_as_chosen
+from bitebyte.domain.menu.variants import defaults_of
 from bitebyte.domain.people.bar import Bar
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reading import At, ReadIntent
@@ -200,7 +201,9 @@ def _build(
         *(names.get(ingredient_id, "") for ingredient_id in ingredients_in(groups)),
     ]
     labels = {
-        one.id: label_of(one, usual_recipe(one, choices.of(one.id)), choices.contents)
+        one.id: label_as_chosen(
+            one, choices.of(one.id), defaults_of(choices.of(one.id)), choices.contents
+        )
         for one in products
     }
     products = tuple(as_it_comes(one, choices.of(one.id), choices.contents) for one in products)
@@ -250,7 +253,7 @@ def find_in(menu: ReadyMenu, index: SearchIndex, words: str) -> list[int]:
     unwanted = set[int]().union(*map(index.with_ingredient, wishes.without_words))
     found = index.find(wishes.words)
     if wishes.is_alcohol_free:
-        found = _alcohol_free(menu, found)
+        found = [number for number in found if _is_alcohol_free(menu, number)]
     if unwanted:
         # "Sin City" is still found by its name.
         typed = search_words(words)
@@ -263,19 +266,14 @@ def find_in(menu: ReadyMenu, index: SearchIndex, words: str) -> list[int]:
     ]
 
 
-def _alcohol_free(menu: ReadyMenu, found: list[int]) -> list[int]:
-    """By the label; or, with nothing declared, because the bar lists it under "Mocktails"."""
-
-    def is_listed_so(product: Product) -> bool:
-        texts = (product.name, product.section, *product.details.tags)
-        return any(read_wishes(text).is_alcohol_free for text in texts)
-
-    return [
-        number
-        for number in found
-        if (abv := menu.products[number].details.abv_permille) == 0
-        or (abv is None and is_listed_so(menu.products[number]))
-    ]
+def _is_alcohol_free(menu: ReadyMenu, number: int) -> bool:
+    """By its label; or because the bar lists it under "Mocktails", if the label does not object."""
+    product = menu.products[number]
+    label = menu.labels[product.id]
+    if label.abv_permille is not None or label.may_have_alcohol:
+        return label.abv_permille == 0
+    texts = (product.name, product.section, *product.details.tags)
+    return any(read_wishes(text).is_alcohol_free for text in texts)
 
 
 def _fits(menu: ReadyMenu, number: int, query: MenuQuery) -> bool:
@@ -287,7 +285,7 @@ def _fits(menu: ReadyMenu, number: int, query: MenuQuery) -> bool:
         and (query.ingredient is None or query.ingredient in menu.ingredient_names[number])
         and set(query.tags) <= set(details.tags)
         and menu.labels[product.id].is_free_of(query.without_allergens)
-        and (not query.is_alcohol_free or details.abv_permille == 0)
+        and (not query.is_alcohol_free or menu.labels[product.id].abv_permille == 0)
     )
 
 
@@ -299,6 +297,6 @@ def _facets(menu: ReadyMenu, fitting: Iterable[int]) -> dict[str, tuple[tuple[st
         "tag": (product.details.tags for product in products),
         "glass": (filter(None, [product.details.glass]) for product in products),
         "ingredient": (menu.ingredient_names[number] for number in numbers),
-        "allergen": (product.details.allergens for product in products),
+        "allergen": (menu.labels[product.id].allergens for product in products),
     }
     return {name: tuple(count_values(of_all))[:FACET_VALUES_MAX] for name, of_all in values.items()}
