@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { describeNews } from "./notifications";
+import { describeNews, showNews } from "./notifications";
 
 const news = { type: "order", order_id: "o-7", number: 12, status: "ready", bar_name: "Night Owl" } as const;
 
@@ -26,4 +26,18 @@ it("names bar and order where it has no words for the news", async () => {
   expect((await describeNews(news))[0]).toBe("Night Owl");
   left = { language: "de", direction: "ltr", news: {} };
   expect((await describeNews(news))[1].body).toBe("#12");
+});
+
+it("sounds again when ready replaces accepted, but not for a repeat", async () => {
+  const said = { accepted: { title: "Accepted", detail: "" }, ready: { title: "Ready", detail: "" } };
+  left = { language: "en", direction: "ltr", news: said };
+  const shown: { title: string; renotify?: boolean }[] = [];
+  const registration = {
+    getNotifications: async () => shown.slice(-1),
+    showNotification: async (title: string, options: object) => void shown.push({ title, ...options }),
+  } as unknown as ServiceWorkerRegistration;
+  await showNews(registration, { ...news, status: "accepted" });
+  await showNews(registration, news);
+  await showNews(registration, news);
+  expect(shown.map(({ renotify }) => renotify)).toEqual([true, true, false]);
 });

@@ -18,6 +18,16 @@ async function readWords(): Promise<PushWords | undefined> {
   return kept === undefined ? undefined : ((await kept.json()) as PushWords);
 }
 
+/** Shows the news, with sound unless the very same is shown already, as after a failover. */
+export async function showNews(registration: ServiceWorkerRegistration, news: OrderNews): Promise<void> {
+  const [title, options] = await describeNews(news);
+  const shown = await registration.getNotifications({ tag: news.order_id }).catch(() => []);
+  const isRepeat = shown.some((one) => one.title === title && one.body === options.body);
+  // Without `renotify`, a notification that replaces another under its tag is silent.
+  const alerting: NotificationOptions & { renotify: boolean } = { ...options, renotify: !isRepeat };
+  await registration.showNotification(title, alerting);
+}
+
 /** The news in the guest's language; the bar's name and the order's number where there are no words for it. */
 export async function describeNews(news: OrderNews): Promise<[title: string, options: NotificationOptions]> {
   const words = await readWords().catch(() => undefined);

@@ -4,7 +4,7 @@
  * It answers for the page and its files only. What the API says never goes through it: pages keep that
  * themselves (`lib/kept-answers.ts`), and know how old it is.
  */
-import { describeNews, type OrderNews } from "./notifications";
+import { showNews, type OrderNews } from "./notifications";
 import type { WorkerScope } from "./scope";
 import { answerFile, answerPage, forgetOldBuilds, keepFiles, keepSite } from "./site-cache";
 
@@ -42,7 +42,7 @@ worker.addEventListener("fetch", (event) => {
 worker.addEventListener("push", (event) => {
   const news = event.data?.json() as OrderNews | undefined;
   if (news?.type !== "order") return;
-  event.waitUntil(describeNews(news).then((described) => worker.registration.showNotification(...described)));
+  event.waitUntil(showNews(worker.registration, news));
 });
 
 async function openOrder(address: string): Promise<void> {
