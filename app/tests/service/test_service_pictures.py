@@ -46,6 +46,12 @@ def test_a_picture_stands_upright_as_its_camera_was_held() -> None:
     assert picture.ref.width < picture.ref.height
 
 
+def test_a_photo_of_a_50_megapixel_phone_is_accepted() -> None:
+    file = io.BytesIO()
+    Image.new("L", (8_160, 6_144), 128).save(file, "JPEG")
+    assert make_picture(file.getvalue()).ref.width == 1_024
+
+
 def bomb(side: int) -> bytes:
     """A PNG that says it is huge, in a few bytes."""
     header = struct.pack(">IIBBBBB", side, side, 8, 2, 0, 0, 0)

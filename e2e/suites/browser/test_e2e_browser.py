@@ -300,8 +300,9 @@ def test_a_merchant_imports_recipes_as_people_write_them(visit: Visit) -> None:
 
 
 def picture_of(colour: str) -> bytes:
+    """With more pixels than the API takes, so the site has to scale it down."""
     file = io.BytesIO()
-    Image.new("RGB", (1200, 900), colour).save(file, "PNG")
+    Image.new("RGB", (6000, 4500), colour).save(file, "PNG")
     return file.getvalue()
 
 

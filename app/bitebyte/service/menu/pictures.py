@@ -25,7 +25,8 @@ FILE_BYTES_MAX: Final = 10 * 1024 * 1024
 PIXELS_MAX: Final = 25_000_000
 """Unpacked to 100 MB at most, one at a time. JPEG is unpacked at a fraction of its size and may
 have twice as many."""
-JPEG_PIXELS_MAX: Final = 50_000_000
+JPEG_PIXELS_MAX: Final = 52_000_000
+"""A 50-megapixel camera has a little more than 50 million: 8160 x 6144, or 8192 x 6144."""
 SIDE_MIN: Final = 32
 SIDE_MAX: Final = 12_000
 

@@ -2,6 +2,7 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { getMenu, listTranslations, putBarPicture, removeBarPicture, translateMenu } from "~/client/sdk.gen";
 import type { BarAnswer, TranslatedTextAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
+import { photoUpload } from "~/lib/photo";
 import { applyNames, type Names } from "./translations";
 
 export type Bar = BarAnswer;
@@ -17,13 +18,9 @@ export function useMenuInShort(bar: string) {
 export function useChangeBarPicture(bar: string, role: PictureRole) {
   const queryClient = useQueryClient();
   return useMutation({
-    mutationFn: (file: File | null) => {
+    mutationFn: async (file: File | null) => {
       const path = { bar, role };
-      return unwrap(
-        file === null
-          ? removeBarPicture({ path })
-          : putBarPicture({ path, body: file, headers: { "Content-Type": file.type } }),
-      );
+      return unwrap(file === null ? removeBarPicture({ path }) : putBarPicture({ path, ...(await photoUpload(file)) }));
     },
     onSuccess: (changed) => {
       queryClient.setQueryData(["bar", bar], changed);

@@ -11,6 +11,7 @@ import {
 import type { MenuReportAnswer, ProductAnswer, ProductPatch } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { useLive } from "~/lib/live";
+import { photoUpload } from "~/lib/photo";
 import { refreshQueries } from "~/lib/refresh-queries";
 import { saveChange } from "~/lib/save-change";
 
@@ -69,12 +70,10 @@ export function useChangeDrink(bar: string) {
 export function useChangePicture(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({
-    mutationFn: ({ product, file }: { product: Product; file: File | null }) => {
+    mutationFn: async ({ product, file }: { product: Product; file: File | null }) => {
       const path = { product_id: product.id };
       return unwrap(
-        file === null
-          ? removeProductImage({ path })
-          : putProductImage({ path, body: file, headers: { "Content-Type": file.type } }),
+        file === null ? removeProductImage({ path }) : putProductImage({ path, ...(await photoUpload(file)) }),
       );
     },
     onSettled: () => queryClient.invalidateQueries({ queryKey: ["drinks", bar] }),
