@@ -1,3 +1,4 @@
+import { t } from "@lingui/core/macro";
 import { Button } from "./button";
 import { showToast } from "./toasts";
 
@@ -9,8 +10,9 @@ interface CopyButtonProps {
   done: string;
 }
 
-/** Copies `text`. Not there where the browser has no clipboard, as for plain HTTP. */
+/** Copies `text`. Browsers offer no clipboard to pages that came over plain HTTP. */
 export function CopyButton({ text, label, done }: CopyButtonProps) {
-  if (!("clipboard" in navigator)) return null;
+  if (!("clipboard" in navigator))
+    return <small>{t`Select the text to copy it. The copy button requires HTTPS.`}</small>;
   return <Button onClick={() => void navigator.clipboard.writeText(text).then(() => showToast(done))}>{label}</Button>;
 }

@@ -27,6 +27,10 @@ export function OptionsButton({ bar, orders }: { bar: string; orders: readonly O
   );
 }
 
+function whyScreenSleeps(): string {
+  return isSecureContext ? t`Not available in this browser.` : t`Requires a secure (HTTPS) connection.`;
+}
+
 interface OptionsDialogProps {
   bar: string;
   orders: readonly Order[];
@@ -68,7 +72,7 @@ function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
         />
         <Switch
           label={t`Keep screen on`}
-          hint={canStayAwake() ? undefined : t`Requires a secure (HTTPS) connection.`}
+          hint={canStayAwake() ? undefined : whyScreenSleeps()}
           isOn={staysAwake && canStayAwake()}
           isDisabled={!canStayAwake()}
           onChange={(isOn) => changeDeviceSettings({ staysAwake: isOn })}

@@ -38,7 +38,12 @@ export function PickupView({ bar }: { bar: string }) {
         <p role="status" aria-live="polite" className="visually-hidden">
           {called.map((number) => t`Order ${number} is ready.`).join(" ")}
         </p>
-        {isMuted && <p className={styles.hint}>{t`Tap anywhere to turn on sound for ready orders.`}</p>}
+        {isMuted && (
+          <p className={styles.hint}>
+            {t`Tap anywhere to turn on sound for ready orders.`}{" "}
+            {!isSecureContext && t`This screen may go to sleep: keeping it on requires HTTPS.`}
+          </p>
+        )}
       </div>
     </Main>
   );

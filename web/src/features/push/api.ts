@@ -11,14 +11,15 @@ const [CACHE, ADDRESS]: PushWordsPlace = ["push-words", "/push-words"];
 const NUMBER_MARK: NumberMark = "{number}";
 
 /** What this browser can do about telling people while the page is closed. */
-export type PushSupport = "possible" | "after_installing" | "refused" | "impossible";
+export type PushSupport = "possible" | "after_installing" | "refused" | "needs_https" | "impossible";
 
 /** iPhones and iPads offer it to pages on the home screen only, and have no `PushManager` before. */
 export function findPushSupport(): PushSupport {
   if ("serviceWorker" in navigator && "PushManager" in window && "Notification" in window)
     return Notification.permission === "denied" ? "refused" : "possible";
   const isApple = "standalone" in navigator && navigator.standalone === false;
-  return isApple && isSecureContext ? "after_installing" : "impossible";
+  if (!isSecureContext) return "needs_https";
+  return isApple ? "after_installing" : "impossible";
 }
 
 /** The sentences of today's language, for the worker. */

@@ -42,6 +42,7 @@ beforeEach(() => {
   vi.stubGlobal("caches", { open: async () => ({ put }) });
   vi.stubGlobal("Notification", { permission: "default" });
   vi.stubGlobal("PushManager", {});
+  vi.stubGlobal("isSecureContext", true);
   const registration = { pushManager };
   const serviceWorker = { ready: Promise.resolve(registration), getRegistration: async () => registration };
   Object.defineProperty(navigator, "serviceWorker", { value: serviceWorker, configurable: true });
@@ -77,4 +78,11 @@ it("says what works instead where notifications are blocked, and where there are
   Reflect.deleteProperty(navigator, "serviceWorker");
   offer();
   expect(document.body.textContent).toContain("This browser doesn’t support notifications.");
+});
+
+it("blames plain HTTP, not the browser, where that is the cause", () => {
+  Reflect.deleteProperty(navigator, "serviceWorker");
+  vi.stubGlobal("isSecureContext", false);
+  offer();
+  expect(document.body.textContent).toContain("Notifications require a secure (HTTPS) connection.");
 });

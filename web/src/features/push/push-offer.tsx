@@ -10,6 +10,8 @@ const INSTEAD: Record<Exclude<PushSupport, "possible">, () => string> = {
   after_installing: () =>
     t`To get notifications, add this site to your home screen. For now, keep this page open to see when your order is ready.`,
   refused: () => t`Notifications are blocked in your browser. Keep this page open to see when your order is ready.`,
+  needs_https: () =>
+    t`Notifications require a secure (HTTPS) connection. Keep this page open to see when your order is ready.`,
   impossible: () => t`This browser doesn’t support notifications. Keep this page open to see when your order is ready.`,
 };
 
