@@ -23,7 +23,7 @@ export default defineConfig({
     ],
   },
   build: {
-    target: "es2022",
+    target: ["chrome111", "firefox121", "safari16.4", "ios16.4"], // The oldest that the manual promises.
     manifest: true,
     license: { fileName: "licenses.txt" }, // The notices of what is bundled, which the minifier drops.
     assetsInlineLimit: 0, // The content policy allows images of our own address only.

@@ -20,6 +20,7 @@ export function workOffline(queryClient: QueryClient): void {
   keepStaffFiles();
   setTimeout(() => {
     // Refused where storage is forbidden or the certificate is not trusted; the site then needs its network.
-    navigator.serviceWorker.register("/worker.js", { type: "module" }).catch(() => undefined);
+    // A classic script, since it imports nothing: not every supported browser runs a worker as a module.
+    navigator.serviceWorker.register("/worker.js").catch(() => undefined);
   }, WORKER_DELAY_MS);
 }

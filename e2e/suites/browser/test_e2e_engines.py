@@ -1,0 +1,81 @@
+"""The guest's and the board's journeys in the engines of Firefox and Safari."""
+
+from collections.abc import Iterator
+from contextlib import ExitStack
+from pathlib import Path
+
+import pytest
+from PIL import Image
+from selenium.webdriver.common.by import By
+
+from bitebyte_e2e.bar import PASSWORD, open_bar
+from bitebyte_e2e.browser import DESKTOP, PHONE
+from bitebyte_e2e.client import Client
+from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.webdrivers import ENGINES, Device
+
+TICKET = "//*[@data-testid='board-order']"
+
+
+def button(text: str) -> str:
+    return f"//button[starts-with(normalize-space(), '{text}') or @aria-label='{text}']"
+
+
+def status(name: str) -> str:
+    return f"//*[@data-testid='order-status'][@data-status='{name}']"
+
+
+@pytest.fixture
+def devices(
+    engine: str, cluster: Cluster, tmp_path: Path, artifacts_dir: Path
+) -> Iterator[list[Device]]:
+    """A phone at one node and a tablet at another. Their last screens are kept."""
+    with ExitStack() as stack:
+        opened = []
+        for name, node, size in (("guest", "node-1", PHONE), ("board", "node-2", DESKTOP)):
+            driver = stack.enter_context(ENGINES[engine](tmp_path / name))
+            stack.callback(driver.save_screenshot, artifacts_dir / f"{engine}-{name}.png")
+            opened.append(Device(driver, cluster.urls[node], size))
+        yield opened
+
+
+@pytest.mark.parametrize("engine", ENGINES)
+def test_a_table_guest_orders_and_the_board_serves(
+    engine: str, devices: list[Device], cluster: Cluster, tmp_path: Path
+) -> None:
+    with Client(cluster.urls["node-1"]) as owner:
+        bar = open_bar(owner, slug=engine)
+        table = owner.expect(201, "POST", f"/bars/{bar.slug}/tables", json={"name": "Window"})
+    guest, board = devices
+
+    board.open("/sign-in")
+    board.fill("Email", bar.merchant_email)
+    board.fill("Password", PASSWORD)
+    board.tap(f"//form{button('Sign in')}")
+    board.see("//*[@data-testid='board']")
+
+    guest.open(f"/bars/{bar.slug}/tables/{table['id']}#{table['code']}")
+    guest.fill("Your name", "Noor")
+    guest.tap("//form//button[@type='submit']")
+    guest.tap(button("Add Negroni"))
+    guest.tap("//a[contains(., 'View order')]")
+    guest.tap(button("Place order"))
+    guest.see(status("placed"))
+
+    board.see(f"{TICKET}[contains(., 'Negroni')][contains(., 'Noor')]")
+    board.tap(TICKET + button("Start"))
+    guest.see(status("preparing"))
+    board.tap(TICKET + button("Ready"))
+    guest.see(status("ready"))
+    board.tap(TICKET + button("Picked up"))
+    guest.see(status("completed"))
+
+    photo = tmp_path / "photo.jpg"
+    Image.new("L", (9_248, 6_936), 128).save(photo)  # 64 megapixels: more than the API takes
+    board.open(f"/work/{bar.slug}/drinks")
+    board.tap("//a[@aria-label='Edit Negroni']")
+    board.see("//main[contains(., 'To see the margin')]")  # It loads last, and moves the button.
+    board.tap(button("Photo"))
+    board.see("//label[contains(., 'Upload photo')]")
+    board.driver.find_element(By.XPATH, "//input[@type='file']").send_keys(str(photo))
+    board.see("//img[@alt='Negroni']")
