@@ -16,7 +16,7 @@ class AuditChange(msgspec.Struct, frozen=True, array_like=True, gc=False):
 
 
 class AuditEvent(Entity, frozen=True, array_like=True, gc=False):
-    """A line of a bar's audit log. Never changed, and never read by a command."""
+    """A line of a bar's audit log. Never changed or deleted: `access.revoking` reads it."""
 
     KIND: ClassVar[str] = "audit_event"
     id: str

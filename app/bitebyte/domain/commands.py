@@ -8,6 +8,7 @@ from collections.abc import Mapping
 from typing import Any, Final
 
 from bitebyte.domain import stored_secrets
+from bitebyte.domain.access import forgetting, revoking
 from bitebyte.domain.cluster import membership
 from bitebyte.domain.goods import alerts, ingredients, labelling, movements
 from bitebyte.domain.kernel.command import Command
@@ -50,6 +51,7 @@ AnyCommand = Command[Any]
 _ROOMS: Final = (
     (accounts, attempts, sessions, second_factor, deletion, inbox),
     (push_subscriptions,),
+    (revoking, forgetting),
     (bars, day_begins, staff, tables, guests, sitting),
     (ingredients, labelling, movements, alerts, counting),
     (products, saving, arrangement, images, looks, translations, commit, favouring),

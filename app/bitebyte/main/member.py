@@ -49,6 +49,7 @@ from bitebyte.service.kernel.keyring import Keyring
 from bitebyte.service.orders.order_expiry import OrderExpiry
 from bitebyte.service.outbound.pace import DispatchPace
 from bitebyte.service.outbound.public_client import PublicClient
+from bitebyte.service.people.housekeeping import Housekeeping
 from bitebyte.service.push.push_dispatch import PushDispatch
 from bitebyte.service.resealing import Resealing
 from bitebyte.service.tabs.payment_links import PaymentLinks
@@ -167,6 +168,7 @@ async def _open_backend(
     backend = Backend(
         node=node, queries=database.queries, clock=SystemClock(), ids=Uuid7Source(), keyring=keyring
     )
+    _start_leader_work(stack, Housekeeping(backend, pace).run)
     if config.sealing_keys_file is not None:
         resealing = Resealing(backend, pace)
         _start_leader_work(stack, resealing.follow_file, resealing.run)

@@ -25,6 +25,7 @@ from bitebyte.domain.people.bar import Bar
 from bitebyte.domain.people.guests import Guest
 from bitebyte.domain.stocktakes.stocktake import Stocktake
 from bitebyte.domain.webhooks.webhook import Webhooks
+from bitebyte.repository.access_queries import AccessQueries
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.cursors import NameCursor, TimeCursor, decode_cursor, encode_cursor
 from bitebyte.repository.inbox import Notification, notifications_of
@@ -186,6 +187,7 @@ class Queries:
 
     def __init__(self, pool: asyncpg.Pool) -> None:
         self._pool = pool
+        self.access = AccessQueries(pool)
         self.tabs = TabQueries(pool)
         self.reports = ReportQueries(pool)
         """Sums over many rows, which take longer."""

@@ -9,12 +9,14 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
+from functools import lru_cache
 from typing import Final
 
 import asyncpg
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.names import NameClaim
+from bitebyte.domain.people.sessions import Session
 from bitebyte.repository import applied_entries
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import DamagedDatabase
@@ -42,9 +44,16 @@ WHERE applied_index = $9
 """
 _FIRST_ROW_PARAMETER: Final = 11
 
-_FORGET_ADDRESSES: Final = """
-DELETE FROM name_claims WHERE scope = 'email' AND name = ANY (${}::text[])
-"""
+_FORGET: Final = {
+    NameClaim.KIND: "DELETE FROM name_claims WHERE scope = 'email' AND name = ANY (${}::text[])",
+    Session.KIND: "DELETE FROM sessions WHERE token_hash = ANY (${}::text[])",
+}
+"""Kind → what deletes its forgotten rows, by the last part of their keys."""
+
+FLUSH_STATEMENTS_CACHED_MAX: Final = 100
+"""Each set of kinds in a flush has its own statement of up to 30 KB, and the sets are countless. As
+many as the driver keeps prepared on a connection."""
+
 _IDEMPOTENCY_KEYS: Final = """
 SELECT account_id::text, idempotency_key FROM idempotency_records
 """
@@ -81,7 +90,6 @@ class StateStore:
         self._pruned_at_index = applied_index
         self.guard = WriteGuard("flushing the state")
         """Around every write to the state, that of a snapshot that replaces it included."""
-        self._flush_statements: dict[tuple[tuple[str, ...], bool], str] = {}
 
     @classmethod
     async def open(
@@ -166,7 +174,7 @@ class StateStore:
         forgotten = _take_forgotten(by_kind)
         kinds = tuple(kind for kind in TABLES if kind in by_kind)
         status = await self._connection.execute(
-            self._flush_statement(kinds, forgets=bool(forgotten)),
+            flush_statement(kinds, tuple(forgotten)),
             *applied_entries.to_columns(batch.applied),
             batch.applied_index,
             batch.state_hash,
@@ -174,7 +182,7 @@ class StateStore:
             self._applied_index,
             None if batch.conf_state is None else encode_conf_state(batch.conf_state),
             *(column for kind in kinds for column in TABLES[kind].to_columns(by_kind[kind])),
-            *([forgotten] if forgotten else []),
+            *forgotten.values(),
         )
         assert status == "UPDATE 1", "nobody else moves the applied index"
 
@@ -225,22 +233,6 @@ class StateStore:
             while rows := await cursor.fetch(_KEYS_PAGE_ROWS):
                 yield list(map(tuple, rows))
 
-    def _flush_statement(self, kinds: tuple[str, ...], *, forgets: bool) -> str:
-        """All of a flush as one statement, so that it is one round trip and one commit. Its
-        parts share a snapshot and touch different rows, so their order doesn't matter."""
-        statement = self._flush_statements.get((kinds, forgets))
-        if statement is None:
-            parts = [f"applied AS ({applied_entries.INSERT})"]
-            parameter = _FIRST_ROW_PARAMETER
-            for table in (TABLES[kind] for kind in kinds):
-                parts.append(f"{table.name}_rows AS ({table.build_upsert(parameter)})")
-                parameter += len(table.columns)
-            if forgets:
-                parts.append(f"forgotten AS ({_FORGET_ADDRESSES.format(parameter)})")
-            statement = f"WITH {', '.join(parts)} {_MOVE_APPLIED_STATE}"
-            self._flush_statements[kinds, forgets] = statement
-        return statement
-
     async def _prune(self, log_time_ms: int) -> None:
         """Deletes what is too old, a bounded number of rows now and then."""
         if self._applied_index - self._pruned_at_index < PRUNE_INTERVAL_ENTRIES:
@@ -261,20 +253,27 @@ class StateStore:
                 )
 
 
-def _take_forgotten(by_kind: dict[str, list[Entity]]) -> list[str]:
-    """Takes out the claims that are not to be stored but deleted, and returns their names."""
-    claims = by_kind.get(NameClaim.KIND)
-    if claims is None:
-        return []
-    kept = list[Entity]()
-    forgotten = list[str]()
-    for claim in claims:
-        if isinstance(claim, NameClaim) and claim.is_forgotten:
-            forgotten.append(claim.name)
-        else:
-            kept.append(claim)
-    if forgotten:
-        del by_kind[NameClaim.KIND]
-        if kept:
-            by_kind[NameClaim.KIND] = kept
+@lru_cache(maxsize=FLUSH_STATEMENTS_CACHED_MAX)
+def flush_statement(kinds: tuple[str, ...], forgotten_kinds: tuple[str, ...]) -> str:
+    """All of a flush as one statement, so that it is one round trip and one commit. Its parts share
+    a snapshot and touch different rows, so their order doesn't matter."""
+    parts = [f"applied AS ({applied_entries.INSERT})"]
+    parameter = _FIRST_ROW_PARAMETER
+    for table in (TABLES[kind] for kind in kinds):
+        parts.append(f"{table.name}_rows AS ({table.build_upsert(parameter)})")
+        parameter += len(table.columns)
+    for number, kind in enumerate(forgotten_kinds, parameter):
+        parts.append(f"forgotten_{kind} AS ({_FORGET[kind].format(number)})")
+    return f"WITH {', '.join(parts)} {_MOVE_APPLIED_STATE}"
+
+
+def _take_forgotten(by_kind: dict[str, list[Entity]]) -> dict[str, list[str]]:
+    """Takes out the rows that are not to be stored but deleted. Returns what `_FORGET` needs."""
+    forgotten = dict[str, list[str]]()
+    for kind in _FORGET:
+        for row in by_kind.pop(kind, ()):
+            if isinstance(row, NameClaim | Session) and row.is_forgotten:
+                forgotten.setdefault(kind, []).append(row.key.parts[-1])
+            else:
+                by_kind.setdefault(kind, []).append(row)
     return forgotten

@@ -27,6 +27,9 @@ class Who(enum.StrEnum):
     BARTENDER = "bartender"
     GUEST = "guest"
     """Sits at a table of the bar, without an account."""
+    WAS_STAFF = "was staff"
+    """An owner who was dismissed, with the session from before. No line names them: every route
+    has to treat them as it treats the merchant of another bar."""
 
 
 PUBLIC: Final = frozenset(Who)
@@ -52,6 +55,8 @@ class Access:
 
     def status_for(self, who: Who, success: int) -> int:
         """What `who` has to be answered."""
+        if who is Who.WAS_STAFF:
+            who = Who.OTHER_MERCHANT
         if who in self.may:
             return self.status or success
         return self.refusals.get(who, 401 if who is Who.ANONYMOUS else 404)

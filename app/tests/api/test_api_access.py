@@ -104,7 +104,7 @@ async def former(scene: BarScene, base_url: str) -> AsyncIterator[Former]:
 
 
 @pytest.fixture
-def everybody(scene: BarScene, http: Http) -> dict[Who, Http]:
+def everybody(scene: BarScene, http: Http, former: Former) -> dict[Who, Http]:
     """A client for each."""
     return {
         Who.ANONYMOUS: http,
@@ -114,6 +114,7 @@ def everybody(scene: BarScene, http: Http) -> dict[Who, Http]:
         Who.OWNER: scene.merchant,
         Who.BARTENDER: scene.bartender,
         Who.GUEST: scene.guest,
+        Who.WAS_STAFF: former.dismissed,
     }
 
 
@@ -134,14 +135,13 @@ async def test_a_session_that_is_over_opens_no_route_as_a_token_or_as_a_cookie(
 
 
 @pytest.mark.parametrize("name", sorted(MATRIX.keys() & OPERATIONS.keys()))
-async def test_a_session_from_before_keeps_no_right_that_has_ended(
+async def test_a_demoted_owner_keeps_no_right_of_an_owner(
     name: str, former: Former, thing_ids: dict[str, str]
 ) -> None:
     access = MATRIX[name]
-    for http, now in ((former.dismissed, Who.OTHER_MERCHANT), (former.demoted, Who.BARTENDER)):
-        if now not in access.may:
-            answer = await call(http, OPERATIONS[name], access, thing_ids)
-            assert answer.status_code == access.status_for(now, 0)
+    if Who.BARTENDER not in access.may:
+        answer = await call(former.demoted, OPERATIONS[name], access, thing_ids)
+        assert answer.status_code == access.status_for(Who.BARTENDER, 0)
 
 
 def _things_named(name: str) -> set[str]:

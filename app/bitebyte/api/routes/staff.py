@@ -2,7 +2,7 @@
 
 from typing import Annotated, Literal, NotRequired
 
-from fastapi import Path
+from fastapi import Path, Query
 from pydantic import Field
 from typing_extensions import TypedDict
 
@@ -120,7 +120,8 @@ async def change_staff_role(
     intent: OwnRead,
     services: WithServices,
 ) -> At[ColleagueAnswer]:
-    """Owners only. Takes effect on every node at once. 409 `last_owner`: a bar needs an owner."""
+    """Owners only. Takes effect on every node at once. Demoting an owner revokes the invitations,
+    webhooks and payment provider that they set up. 409 `last_owner`: a bar needs an owner."""
     changed = await services.staff.change(caller, bar, intent, account_id, role=body.role)
     answer = _colleague_answer(changed.value, has_email=True)
     return At(answer, changed.index)
@@ -133,11 +134,22 @@ async def change_staff_role(
     409,
 )
 async def remove_staff(
-    bar: BarRef, account_id: AccountId, caller: SignedIn, intent: OwnRead, services: WithServices
+    bar: BarRef,
+    account_id: AccountId,
+    caller: SignedIn,
+    intent: OwnRead,
+    services: WithServices,
+    *,
+    replace_permanent_codes: Annotated[
+        bool, Query(description="Also replace permanent table codes, which must then be reprinted.")
+    ] = False,
 ) -> NoContent:
-    """Owners can remove anyone; staff can remove themselves. 409 `last_owner`: a bar needs an
-    owner."""
-    removed = await services.staff.change(caller, bar, intent, account_id, role="")
+    """Owners can remove anyone; staff can remove themselves. Revokes the invitations, webhooks and
+    payment provider that the person set up, and replaces daily table codes. 409 `last_owner`: a bar
+    needs an owner."""
+    removed = await services.staff.change(
+        caller, bar, intent, account_id, role="", replaces_permanent_codes=replace_permanent_codes
+    )
     return NoContent(index=removed.index)
 
 

@@ -64,10 +64,7 @@ def _orders_for_guests(view: View, bar_id: str, account_id: str) -> bool:
         return False
     tab_id = find_or(view, TabHolder(bar_id, account_id)).tab_id
     tab = find(view, Tab, tab_id) if tab_id else None
-    if tab is None or not tab.is_open:
-        return False
-    is_shared = any(line.customer_id not in {"", account_id} for line in tab.lines)
-    return bool(tab.name or tab.table_id) or is_shared
+    return tab is not None and tab.is_open and tab.is_of_others(account_id)
 
 
 def sales_of(

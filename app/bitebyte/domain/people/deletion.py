@@ -91,7 +91,8 @@ def delete_account(view: View, command: DeleteAccount) -> Applied[Account]:
     return changes.close(anonymous)
 
 
-def _reads_delete_account(view: View, command: DeleteAccount) -> Hops:
+def reads_delete_account(view: View, command: DeleteAccount) -> Hops:
+    """The rows of `delete_account`."""
     yield [
         Account.at(command.actor_id),
         AccountSessions.at(command.actor_id),
@@ -111,7 +112,7 @@ HANDLINGS: Final = (
     handles(
         DeleteAccount,
         delete_account,
-        reads=_reads_delete_account,
+        reads=reads_delete_account,
         area="account",
         audit=OWN_BUSINESS,
     ),

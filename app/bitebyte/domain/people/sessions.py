@@ -43,6 +43,12 @@ class Session(Entity, frozen=True, array_like=True, gc=False):
     def key(self) -> Key:
         return Key(self.KIND, (self.token_hash,))
 
+    @property
+    def is_forgotten(self) -> bool:
+        """Whether the row stands for none: a flush deletes it, while memory may keep it for a time.
+        So no command may tell it from a session that does not exist."""
+        return not self.account_id
+
     def is_live(self, at_ms: int) -> bool:
         """Whether it opens anything at that time."""
         return (
@@ -233,6 +239,11 @@ def closed(session: Session, at_ms: int) -> Session:
         ended_at_ms=at_ms if session.ended_at_ms is None else session.ended_at_ms,
         user_agent="",
     )
+
+
+def forgotten(session: Session) -> Session:
+    """What takes the place of a session that is deleted."""
+    return Session(session.token_hash, "", 0, 0, ended_at_ms=0)
 
 
 def _live_sessions(view: View, account_id: str, at_ms: int) -> list[Session]:

@@ -109,7 +109,8 @@ def _reads_join_staff(view: View, command: JoinStaff) -> Hops:
     ]
 
 
-def _reads_change_staff(view: View, command: ChangeStaff) -> Hops:
+def reads_change_staff(view: View, command: ChangeStaff) -> Hops:
+    """The rows of `change_staff`."""
     yield [
         Bar.at(command.bar_id),
         BarMember.at(command.bar_id, command.actor_id),
@@ -267,5 +268,5 @@ HANDLINGS: Final = (
     handles(InviteStaff, invite_staff, reads=_reads_staff, area="staff", audit=Staff),
     handles(WithdrawInvitation, withdraw_invitation, reads=_reads_staff, area="staff", audit=Staff),
     handles(JoinStaff, join_staff, reads=_reads_join_staff, area="staff", audit=BarMember),
-    handles(ChangeStaff, change_staff, reads=_reads_change_staff, area="staff", audit=BarMember),
+    handles(ChangeStaff, change_staff, reads=reads_change_staff, area="staff", audit=BarMember),
 )

@@ -124,6 +124,11 @@ class Tab(Entity, frozen=True, array_like=True, gc=False):
         """What the guests owe; negative: what the bar does."""
         return sum(line.amount.total_minor - line.paid.total_minor for line in self.lines)
 
+    def is_of_others(self, account_id: str) -> bool:
+        """Whether one of the staff who orders on it does so for guests."""
+        is_shared = any(line.customer_id not in {"", account_id} for line in self.lines)
+        return bool(self.name or self.table_id) or is_shared
+
     def line(self, number: int) -> TabLine:
         """The line of that number, which exists."""
         return self.lines[number - 1]

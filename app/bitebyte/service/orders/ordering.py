@@ -21,6 +21,7 @@ from bitebyte.service.kernel.reading import At, Consistency, ReadIntent
 from bitebyte.service.orders.order_labels import labels_of_orders
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.people.bars import Bars
+from bitebyte.service.people.former_staff import check_may_move
 
 TRANSITION_ATTEMPTS_MAX: Final = 5
 """For whoever moves an order on from whatever it has become: others move it, too."""
@@ -122,6 +123,7 @@ class Ordering:
         Raises Denied `order_not_found`, `stale_version`, `invalid_transition`, `forbidden` or
         `disposition_required`.
         """
+        await check_may_move(self._backend, order_id, caller.account_id)
         move = partial(
             self._transition, caller, order_id, to=to, reason=reason, disposition=disposition
         )

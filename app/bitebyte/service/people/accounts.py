@@ -6,6 +6,7 @@ from typing import Final
 import msgspec
 import structlog
 
+from bitebyte.domain.access.revoking import CloseAccount
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.people.accounts import Account, RegisterAccount, Role, UpdateProfile
@@ -117,16 +118,16 @@ class Accounts:
                 f"You work at {PAGE_ITEMS_MAX} bars or more. Leave some of them first; then delete"
                 " your account.",
             )
-        deleted = await self._backend.propose(
-            None,
-            DeleteAccount(
-                actor_id=account.id,
-                verified_password_hash=account.password_hash,
-                bar_ids=tuple(bar.id for bar in bars),
-                account_version=newest.version,
-            ),
+        command = DeleteAccount(
+            actor_id=account.id,
+            verified_password_hash=account.password_hash,
+            bar_ids=tuple(bar.id for bar in bars),
+            account_version=newest.version,
         )
-        return deleted.index
+        if self._backend.supports(CloseAccount):
+            grant_ids = await self._backend.queries.access.grant_ids(command.bar_ids, account.id)
+            command = CloseAccount(**msgspec.structs.asdict(command), grant_ids=grant_ids)
+        return (await self._backend.propose(None, command)).index
 
     async def update_profile(
         self,

@@ -5,6 +5,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte.domain.access.revoking import ChangeStaffRole
 from bitebyte.domain.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.people.accounts import Account
@@ -21,9 +22,10 @@ from bitebyte.repository.types import Page
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
-from bitebyte.service.kernel.reading import At, ReadIntent
+from bitebyte.service.kernel.reading import At, Consistency, ReadIntent
 from bitebyte.service.kernel.tokens import TokenSource, is_token, token_hash
 from bitebyte.service.people.bars import Bars
+from bitebyte.service.people.former_staff import lapsed_among
 
 INVITATION_LIFETIME_MS: Final = 7 * 24 * 60 * 60 * 1000
 """A week: long enough for a link in a chat, short enough to be forgotten there."""
@@ -97,14 +99,7 @@ class Staffing:
     ) -> At[tuple[Invitation, ...]]:
         """Those that are open, oldest first. Raises Denied `bar_not_found` or `owner_required`."""
         bar = await self._bars.find_as_owner(caller, bar_ref, intent)
-        staff = await self._staff(bar.value.id, intent)
-        now_ms = self._backend.now_ms()
-        return At(
-            tuple(
-                invitation for invitation in staff.invitations if now_ms < invitation.expires_at_ms
-            ),
-            bar.index,
-        )
+        return At(await self._open_invitations(bar.value.id, intent), bar.index)
 
     async def invite(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, *, role: str
@@ -137,23 +132,48 @@ class Staffing:
         """The caller, as one of the staff. Raises Denied `bar_not_found` or
         `invitation_not_found`."""
         bar = await self._bars.find(bar_ref, intent)
-        command = JoinStaff(
-            bar_id=bar.value.id, code_hash=token_hash(code) if is_token(code) else ""
-        )
+        code_hash = token_hash(code) if is_token(code) else ""
+        # A released command leaves the invitations of a former owner, and `JoinStaff` takes them.
+        await self._backend.catch_up()
+        invitations = await self._open_invitations(bar.value.id, intent)
+        is_open = any(one.code_hash == code_hash for one in invitations)
+        command = JoinStaff(bar_id=bar.value.id, code_hash=code_hash if is_open else "")
         joined = await self._backend.propose(caller, command)
         return await self._colleague(joined)
 
     async def change(
-        self, caller: Caller, bar_ref: str, intent: ReadIntent, account_id: str, *, role: str
+        self,
+        caller: Caller,
+        bar_ref: str,
+        intent: ReadIntent,
+        account_id: str,
+        *,
+        role: str,
+        replaces_permanent_codes: bool = False,
     ) -> At[Colleague]:
-        """Another role for one of the staff; an empty one takes them off it.
+        """Another role for one of the staff; an empty one takes them off it. What they issued in
+        the role that ends is revoked.
 
-        Raises Denied `bar_not_found`, `owner_required`, `staff_not_found` or `last_owner`.
+        Raises Denied `bar_not_found`, `owner_required`, `staff_not_found` or `last_owner`;
+        NotYetSupported for permanent codes.
         """
-        bar = await self._bars.find_as_staff(caller, bar_ref, intent)
-        command = ChangeStaff(bar_id=bar.value.id, account_id=account_id, role=role)
+        bar_id = (await self._bars.find_as_staff(caller, bar_ref, intent)).value.id
+        command = ChangeStaff(bar_id=bar_id, account_id=account_id, role=role)
+        if replaces_permanent_codes or self._backend.supports(ChangeStaffRole):
+            await self._backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
+            command = ChangeStaffRole(
+                **msgspec.structs.asdict(command),
+                grant_ids=await self._backend.queries.access.grant_ids((bar_id,), account_id),
+                replaces_permanent_codes=replaces_permanent_codes,
+            )
         changed = await self._backend.propose(caller, command)
         return await self._colleague(changed)
+
+    async def _open_invitations(self, bar_id: str, intent: ReadIntent) -> tuple[Invitation, ...]:
+        staff, now_ms = await self._staff(bar_id, intent), self._backend.now_ms()
+        unexpired = [one for one in staff.invitations if now_ms < one.expires_at_ms]
+        lapsed = await lapsed_among(self._backend, staff, [one.id for one in unexpired])
+        return tuple(one for one in unexpired if one.id not in lapsed)
 
     async def _staff(self, bar_id: str, intent: ReadIntent) -> Staff:
         staff = await self._backend.row(Staff, (bar_id,), intent)

@@ -25,6 +25,7 @@ from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import At, ReadIntent
 from bitebyte.service.people.bars import Bars
 from bitebyte.service.people.business_days import business_day
+from bitebyte.service.people.former_staff import past_tenure_ms, was_served
 
 T = TypeVar("T")
 E = TypeVar("E", bound=Entity)
@@ -119,7 +120,7 @@ class Tabs:
             if row is None or tab is None or tab.bar_id != bar.value.id:
                 break
             seen = await self._seen(asking, bar.value, row, [row])
-            if seen.is_staff or caller.account_id in tab.customer_ids:
+            if seen.is_staff or await self._own_among(bar.value, caller.account_id, (tab,)):
                 return At(seen, bar.index)
         raise _not_found(kind)
 
@@ -138,6 +139,7 @@ class Tabs:
         index = await self._backend.settle_flushed(asking.intent)
         own_id = asking.caller.account_id
         page = await self._backend.queries.tabs.tabs_of_customer(bar.id, own_id, limit, cursor)
+        page = Page(await self._own_among(bar, own_id, page.items), page.next_cursor)
         return At(await self._seen(asking, bar, page, page.items), index)
 
     async def receipts(
@@ -171,6 +173,14 @@ class Tabs:
         if report is None or report.bar_id != bar.value.id:
             raise _not_found(TillReport)
         return At(await self._seen(asking, bar.value, report, [report]), bar.index)
+
+    async def _own_among(self, bar: Bar, account_id: str, tabs: Sequence[Tab]) -> tuple[Tab, ...]:
+        tenure_ms = await past_tenure_ms(self._backend, bar.id, account_id)
+        return tuple(
+            tab
+            for tab in tabs
+            if account_id in tab.customer_ids and not was_served(tab, account_id, tenure_ms)
+        )
 
     async def _as_staff(self, asking: Asking) -> Bar:
         return (await self._bars.find_as_staff(asking.caller, asking.bar_ref, asking.intent)).value

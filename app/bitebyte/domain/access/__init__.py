@@ -1,0 +1,1 @@
+"""Access that ends: with a staff role, or with age."""

@@ -1,0 +1,64 @@
+"""What the audit log says about a person's time on a staff, and which sessions are long over."""
+
+from collections.abc import Sequence
+from typing import Final
+
+import asyncpg
+
+from bitebyte.domain.kernel.ids import is_id
+from bitebyte.repository.availability import reaching_the_database
+
+_GRANTS: Final = """
+SELECT id::text FROM (
+    SELECT DISTINCT ON (bar_id, action) id, actor_id FROM audit_events
+    WHERE bar_id = ANY ($1::uuid[])
+      AND (action = 'set_payment_provider' OR action = 'add_to_club' AND target_id = $2)
+    ORDER BY bar_id, action, at_ms DESC, id DESC
+) AS newest WHERE actor_id = $2 ORDER BY 1
+"""
+_TENURE: Final = """
+SELECT CASE WHEN min(at_ms) = min(at_ms) FILTER (WHERE action = 'join_staff')
+            THEN min(at_ms) ELSE 0 END,
+       coalesce(max(at_ms), 0)
+FROM audit_events
+WHERE bar_id = $1 AND target_id = $2 AND action IN ('join_staff', 'change_staff')
+"""
+_EXPIRED_SESSIONS: Final = """
+(SELECT token_hash FROM sessions WHERE (id = '') = true AND expires_at_ms < $1
+ ORDER BY expires_at_ms LIMIT $3)
+UNION ALL
+(SELECT token_hash FROM sessions WHERE (id = '') = false AND expires_at_ms < $2
+ ORDER BY expires_at_ms LIMIT $3)
+LIMIT $3
+"""
+
+
+class AccessQueries:
+    """As `queries` promises them. Bar ids are those of rows that were found."""
+
+    def __init__(self, pool: asyncpg.Pool) -> None:
+        self._pool = pool
+
+    async def grant_ids(self, bar_ids: Sequence[str], account_id: str) -> tuple[str, ...]:
+        """The audit events by which the account was the last to set a payment provider, or to make
+        itself a club member."""
+        if not is_id(account_id):
+            return ()
+        with reaching_the_database():
+            return tuple(row[0] for row in await self._pool.fetch(_GRANTS, bar_ids, account_id))
+
+    async def tenure_ms(self, bar_id: str, account_id: str) -> range:
+        """From when somebody first joined the staff, or founded the bar, until they last left."""
+        with reaching_the_database():
+            (row,) = await self._pool.fetch(_TENURE, bar_id, account_id)
+        return range(row[0], row[1] + 1)
+
+    async def expired_sessions(
+        self, *, of_guests_before_ms: int, of_accounts_before_ms: int, limit: int
+    ) -> tuple[str, ...]:
+        """Their token hashes."""
+        with reaching_the_database():
+            rows = await self._pool.fetch(
+                _EXPIRED_SESSIONS, of_guests_before_ms, of_accounts_before_ms, limit
+            )
+        return tuple(row[0] for row in rows)

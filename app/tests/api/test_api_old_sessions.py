@@ -1,0 +1,46 @@
+"""Sessions that are long over leave the database."""
+
+import asyncio
+
+import pytest
+from api_scene import Http, open_bar, set_up_table, sign_in, sign_up, sit_down
+from member_waiting import DEADLINE_S
+
+from bitebyte.domain.people.sessions import Session
+from bitebyte.main import OpenMember
+from bitebyte.service.kernel.clock import SystemClock
+from bitebyte.service.kernel.tokens import token_hash
+from bitebyte.service.people import housekeeping
+
+pytestmark = pytest.mark.anyio
+
+DAY_MS = 24 * 3600 * 1000
+
+
+async def test_sessions_of_guests_go_the_next_day_and_those_of_accounts_with_the_device_cookie(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(housekeeping, "SESSIONS_AT_ONCE_MAX", 2)
+    owner = await sign_up(http, "merchant")
+    bar = (await open_bar(owner)).slug
+    table = await set_up_table(owner, bar)
+    guests = [await sit_down(http, bar, table) for _ in range(5)]
+    began_ms = SystemClock().now_ms()
+
+    async def after_days(days: int, *kept: Http) -> Http:
+        """The owner, signed in again, once no sessions are stored but that one and `kept`."""
+        monkeypatch.setattr(SystemClock, "now_ms", lambda _: began_ms + days * DAY_MS)
+        again = await sign_in(http, owner.account["email"])
+        wanted = {Session.at(token_hash(str(one.token))) for one in (again, *kept)}
+        async with asyncio.timeout(DEADLINE_S):
+            while True:
+                stored = await member.database.queries.rows_of_kind(Session.KIND, None, 100)
+                if {row.key for row in stored} == wanted:
+                    return again
+                await asyncio.sleep(0.01)
+
+    second = await after_days(1, owner)
+    assert (await guests[0].send("GET", "/me")).status_code == 401
+    await second.post(f"/guests/{guests[0].account['id']}/block", status=200)
+    third = await after_days(401, second)
+    assert len((await third.get("/me/sessions"))["items"]) == 1
