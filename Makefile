@@ -152,7 +152,8 @@ simulate: .venv/.installed ## Search random seeds with the simulator, on all cor
 
 .PHONY: soak
 soak: .venv/.compiled ## Look for leaks under steady load (HOURS=24 SPEED=1)
-	@$(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed)
+	@$(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed) \
+		$(call typed,CACHE,--cache)
 
 # Which Debian the images stand on. That of a registry: `make images BASE_IMAGE=debian:trixie-slim`.
 BASE_IMAGE ?= localhost/debian:trixie-slim

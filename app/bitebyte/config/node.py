@@ -250,6 +250,12 @@ class NodeConfig(BaseSettings):
     Counts applied entries, up to 16 MiB. A member that lags further receives a snapshot.
     """
 
+    cached_rows_max: Annotated[int, Field(ge=100, le=20_000)] = 20_000
+    """Rows of each kind that are cached in memory.
+
+    Lower it to save memory on a small machine. Other rows are read from the database.
+    """
+
     site_dir: Path | None = None
     """Folder with the built site (web/dist). If unset, the node serves only the API."""
 

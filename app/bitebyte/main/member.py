@@ -276,7 +276,9 @@ def _read_secret(path: Path) -> str:
 
 
 def _options(config: NodeConfig) -> NodeOptions:
-    return NodeOptions(kept_entries_max=config.log_entries_kept)
+    return NodeOptions(
+        kept_entries_max=config.log_entries_kept, cached_rows_max=config.cached_rows_max
+    )
 
 
 async def _own_identity(config: NodeConfig, database: Database) -> Identity:

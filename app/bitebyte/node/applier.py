@@ -10,6 +10,7 @@ log, which is durable, is applied again from the flushed index on.
 import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
+from functools import partial
 from itertools import islice
 from typing import Protocol
 
@@ -25,7 +26,7 @@ from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.node.configuration import apply_conf_change
 from bitebyte.node.envelope import open_envelope
 from bitebyte.node.hash_history import HashHistory
-from bitebyte.node.identity_map import IdentityMap
+from bitebyte.node.identity_map import ROWS_PER_OTHER_KIND_MAX, IdentityMap
 from bitebyte.node.index_waiters import IndexWaiters
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.pace import Pace
@@ -110,12 +111,14 @@ class Applier:
         conf_state: ConfState = NO_MEMBERS,
         on_checkpoint: Callable[[int], Awaitable[None]] | None = None,
         meter: NodeMeter,
+        cached_rows_max: int = ROWS_PER_OTHER_KIND_MAX,
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self._meter = meter
         self._pumped_s = 0.0
         self.pace = Pace(self._loop.time)
-        self.rows = IdentityMap(seen_keys=seen_keys)
+        self._new_rows = partial(IdentityMap, rows_per_other_kind_max=cached_rows_max)
+        self.rows = self._new_rows(seen_keys=seen_keys)
         self.applied_index = applied_index
         self.flushed = IndexWaiters(applied_index)
         self.applied = IndexWaiters(applied_index)
@@ -361,7 +364,7 @@ class Applier:
         """The database holds the snapshot now: goes on from there. Without `seen_keys`, which
         hold every idempotency key of the snapshot, each is looked up."""
         assert self._is_quiesced, "a snapshot replaces the state while nobody uses it"
-        self.rows = IdentityMap(seen_keys=seen_keys)
+        self.rows = self._new_rows(seen_keys=seen_keys)
         self._unflushed = []
         self._hashes = HashHistory((), applied_index=meta.index)
         self.state_hash = meta.state_hash

@@ -71,7 +71,9 @@ class IdentityMap:
         seen_keys: SeenKeys | None = None,
     ) -> None:
         self._seen_keys = seen_keys
-        self._rows_per_kind_max = rows_per_kind_max
+        self._rows_per_kind_max = {
+            kind: min(most, rows_per_other_kind_max) for kind, most in rows_per_kind_max.items()
+        }
         self._rows_per_other_kind_max = rows_per_other_kind_max
         self._rows = defaultdict[str, _Rows](dict)
         self._dirty: dict[Key, Entity] = {}

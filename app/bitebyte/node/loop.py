@@ -136,6 +136,7 @@ class NodeLoop:
             seen_keys=seen_keys,
             conf_state=stored.conf_state,
             on_checkpoint=self.checkpoints.begin,
+            cached_rows_max=options.cached_rows_max,
             meter=meter,
         )
         self._apply_queue = ApplyQueue(self.applier.submit, self.applier.pace)

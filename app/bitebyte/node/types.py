@@ -17,6 +17,7 @@ import msgspec
 
 from bitebyte.domain.cluster.roster import LEVEL_NEWEST
 from bitebyte.domain.kernel.results import Event, Result
+from bitebyte.node.identity_map import ROWS_PER_OTHER_KIND_MAX
 from bitebyte.raft.config import RaftConfig
 
 
@@ -172,6 +173,8 @@ class NodeOptions(msgspec.Struct, frozen=True, kw_only=True):
     """Applied entries that the log keeps for members that lag: up to so many, of so many bytes."""
     hand_over_s_max: float = 2.0
     """How long a leader that stops waits for another one to take over."""
+    cached_rows_max: int = ROWS_PER_OTHER_KIND_MAX
+    """Clean rows of one kind that stay in memory."""
 
     def raft_config(self, member_id: int) -> RaftConfig:
         """The options of the core that this driver works with: it keeps the promise to call

@@ -135,7 +135,7 @@ async def test_a_session_that_is_over_opens_no_route_as_a_token_or_as_a_cookie(
 
 
 @pytest.mark.parametrize("name", sorted(MATRIX.keys() & OPERATIONS.keys()))
-async def test_a_demoted_owner_keeps_no_right_of_an_owner(
+async def test_a_session_from_before_keeps_no_right_that_has_ended(
     name: str, former: Former, thing_ids: dict[str, str]
 ) -> None:
     access = MATRIX[name]

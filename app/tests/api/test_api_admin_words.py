@@ -159,6 +159,9 @@ HARMLESS = frozenset(
         "subscription_ids",
         "public_key",
         "secret_key",
+        "code_salt",
+        "grant_ids",
+        "token_hashes",
         "row_id",
         "secret_hash",
     ]
@@ -200,6 +203,9 @@ def test_every_field_of_every_command_that_sounds_secret_is_a_known_one() -> Non
         "code",
         "code_hash",
         "code_key",
+        "code_salt",  # useless without the key
+        "replaces_permanent_codes",  # a switch
+        "token_hashes",
         "auth_secret",
         "public_key",  # which every browser that subscribes is told
         "secret_key",

@@ -54,7 +54,7 @@ MUTANTS = (
         "etcd #13766; raft.md trap 19",
         Edit(
             Applier.restart,
-            "self.rows = IdentityMap(seen_keys=seen_keys)",
+            "self.rows = self._new_rows(seen_keys=seen_keys)",
             "self.rows._seen_keys = seen_keys",
         ),
         focus=many_snapshots,

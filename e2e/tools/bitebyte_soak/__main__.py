@@ -66,9 +66,10 @@ def _causes(problem: BaseException) -> Iterator[BaseException]:
         yield problem
 
 
-def _play(folder: Path, results: Path, hours: int, speed: int) -> str:
+def _play(folder: Path, results: Path, hours: int, speed: int, cache: int | None) -> str:
     try:
-        return _tell(soak(folder, results / "samples.jsonl", hours=hours, speed=speed), hours)
+        journal = results / "samples.jsonl"
+        return _tell(soak(folder, journal, hours=hours, speed=speed, cached_rows_max=cache), hours)
     except* AssertionError as problems:
         print(f"STUCK: {next(_causes(problems))}")
     finally:
@@ -81,6 +82,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bitebyte_soak", description=__doc__)
     parser.add_argument("--hours", type=positive, default=24, help="that pass in the bar")
     parser.add_argument("--speed", type=positive, default=1, help="of its guests and wall clocks")
+    parser.add_argument("--cache", type=positive, help="rows of each kind that a node caches")
     options, began_s = parser.parse_args(), time.monotonic()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # or the nodes would be left running
     results = REPOSITORY / "build" / "soak" / f"{options.hours}h-{options.speed}x"
@@ -89,7 +91,7 @@ def main() -> int:
     try:
         with tempfile.TemporaryDirectory(prefix="bitebyte-soak-") as folder:
             Path(folder).chmod(0o755)  # PostgreSQL may run as another account
-            word = _play(Path(folder), results, options.hours, options.speed)
+            word = _play(Path(folder), results, options.hours, options.speed, options.cache)
     except (ClusterError, KeyboardInterrupt) as problem:
         print(f"soak: {str(problem) or 'interrupted'}", file=sys.stderr)
         return 2

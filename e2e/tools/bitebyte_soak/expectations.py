@@ -3,7 +3,7 @@ grow: whoever adds one that does says here by how much, and in docs/internals/so
 
 from typing import Final
 
-from bitebyte_soak.steady_bar import ORDERS_PER_HOUR, ROUNDS
+from bitebyte_soak.steady_bar import GUESTS_PER_HOUR, ORDERS_PER_HOUR, ROUNDS
 from bitebyte_soak.verdict import Bounded, Expectation, Flat, Grows
 
 _MIB: Final = 2**20
@@ -21,7 +21,6 @@ _KEPT: Final = {
     "accounts": (_PER_GUEST, 100),
     "guests": (_PER_GUEST, 200),
     "party_members": (_PER_GUEST, 100),
-    "sessions": (_PER_GUEST + 0.001, 200),
     "tab_holders": (_PER_GUEST, 150),
 }
 """Tables whose rows are never deleted: rows and bytes for an order, at most."""
@@ -34,6 +33,13 @@ _TRIMMED: Final = {
 """Rows and bytes, at most. The figures are what the docs promise, and not taken from the program:
 10,000 entries of the log, the events of 100,000, the keys of orders and deliveries for 48 hours;
 and what comes between two trimmings."""
+
+_SESSIONS: Final = (
+    Grows(_PER_GUEST / 10 + 0.001, slack=15 * GUESTS_PER_HOUR),
+    Grows(25, slack=4 * _MIB),
+)
+"""Those of table guests are deleted within 14 hours. Each tenth guest has an account, whose
+sessions are kept for longer than any run."""
 
 _ROWS_SLACK: Final = 50
 """Of a table that grows: requests that were repeated."""
@@ -77,6 +83,8 @@ def expected(name: str) -> Expectation:
 
 def _of_table(table: str) -> tuple[Expectation, Expectation]:
     """Of its rows, and of its bytes with indexes."""
+    if table == "sessions":
+        return _SESSIONS
     if table in _TRIMMED:
         rows_max, bytes_max = _TRIMMED[table]
         return Bounded(rows_max), Bounded(bytes_max)

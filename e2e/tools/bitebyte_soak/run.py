@@ -40,12 +40,17 @@ class Run:
     elections: int
 
 
-def soak(folder: Path, journal: Path, *, hours: int, speed: int) -> Run:
+def soak(
+    folder: Path, journal: Path, *, hours: int, speed: int, cached_rows_max: int | None = None
+) -> Run:
     """With the nodes in `folder`; each sample is a line of JSON in `journal` at once. Raises
     AssertionError, also in groups, if the bar stops serving; ClusterError. After SIGINT no more
     guests come, and the run ends as usual."""
     clock = FastClock(folder) if speed > 1 else None
-    cluster = Cluster(folder, seed=1, place=clock.place if clock else lambda spec: spec)
+    arguments = ("--cached-rows-max", str(cached_rows_max)) if cached_rows_max else ()
+    cluster = Cluster(
+        folder, seed=1, arguments=arguments, place=clock.place if clock else lambda spec: spec
+    )
     with contextlib.closing(cluster):
         cluster.bootstrap(timeout_s=PATIENCE_S)
         set_time: Callable[[float], None] = clock.set_time if clock else lambda _: None

@@ -944,8 +944,9 @@ export const joinStaff = <ThrowOnError extends boolean = false>(options: Options
 /**
  * Remove a staff member
  *
- * Owners can remove anyone; staff can remove themselves. 409 `last_owner`: a bar needs an
- * owner.
+ * Owners can remove anyone; staff can remove themselves. Revokes the invitations, webhooks and
+ * payment provider that the person set up, and replaces daily table codes. 409 `last_owner`: a bar
+ * needs an owner.
  */
 export const removeStaff = <ThrowOnError extends boolean = false>(options: Options<RemoveStaffData, ThrowOnError>): RequestResult<RemoveStaffResponses, RemoveStaffErrors, ThrowOnError> => (options.client ?? client).delete<RemoveStaffResponses, RemoveStaffErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -960,7 +961,8 @@ export const removeStaff = <ThrowOnError extends boolean = false>(options: Optio
 /**
  * Change a staff member's role
  *
- * Owners only. Takes effect on every node at once. 409 `last_owner`: a bar needs an owner.
+ * Owners only. Takes effect on every node at once. Demoting an owner revokes the invitations,
+ * webhooks and payment provider that they set up. 409 `last_owner`: a bar needs an owner.
  */
 export const changeStaffRole = <ThrowOnError extends boolean = false>(options: Options<ChangeStaffRoleData, ThrowOnError>): RequestResult<ChangeStaffRoleResponses, ChangeStaffRoleErrors, ThrowOnError> => (options.client ?? client).patch<ChangeStaffRoleResponses, ChangeStaffRoleErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

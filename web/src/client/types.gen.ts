@@ -11526,6 +11526,12 @@ export type RemoveStaffData = {
     };
     query?: {
         /**
+         * Replace Permanent Codes
+         *
+         * Also replace permanent table codes, which must then be reprinted.
+         */
+        replace_permanent_codes?: boolean;
+        /**
          * Consistency
          *
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
