@@ -16,6 +16,8 @@ interface ConfirmButtonProps {
   onConfirm(): void;
   /** What will be gone. */
   children: ReactNode;
+  /** A field that is answered with the question. */
+  field?: ReactNode;
 }
 
 /** A button for what nobody can undo: it asks first. */
@@ -28,6 +30,7 @@ export function ConfirmButton({
   answer,
   onConfirm,
   children,
+  field,
 }: ConfirmButtonProps) {
   const [isAsking, setIsAsking] = useState(false);
   const confirm = () => {
@@ -49,6 +52,7 @@ export function ConfirmButton({
         <Dialog title={question} onClose={() => setIsAsking(false)}>
           <div className={styles.question}>
             <p>{children}</p>
+            {field}
             <Button look="primary" large wide onClick={confirm}>
               {answer}
             </Button>

@@ -56,7 +56,9 @@ export function useChangeRole(bar: string) {
 }
 
 export function useRemove(bar: string) {
-  return useStaffChange(bar, ({ account_id }: Colleague) => unwrap(removeStaff({ path: { bar, account_id } })));
+  return useStaffChange(bar, ({ account_id, ...query }: { account_id: string; replace_permanent_codes: boolean }) =>
+    unwrap(removeStaff({ path: { bar, account_id }, query })),
+  );
 }
 
 /** The newest lines of the audit log, page by page. */

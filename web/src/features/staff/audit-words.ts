@@ -25,6 +25,7 @@ export function describeAction(action: string): string {
     recall_order: t`recalled an order`,
     create_table: t`added a table`,
     remove_table: t`removed a table`,
+    clear_table: t`cleared a table`,
     rotate_table_code: t`changed a table’s code`,
     limit_guests: t`changed guest order limits`,
     block_guest: t`blocked a guest`,

@@ -9,15 +9,14 @@ import { describeError } from "~/lib/problem";
 import { formatRelative, useNow } from "~/lib/time";
 import {
   invitationLink,
-  useChangeRole,
   useInvitations,
   useInvite,
-  useRemove,
   useStaff,
   useWithdraw,
   type Colleague,
   type StaffRole,
 } from "./api";
+import { ChangeRole, Remove } from "./ending-roles";
 import styles from "./staff.module.css";
 
 const nameRole = (role: StaffRole) => (role === "owner" ? t`Owner` : t`Bartender`);
@@ -80,9 +79,6 @@ interface PersonProps {
 }
 
 function Person({ one, bar, isOwner, isSelf, isLastOwner }: PersonProps) {
-  const changeRole = useChangeRole(bar);
-  const remove = useRemove(bar);
-  const otherRole: StaffRole = one.role === "owner" ? "bartender" : "owner";
   return (
     <li className={styles.person} data-testid="colleague">
       <span>
@@ -91,29 +87,8 @@ function Person({ one, bar, isOwner, isSelf, isLastOwner }: PersonProps) {
         {one.email !== undefined && <span className={styles.hint}>{one.email}</span>}
       </span>
       <span className={styles.actions}>
-        {isOwner && !isLastOwner && (
-          <Button
-            look="quiet"
-            disabled={changeRole.isPending}
-            onClick={() => changeRole.mutate({ account_id: one.account_id, role: otherRole }, { onError })}
-          >
-            {otherRole === "owner" ? t`Make owner` : t`Make bartender`}
-          </Button>
-        )}
-        {(isOwner || isSelf) && !isLastOwner && (
-          <ConfirmButton
-            label={isSelf ? t`Leave` : t`Remove`}
-            description={isSelf ? t`Leave the bar` : t`Remove ${one.display_name}`}
-            disabled={remove.isPending}
-            question={isSelf ? t`Leave the bar?` : t`Remove ${one.display_name}?`}
-            answer={isSelf ? t`Leave the bar` : t`Remove from staff`}
-            onConfirm={() => remove.mutate(one, { onError })}
-          >
-            {isSelf
-              ? t`You’ll lose access immediately and need a new invitation to rejoin.`
-              : t`They’ll lose access immediately and need a new invitation to rejoin.`}
-          </ConfirmButton>
-        )}
+        {isOwner && !isLastOwner && <ChangeRole one={one} bar={bar} />}
+        {(isOwner || isSelf) && !isLastOwner && <Remove one={one} bar={bar} isSelf={isSelf} />}
       </span>
     </li>
   );

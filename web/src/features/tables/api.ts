@@ -2,20 +2,24 @@ import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import {
   blockGuest,
   changeTableCode,
+  clearTable,
   createTable,
   listGuests,
   listTables,
   removeTable,
+  setTableCodeKind,
   sitDown,
 } from "~/client/sdk.gen";
 import type { GuestAnswer, TableAnswer } from "~/client/types.gen";
 import { rememberAccount } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
+import { readStored, writeStored } from "~/lib/storage";
 
 export type Table = TableAnswer;
 export type Guest = GuestAnswer;
 
 const REFRESH_MS = 30_000; // Codes change by themselves, and guests come without being announced.
+const SEAT = "seat";
 const GUESTS_SHOWN_MAX = 50;
 
 export function useTables(bar: string) {
@@ -44,7 +48,9 @@ function useTablesChange<Input, Output>(bar: string, change: (input: Input) => P
 }
 
 export function useCreateTable(bar: string) {
-  return useTablesChange(bar, (name: string) => unwrap(createTable({ path: { bar }, body: { name } })));
+  return useTablesChange(bar, (name: string) =>
+    unwrap(createTable({ path: { bar }, body: { name, code_kind: "permanent" } })),
+  );
 }
 
 export function useRemoveTable(bar: string) {
@@ -53,6 +59,22 @@ export function useRemoveTable(bar: string) {
 
 export function useChangeCode(bar: string) {
   return useTablesChange(bar, ({ id }: Table) => unwrap(changeTableCode({ path: { bar, table_id: id } })));
+}
+
+/** From permanent to daily, or back. */
+export function useSwitchCodeKind(bar: string) {
+  return useTablesChange(bar, ({ id, code_kind }: Table) =>
+    unwrap(
+      setTableCodeKind({
+        path: { bar, table_id: id },
+        body: { code_kind: code_kind === "daily" ? "permanent" : "daily" },
+      }),
+    ),
+  );
+}
+
+export function useClearTable(bar: string) {
+  return useTablesChange(bar, ({ id }: Table) => unwrap(clearTable({ path: { bar, table_id: id } })));
 }
 
 export function useBlockGuest(bar: string) {
@@ -64,6 +86,14 @@ export function useSitDown(bar: string, tableId: string) {
   return useMutation({
     mutationFn: (body: { code: string; display_name: string }) =>
       unwrap(sitDown({ path: { bar, table_id: tableId }, body })),
-    onSuccess: ({ account }) => rememberAccount(account),
+    onSuccess: ({ account }) => {
+      rememberAccount(account);
+      writeStored(SEAT, `${account.id} ${tableId}`);
+    },
   });
+}
+
+/** Whether this browser sat down at that table as that account. */
+export function isSeatedAt(tableId: string, accountId: string): boolean {
+  return readStored(SEAT, (seat) => seat) === `${accountId} ${tableId}`;
 }

@@ -40,7 +40,7 @@ export function SitDownForm({ bar, tableId, code: scannedCode, onDone }: SitDown
       {(scannedCode === "" || codeError !== undefined) && (
         <Field
           label={t`Table code`}
-          hint={t`Enter the 6-character code on your table, or ask at the bar.`}
+          hint={t`Enter the code on your table, or ask at the bar.`}
           name="code"
           autoComplete="one-time-code"
           autoCapitalize="characters"

@@ -7,24 +7,17 @@ import { EmptyState, ErrorState, Notice, Pill, Skeleton } from "~/components/sta
 import { showToast } from "~/components/toasts";
 import { describeError } from "~/lib/problem";
 import { formatRelative, useNow } from "~/lib/time";
-import {
-  useBlockGuest,
-  useChangeCode,
-  useCreateTable,
-  useGuests,
-  useRemoveTable,
-  useTables,
-  type Guest,
-  type Table,
-} from "./api";
-import { TableCode } from "./table-code";
+import { useBlockGuest, useCreateTable, useGuests, useTables, type Guest } from "./api";
+import { PrintSheet, usePrinting } from "./print-sheet";
+import { TableCard } from "./table-card";
 import styles from "./tables.module.css";
 
 const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
-/** Tables with the codes of tonight, and who sits there. */
+/** Tables with their codes, and who sits there. */
 export function TablesView({ bar, isOwner }: { bar: string; isOwner: boolean }) {
   const tables = useTables(bar);
+  const { onlyId, printOnly } = usePrinting();
   if (tables.isPending) return <Skeleton rows={3} label={t`Loading tables`} />;
   if (tables.data === undefined) return <ErrorState error={tables.error} onRetry={() => void tables.refetch()} />;
   return (
@@ -32,55 +25,36 @@ export function TablesView({ bar, isOwner }: { bar: string; isOwner: boolean }) 
       {tables.data.items.length === 0 && (
         <EmptyState title={t`No tables yet`}>
           <p>
-            {t`Guests scan their table’s QR code to order without an account. Codes change twice a day, so an old photo won’t work.`}
+            {t`Guests scan their table’s QR code to order without an account. Print the codes once: they work until you replace them.`}
           </p>
           {!isOwner && <p>{t`An owner can add tables.`}</p>}
         </EmptyState>
       )}
+      {tables.data.items.length > 0 && (
+        <div>
+          <Button onClick={() => printOnly(null)}>{t`Print all codes`}</Button>
+          <PrintSheet
+            bar={bar}
+            tables={tables.data.items.filter(({ id }) => onlyId === null || id === onlyId)}
+            readAt={tables.dataUpdatedAt}
+          />
+        </div>
+      )}
       <ul className={styles.tables}>
         {tables.data.items.map((table) => (
-          <TableCard key={table.id} bar={bar} isOwner={isOwner} table={table} readAt={tables.dataUpdatedAt} />
+          <TableCard
+            key={table.id}
+            bar={bar}
+            isOwner={isOwner}
+            table={table}
+            readAt={tables.dataUpdatedAt}
+            onPrint={() => printOnly(table.id)}
+          />
         ))}
       </ul>
       {isOwner && <NewTable bar={bar} />}
       <Guests bar={bar} />
     </div>
-  );
-}
-
-interface TableCardProps {
-  bar: string;
-  isOwner: boolean;
-  table: Table;
-  /** When the code was read, in milliseconds since 1970. */
-  readAt: number;
-}
-
-function TableCard({ bar, isOwner, table, readAt }: TableCardProps) {
-  const changeCode = useChangeCode(bar);
-  const remove = useRemoveTable(bar);
-  return (
-    <li className={styles.table} data-testid="table">
-      <h2>{table.name}</h2>
-      <TableCode bar={bar} table={table} readAt={readAt} />
-      <div className={styles.actions}>
-        <Button disabled={changeCode.isPending} onClick={() => changeCode.mutate(table, { onError })}>
-          {t`New code`}
-        </Button>
-        {isOwner && (
-          <ConfirmButton
-            label={t`Remove`}
-            description={t`Remove ${table.name}`}
-            disabled={remove.isPending}
-            question={t`Remove ${table.name}?`}
-            answer={t`Remove table`}
-            onConfirm={() => remove.mutate(table, { onError })}
-          >
-            {t`The table’s code, including printed copies, will stop working immediately. If you add the table again, it gets a new code.`}
-          </ConfirmButton>
-        )}
-      </div>
-    </li>
   );
 }
 
@@ -146,7 +120,7 @@ function GuestRow({ bar, guest, now }: { bar: string; guest: Guest; now: number 
           answer={t`Block`}
           onConfirm={() => block.mutate(guest, { onError })}
         >
-          {t`They won’t be able to order again tonight. This can’t be undone.`}
+          {t`They’ll be signed out, and their table gets a new code, which you’ll need to print. This can’t be undone.`}
         </ConfirmButton>
       )}
     </li>
