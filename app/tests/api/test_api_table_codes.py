@@ -9,6 +9,7 @@ from api_scene import BarScene, Http, open_bar, order, sign_in, sign_up, sit_dow
 from tab_counter import Counter, open_counter
 
 from bitebyte.domain.seating import sitting
+from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import SystemClock
 
 pytestmark = pytest.mark.anyio
@@ -131,16 +132,33 @@ async def test_a_permanent_code_ends_when_it_is_replaced_or_its_kind_changes(
         assert await try_code(http, bar, replaced) == "table_code_invalid"
 
 
+async def test_a_code_from_before_the_upgrade_works_until_it_is_revoked(
+    http: Http, scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    counter = await open_counter(scene, shares_by_table=True)
+    bar = counter.bar.slug
+    with monkeypatch.context() as before_upgrade:
+        before_upgrade.setattr(Backend, "supports", lambda *_: False)
+        old = await new_table(scene.merchant, bar, "daily")
+        seated = await sit_down(http, bar, old)
+    (new,) = (await counter.do("GET /tables"))["items"]
+    assert new["code"] != old["code"]
+    assert [await try_code(http, bar, table) for table in (old, new)] == ["seated", "seated"]
+    assert (await counter.drink(by=seated))["balance_minor"] == 900
+    assert (await counter.send(f"DELETE /staff/{scene.bartender.account['id']}")).is_success
+    assert await try_code(http, bar, old) == "table_code_invalid"
+
+
 # The tests below move the clock ahead, which ends the sessions of `scene`.
 
 
 async def test_a_daily_code_lasts_exactly_the_business_day(http: Http, set_time: SetTime) -> None:
     owner = await sign_up(http, "merchant")
-    fields = {"name": "B", "slug": "west", "currency": "USD", "timezone": "America/Phoenix"}
+    fields = {"name": "B", "slug": "west", "currency": "USD", "timezone": "America/Bogota"}
     await owner.post("/bars", fields)
     table = await owner.post("/bars/west/tables", {"name": "Patio"})
     assert table["code_kind"] == "daily"
-    assert table["code_expires_at"].endswith("T12:00:00.000Z")  # 05:00 there
+    assert table["code_expires_at"].endswith("T10:00:00.000Z")  # 05:00 there
     ends_at_ms = int(datetime.datetime.fromisoformat(table["code_expires_at"]).timestamp()) * 1000
     set_time(ends_at_ms - 1)
     assert await try_code(http, "west", table) == "seated"

@@ -89,9 +89,8 @@ def test_a_bar_serves_its_first_guest_within_five_minutes(
     began = time.monotonic()
     open_bar(owner, owners)
     fill_menu(owner, owners)
-    slug = "a-ming-de-jiu-ba"
-    [table] = owner.page.request.get(f"/api/v1/bars/{slug}/tables").json()["items"]
-    order(guest, guests, f"/bars/{slug}/tables/{table['id']}#{table['code']}")
+    link = owner.page.get_by_test_id("menu-link").inner_text()
+    order(guest, guests, link.removeprefix(cluster.urls["node-1"]))
     owners.tap(owner.page.get_by_role("link", name="Go to board"))
     expect(owner.page.get_by_test_id("board-order")).to_contain_text("Negroni")
     photograph(owner, "opening-6-board")

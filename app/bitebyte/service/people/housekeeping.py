@@ -71,4 +71,4 @@ class Housekeeping:
             staff = await backend.row(Staff, (row.bar_id,), ReadIntent())
             if staff and (ids := await lapsed_among(backend, staff, [w.id for w in row.webhooks])):
                 await backend.propose(None, RevokeLapsedAccess(bar_id=row.bar_id))
-                log.info("webhook.revoked", bar_id=row.bar_id, count=len(ids))
+                log.info("webhooks.revoked", bar_id=row.bar_id, count=len(ids))
