@@ -111,6 +111,7 @@ nav:
           - Domain model: docs/internals/domain.md
           - Accounts and secrets: docs/internals/accounts.md
           - Notifications: docs/internals/notifications.md
+          - Browser failover: docs/internals/browser-failover.md
           - Performance: docs/internals/performance.md
           - Operator: docs/internals/operator.md
           - Observability: docs/internals/observability.md

@@ -48,7 +48,7 @@ export default defineConfig({
       },
     },
   },
-  server: { host: "127.0.0.1", proxy: { "/api": nodeAddress, "/livez": nodeAddress } },
+  server: { host: "127.0.0.1", proxy: { "/api": nodeAddress, "/livez": nodeAddress, "/readyz": nodeAddress } },
   test: {
     environment: "happy-dom",
     isolate: false, // One browser-like world for all files: a third of the time.

@@ -1,7 +1,7 @@
 """Machines at home, as network namespaces on a bridge that this test alone knows. Each has its own
 name, network card and home folder, and somebody who types there. Needs root.
 
-The test itself sits in the same network, as a phone does.
+The test itself sits in the same network, as a phone does, but gets none of its multicast.
 """
 
 import contextlib
@@ -25,6 +25,8 @@ PROGRAMS: Final = Path(sys.executable).parent
 TYPING_S_MAX: Final = 120.0
 STOP_S_MAX: Final = 40.0
 _HOUSES: Final = itertools.count()
+_WITHOUT_IPV6: Final = ("addrgenmode", "none")
+"""A card with an IPv6 address multicasts by itself."""
 _AS: Final = 'echo "$0" > /proc/sys/kernel/hostname; exec "$@"'
 
 
@@ -177,11 +179,16 @@ def house(folder: Path) -> Generator[House]:
     with contextlib.ExitStack() as undoing:
         _ip("netns", "add", name)
         undoing.callback(_ip, "netns", "del", name)
-        _ip("-n", name, "link", "add", "br0", "type", "bridge")
+        _ip("-n", name, "link", "add", "br0", "type", "bridge", "mcast_snooping", "0")
+        _ip("-n", name, "link", "set", "br0", *_WITHOUT_IPV6)
         _ip("-n", name, "link", "set", "br0", "up")
         _ip("link", "add", name, "type", "veth", "peer", "name", "phone", "netns", name)
         undoing.callback(_ip, "link", "del", name)
-        _ip("-n", name, "link", "set", "phone", "master", "br0", "up")
+        _ip("-n", name, "link", "set", "phone", "master", "br0", *_WITHOUT_IPV6)
+        # The machines' multicast (mDNS, VRRP) stays in the namespaces.
+        _ip("-n", name, "link", "set", "phone", "type", "bridge_slave", "mcast_flood", "off")
+        _ip("-n", name, "link", "set", "phone", "up")
+        _ip("link", "set", name, *_WITHOUT_IPV6)
         _ip("addr", "add", f"{NETWORK}.1/24", "dev", name)
         _ip("link", "set", name, "up")
         undoing.callback(made.end)

@@ -19,6 +19,7 @@ from bitebyte.api.http.deps import AppState
 from bitebyte.api.http.edge import API_PREFIX, HEALTH_PATHS, Edge
 from bitebyte.api.http.event_stream import OpenStreams
 from bitebyte.api.http.headers import common_headers
+from bitebyte.api.http.member_pages import PREFLIGHT_HEADERS, MemberPages
 from bitebyte.api.http.problems import add_exception_handlers
 from bitebyte.api.http.rate_limits import RateLimits
 from bitebyte.api.http.request_meter import IS_SITE, RequestMeter
@@ -112,7 +113,8 @@ def create_app(
     cluster_id = node.identity.cluster_id
     api = _build_served_api(node)
     rates = RateLimits(settings.rate_limit_percent)
-    api.state.bitebyte = AppState(services, settings, streams, cluster_id, rates)
+    pages = MemberPages(node, is_secure=settings.cookie_secure)
+    api.state.bitebyte = AppState(services, settings, streams, cluster_id, rates, pages=pages)
     hot_reads = HotReads(api, api.state.bitebyte)
     hot_orders = HotOrders(
         services=services,
@@ -120,11 +122,14 @@ def create_app(
         cluster_id=cluster_id,
         refusals=api.state.bitebyte.refusals,
     )
-    site = Site(load_site(site_dir))
+    site = Site(load_site(site_dir), pages)
 
     async def dispatch(scope: Scope, receive: Receive, send: Send) -> None:
         path: str = scope["path"]
-        if path.startswith(API_PREFIX) or path == "/api" or path in HEALTH_PATHS:
+        if scope["method"] == "OPTIONS" and pages.cors_headers(scope["headers"]):
+            await send({"type": "http.response.start", "status": 204, "headers": PREFLIGHT_HEADERS})
+            await send({"type": "http.response.body", "body": b""})
+        elif path.startswith(API_PREFIX) or path == "/api" or path in HEALTH_PATHS:
             # Some clients and proxies end every address with a slash. A redirect would lose a POST.
             scope["path"] = path.removesuffix("/")
             await hot_reads(scope, receive, send)
@@ -139,6 +144,7 @@ def create_app(
         is_leaving=lambda: node.sends_clients_on,
         traces=None if tracer is None else RequestTraces(tracer),
         meter=RequestMeter(metrics.requests, api.router.routes),
+        cors_headers=pages.cors_headers,
     )
     return App(edge, hot_orders, hot_reads, streams, services)
 

@@ -5,7 +5,9 @@ joined with what a client sent. Addresses that are no file get the page, which f
 """
 
 import gzip
+import html
 import mimetypes
+from functools import lru_cache
 from hashlib import blake2b
 from pathlib import Path
 from typing import Final
@@ -17,6 +19,8 @@ from bitebyte.api.http.codings import Coding, takes
 from bitebyte.api.http.edge import send_problem
 from bitebyte.api.http.entity_tags import is_known
 from bitebyte.api.http.errors import problem
+from bitebyte.api.http.headers import POLICY_HEADER, Header, content_security_policy
+from bitebyte.api.http.member_pages import MemberPages
 
 FILES_MAX: Final = 500
 BYTES_MAX: Final = 32 * 1024 * 1024
@@ -25,6 +29,9 @@ BYTES_MAX: Final = 32 * 1024 * 1024
 COMPRESSIBLE: Final = (
     "text/", "application/javascript", "application/json", "application/manifest", "image/svg",
 )  # fmt: skip
+
+PAGES_KEPT_MAX: Final = 32
+"""Versions of the page: one for each name that it is opened under."""
 
 IMMUTABLE: Final = b"public, max-age=31536000, immutable"
 REVALIDATE: Final = b"no-cache"
@@ -50,6 +57,7 @@ class SiteFile(msgspec.Struct, frozen=True):
     media_type: bytes
     cache_control: bytes
     etag: bytes
+    more_headers: tuple[Header, ...] = ()
 
 
 class SiteError(Exception):
@@ -86,8 +94,9 @@ def load_site(site_dir: Path | None) -> dict[str, SiteFile]:
 class Site:
     """Answers GET for everything outside `/api`."""
 
-    def __init__(self, files: dict[str, SiteFile]) -> None:
+    def __init__(self, files: dict[str, SiteFile], pages: MemberPages | None = None) -> None:
         self._files = files
+        self._pages = pages
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         del receive
@@ -108,7 +117,30 @@ class Site:
             missing = problem("not_found", "There is no such file.", request_id=request_id)
             await send_problem(send, missing)
             return
-        await _send_file(scope, send, found or self._files["/index.html"])
+        if found is None or path == "/index.html":
+            found = self._page(scope["headers"])
+        await _send_file(scope, send, found)
+
+    def _page(self, headers: list[Header]) -> SiteFile:
+        page, pages = self._files["/index.html"], self._pages
+        if pages is None or not (members := pages.addresses_for(headers)):
+            return page
+        return _page_with_members(page.body, pages.origin_of(headers), members, pages.cluster_id)
+
+
+@lru_cache(PAGES_KEPT_MAX)
+def _page_with_members(
+    page: bytes, origin: str, members: tuple[str, ...], cluster_id: str
+) -> SiteFile:
+    """The page for `origin`, which names the members that its policy lets it call. As they are in
+    its body, the ETag changes with them, and no browser keeps an outdated policy."""
+    tag = (
+        f'<meta name="bitebyte-members" content="{html.escape(" ".join(members))}"'
+        f' data-origin="{html.escape(origin)}" data-cluster="{cluster_id}" />'
+    )
+    file = _site_file("/index.html", page.replace(b"</head>", tag.encode() + b"</head>", 1))
+    policy = (POLICY_HEADER, content_security_policy(members))
+    return msgspec.structs.replace(file, more_headers=(policy,))
 
 
 async def _send_file(scope: Scope, send: Send, file: SiteFile) -> None:
@@ -118,6 +150,7 @@ async def _send_file(scope: Scope, send: Send, file: SiteFile) -> None:
         (b"cache-control", file.cache_control),
         (b"etag", file.etag),
         (b"vary", b"accept-encoding"),
+        *file.more_headers,
     ]
     if is_known(request_headers.get(b"if-none-match", b"").decode("latin-1"), file.etag.decode()):
         await send({"type": "http.response.start", "status": 304, "headers": headers})

@@ -17,6 +17,7 @@ import typer
 
 from bitebyte.cli.admin_client import Refused
 from bitebyte.cli.errors import FAILED, USAGE, fail
+from bitebyte.cli.home_names import answer_while_leading, name_of, site_origins
 from bitebyte.cli.home_place import Place
 from bitebyte.cli.roster_view import MEMBERS_PATH, parse_roster
 from bitebyte.cli.server_import import import_server
@@ -88,6 +89,7 @@ class HomeNode:
         """Machines that have called, and were elsewhere than this one knew."""
         self._backups: BackupPlace | None = None
         self._site: SiteFiles | None = None
+        self._name: str | None = None
         self._problem: str | None = None
 
     def run(self) -> int:
@@ -99,7 +101,7 @@ class HomeNode:
             config = self._configure()
             self._is_serving = self._begins_anew = False
             stopping = threading.Event()
-            for work in (self._look_after, self._find_others, self._tell_systemd):
+            for work in (self._look_after, self._find_others, self._keep_name, self._tell_systemd):
                 threading.Thread(target=work, args=(stopping,), daemon=True).start()
             try:
                 exit_code = run(config)
@@ -120,6 +122,7 @@ class HomeNode:
         is_new = not identity.has_served
         self._backups = read_backups(self._folder)
         self._site = site_files(self._folder)
+        self._name = name_of(self._folder, place)
         if self._site is not None and place.is_one_address:
             fail("a site certificate requires --listen 0.0.0.0:PORT", exit_code=USAGE)
         try:
@@ -140,6 +143,7 @@ class HomeNode:
                 site_dir=packaged_site(),
                 site_certificate_file=None if self._site is None else self._site.certificate,
                 site_key_file=None if self._site is None else self._site.key,
+                site_origin=site_origins(place, self._name, is_secure=self._site is not None),
                 insecure_cookie=self._site is None,
                 log_format="console" if sys.stderr.isatty() else "json",
                 **backup_options(self._folder, self._backups),
@@ -277,6 +281,11 @@ class HomeNode:
             row = parse_roster(answer.body).member(str(member_id))
             return None if row is None else row.peer_address
         return None
+
+    def _keep_name(self, stopping: threading.Event) -> None:
+        address = self._place.network_address()
+        if self._name is not None and address is not None:
+            answer_while_leading(self._name, address, self._place, stopping)
 
     def _tell_systemd(self, stopping: threading.Event) -> None:
         """That it lives, as long as its loop turns: without a majority, too."""

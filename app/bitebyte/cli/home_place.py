@@ -9,7 +9,7 @@ import typer
 
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.config import Address
-from bitebyte.home.addresses import own_addresses
+from bitebyte.home.addresses import card_of, own_addresses
 
 Data = Annotated[
     Path | None,
@@ -73,6 +73,17 @@ class Place:
         if self.given_address is not None:
             return self.given_address
         return next(iter(self.hosts()), "127.0.0.1")
+
+    def network_address(self) -> str | None:
+        """The IPv4 address at which phones reach the site now; None if they cannot."""
+        hosts = [
+            host
+            for host in self.hosts()
+            if ":" not in host
+            and not Address(host=host, port=0).is_loopback
+            and card_of(host) is not None
+        ]
+        return self.given_address if self.given_address in hosts else next(iter(hosts), None)
 
     def hosts(self) -> tuple[str, ...]:
         """All addresses at which it can be reached now, the best first."""

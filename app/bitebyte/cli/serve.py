@@ -9,6 +9,7 @@ from typing import Annotated, Final
 import typer
 
 from bitebyte.cli.errors import USAGE, fail
+from bitebyte.cli.home_names import name_of
 from bitebyte.cli.home_node import HomeNode
 from bitebyte.cli.home_place import (
     AdminPort,
@@ -127,6 +128,7 @@ class Greeter:
         port = self._place.listen.port
         files = site_files(self._folder)
         if files is None:
-            return [f"http://{Address(host=host, port=port)}" for host in self._place.hosts()]
+            hosts = filter(None, (name_of(self._folder, self._place), *self._place.hosts()))
+            return [f"http://{Address(host=host, port=port)}" for host in hosts]
         names = site_names(files) or self._place.hosts()
         return [f"https://{Address(host=name, port=port)}" for name in names]

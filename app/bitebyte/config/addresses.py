@@ -13,6 +13,11 @@ _MEMBER = re.compile(r"(?P<name>[^=]+)=(?P<id>[0-9]+)@(?P<address>.+)")
 _OUTBOUND = re.compile(
     rf"(?P<host>(\*\.)?({NAME.pattern}\.)*{NAME.pattern})(:(?P<port>[1-9][0-9]{{0,4}}))?"
 )
+_ORIGIN = re.compile(
+    rf"(?P<scheme>https?)://(?P<host>({NAME.pattern}\.)*{NAME.pattern})"
+    r"(:(?P<port>[1-9][0-9]{0,4}))?/?"
+)
+_DEFAULT_PORTS = {"http": "80", "https": "443"}
 
 
 class Address(BaseModel):
@@ -76,3 +81,17 @@ def parse_outbound_host(text: str) -> str:
     if match is None:
         raise ValueError(f"{text!r} is not host or *.domain, in ASCII, with or without a :port")
     return str(Address.parse(f"{match['host']}:{match['port'] or 443}"))
+
+
+def parse_origin(text: str) -> str:
+    """The origin as a browser writes it: in lower case, without the scheme's default port. Raises
+    ValueError saying what is allowed. A content security policy cannot name an IPv6 address."""
+    match = _ORIGIN.fullmatch(text.strip().lower())
+    if match is None or int(match["port"] or 0) > 65535:
+        raise ValueError(
+            f"{text!r} is not http://HOST[:PORT] or https://HOST[:PORT], with a DNS name or an "
+            "IPv4 address and no path"
+        )
+    scheme, port = match["scheme"], match["port"]
+    suffix = "" if port in (None, _DEFAULT_PORTS[scheme]) else f":{port}"
+    return f"{scheme}://{match['host']}{suffix}"

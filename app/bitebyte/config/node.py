@@ -21,10 +21,13 @@ from pydantic import (
 )
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
-from bitebyte.config.addresses import NAME, Address, Member, parse_outbound_host
+from bitebyte.config.addresses import NAME, Address, Member, parse_origin, parse_outbound_host
 
 _SLICE = re.compile(rf"{NAME.pattern}/[a-z0-9]([a-z0-9.-]{{0,251}}[a-z0-9])?")
 _SURVIVOR = re.compile(r"([1-9][0-9]{0,18}):([1-9][0-9]{0,18})")
+
+SITE_ORIGINS_MAX = 16
+"""Of one member: every status report carries them."""
 
 
 SamplerName = Literal[
@@ -181,6 +184,14 @@ class NodeConfig(BaseSettings):
 
     site_key_file: Path | None = None
     """Private key of the site certificate, without a passphrase."""
+
+    site_origin: Annotated[tuple[str, ...], NoDecode] = ()
+    """Where browsers reach this member, such as http://192.168.1.20:8080. Repeatable.
+
+    Lets open pages [fail over](../operating/failover.md#what-clients-see) to other members. Give
+    the member's own address first, then up to 15 other names under which people open it;
+    comma-separated in the environment. Leave unset behind an ingress or load balancer.
+    """
 
     peer_listen: Annotated[Address, NoDecode] = Address(host="127.0.0.1", port=7080)
     """Listen address for traffic from other members."""
@@ -343,6 +354,12 @@ class NodeConfig(BaseSettings):
         texts = filter(None, value.split(",")) if isinstance(value, str) else value
         return tuple(map(parse_outbound_host, texts))
 
+    @field_validator("site_origin", mode="before")
+    @classmethod
+    def _parse_site_origins(cls, value: str | Iterable[str]) -> tuple[str, ...]:
+        texts = filter(None, value.split(",")) if isinstance(value, str) else value
+        return tuple(dict.fromkeys(map(parse_origin, texts)))
+
     @field_validator(
         "http_listen",
         "peer_listen",
@@ -422,6 +439,10 @@ class NodeConfig(BaseSettings):
             yield "site_certificate_file and site_key_file must be set together"
         if self.site_certificate_file is not None and self.insecure_cookie:
             yield "insecure_cookie is for plain HTTP and cannot be used with a site certificate"
+        if len(self.site_origin) > SITE_ORIGINS_MAX:
+            yield f"site_origin may be given at most {SITE_ORIGINS_MAX} times"
+        if any(one.startswith("http:") != self.insecure_cookie for one in self.site_origin):
+            yield "site_origin must begin with http:// with insecure_cookie, and https:// without"
         if self.site_dir is not None and not (self.site_dir / "index.html").is_file():
             yield f"site_dir {self.site_dir} holds no index.html; build the site first"
 

@@ -149,6 +149,8 @@ def node_command(
     ]
     for member in plans:
         command += ["--member", f"{member.name}={member.member_id}@{HOST}:{member.peer_port}"]
+    for origin in (plan.url, f"http://localhost:{plan.http_port}"):
+        command += ["--site-origin", origin]
     if plan.metrics_port is not None:
         command += ["--metrics-listen", f"{HOST}:{plan.metrics_port}"]
     if entry is not None:

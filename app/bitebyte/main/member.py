@@ -277,7 +277,9 @@ def _read_secret(path: Path) -> str:
 
 def _options(config: NodeConfig) -> NodeOptions:
     return NodeOptions(
-        kept_entries_max=config.log_entries_kept, cached_rows_max=config.cached_rows_max
+        kept_entries_max=config.log_entries_kept,
+        cached_rows_max=config.cached_rows_max,
+        site_origins=config.site_origin,
     )
 
 

@@ -18,6 +18,7 @@ from bitebyte.node.own_commands import OwnCommands
 from bitebyte.node.peer_clocks import PeerClocks
 from bitebyte.node.ports import Links
 from bitebyte.node.room import Volume
+from bitebyte.node.site_origins import SiteOrigins
 from bitebyte.node.types import MemberStatus, NodeOptions, Proposed
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.types import ConfState, Role, SingleChange
@@ -71,6 +72,7 @@ class ClusterKeeper:
         self.is_damaged = False
         """Set by whoever finds that this member's database is."""
         self.clocks = PeerClocks(raw.id, self._loop.time)
+        self.site_origins = SiteOrigins(raw.id, options.site_origins)
         self.changes = MembershipChanges(member_id=raw.id, sequence_base=random_base, meter=meter)
         self.commands = OwnCommands(
             member_id=raw.id, random_base=random_base, log_time_ms=lambda: applier.log_time_ms
@@ -161,6 +163,7 @@ class ClusterKeeper:
             is_damaged=self.is_damaged,
             held_indexes=tuple(self.held_indexes.items()),
             wall_ms=0 if self.clocks.own_ms is None else self.clocks.own_ms(),
+            site_origins=self.site_origins.told(),
         )
 
     # What others say ------------------------------------------------------------------------
@@ -169,6 +172,7 @@ class ClusterKeeper:
         """A peer has told how it is."""
         self._membership.note(member_id, report, self._loop.time())
         self.note_held(((member_id, report.applied_index), *report.held_indexes))
+        self.site_origins.note(member_id, report.site_origins)
         self.clocks.note(member_id, report.wall_ms)
         self._weigh_clocks()
 

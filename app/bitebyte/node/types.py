@@ -175,6 +175,8 @@ class NodeOptions(msgspec.Struct, frozen=True, kw_only=True):
     """How long a leader that stops waits for another one to take over."""
     cached_rows_max: int = ROWS_PER_OTHER_KIND_MAX
     """Clean rows of one kind that stay in memory."""
+    site_origins: tuple[str, ...] = ()
+    """Where browsers find this member, its own address first; none: its pages stay with it."""
 
     def raft_config(self, member_id: int) -> RaftConfig:
         """The options of the core that this driver works with: it keeps the promise to call

@@ -25,6 +25,11 @@ class Cluster:
         self._backend = backend
         self._node = backend.node
 
+    @property
+    def applied_index(self) -> int:
+        """Of this node."""
+        return self._node.applied_index
+
     def view(self, at: int | None) -> ClusterView:
         """The status with the hash of now, or of the index `at`. Raises Denied
         `index_not_kept`."""

@@ -96,6 +96,8 @@ class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):
     """Other members, each with the highest index that it is known to have applied."""
     wall_ms: int = 0
     """The sender's clock, in milliseconds since 1970; 0: an older program, which does not say."""
+    site_origins: tuple[tuple[int, tuple[str, ...]], ...] = ()
+    """Members, the sender among them, each with the origins at which browsers find it."""
 
 
 class SnapshotBegin(msgspec.Struct, frozen=True, tag="sb", tag_field="f"):

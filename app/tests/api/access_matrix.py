@@ -271,6 +271,7 @@ ELSEWHERE: Final[dict[str, str]] = {
     "register_account": "open to all: test_api_journey.py",
     "sign_in": "open to all: test_api_sessions.py",
     "sign_out": "ends the session that asks: test_api_sessions.py",
+    "hand_over_own_session": "of the session that asks: test_main_member_pages.py",
     "join_staff": "for whoever has an invitation: test_api_staff.py",
     "sit_down": "for whoever has a table's code: test_api_tables.py",
     "propose_slug": "open to all who are signed in: test_api_bar_addresses.py",

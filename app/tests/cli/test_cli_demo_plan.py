@@ -164,3 +164,11 @@ def test_port_ranges_that_share_a_port_are_noticed(
     http_port: int, peer_port: int, overlap: bool
 ) -> None:
     assert overlapping_ports(http_port, peer_port) is overlap
+
+
+def test_a_node_is_told_where_browsers_find_it() -> None:
+    plans = plan_nodes(OPTIONS, some_cluster())
+    command = node_command(
+        plans[1], plans, python="python", cluster_id=1, site_dir=None, entry=None
+    )
+    assert command[command.index("--site-origin") + 1] == plans[1].url

@@ -19,6 +19,10 @@ ALLOWED: Final = frozenset(
 
 EXCEPTIONS: Final = {
     ("certifi", "MPL-2.0"): "asks for the source of its own files, and is shipped as that source",
+    ("zeroconf", "LGPL-2.1-or-later"): (
+        "asks for its source and that users can replace it; it is shipped unmodified, as a package"
+        " of its own with its Python source and licence"
+    ),
 }
 """Who may be shipped under another licence, and why."""
 

@@ -1,3 +1,4 @@
+import type { QueryClient } from "@tanstack/react-query";
 import { startTransition } from "react";
 import { createRoot } from "react-dom/client";
 import { App, createQueryClient } from "~/app/app";
@@ -7,7 +8,7 @@ import { awaitEarlyMenu } from "~/features/menu/api";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
 import { loadWords, onLanguageChosen, startLanguage, withWords } from "~/lib/language";
-import { workOffline } from "~/lib/offline";
+import { findMembersTag } from "~/lib/member";
 import { readStored } from "~/lib/storage";
 import "~/styles/tokens.css";
 import "~/styles/base.css";
@@ -24,8 +25,16 @@ export async function startSite(): Promise<void> {
   await Promise.all([startLanguage(), router.load(), awaitEarlyMenu(queryClient)]);
   // As a transition it is drawn in slices, between which the phone answers.
   startTransition(() => createRoot(root).render(<App queryClient={queryClient} />));
-  setTimeout(() => workOffline(queryClient));
+  setTimeout(() => prepareForFailures(queryClient));
   setTimeout(prepareRest, 1_000); // By then the menu is there.
+}
+
+/** Without their code the page works as long as its member does. */
+function prepareForFailures(queryClient: QueryClient): void {
+  void import("~/lib/offline").then(({ workOffline }) => workOffline(queryClient)).catch(() => undefined);
+  const tag = findMembersTag();
+  if (tag !== null)
+    void import("~/lib/failover/failover").then(({ startFailover }) => startFailover(tag)).catch(() => undefined);
 }
 
 /** Loads what the first page does without, before somebody needs it. */

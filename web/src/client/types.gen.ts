@@ -1163,6 +1163,18 @@ export type GuestPage = {
 };
 
 /**
+ * HandoverAnswer
+ *
+ * The bearer token of the current session.
+ */
+export type HandoverAnswer = {
+    /**
+     * Token
+     */
+    token: string;
+};
+
+/**
  * HourSalesAnswer
  *
  * Orders sold (made and not abandoned), by the hour they were placed: 0 to 23, bar time. Hours
@@ -18242,6 +18254,67 @@ export type SignInResponses = {
 };
 
 export type SignInResponse = SignInResponses[keyof SignInResponses];
+
+export type HandOverOwnSessionData = {
+    body?: never;
+    path?: never;
+    query?: never;
+    url: '/api/v1/session/handover';
+};
+
+export type HandOverOwnSessionErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type HandOverOwnSessionError = HandOverOwnSessionErrors[keyof HandOverOwnSessionErrors];
+
+export type HandOverOwnSessionResponses = {
+    /**
+     * The session's token
+     */
+    200: HandoverAnswer;
+};
+
+export type HandOverOwnSessionResponse = HandOverOwnSessionResponses[keyof HandOverOwnSessionResponses];
 
 export type GetStocktakeData = {
     body?: never;

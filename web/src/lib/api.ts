@@ -2,6 +2,7 @@ import { client } from "~/client/client.gen";
 import { credentialsOfReader, endSession } from "~/lib/account-store";
 import { reportFound, reportLost } from "~/lib/connection";
 import { createIdempotencyKey } from "~/lib/idempotency";
+import { fetchFromMember } from "~/lib/member";
 import { ConnectionLost, parseProblem } from "~/lib/problem";
 
 const GATEWAY_STATUSES = new Set([502, 504]); // An ingress speaks for a node that is gone.
@@ -21,7 +22,10 @@ async function fetchAndReport(request: RequestInfo | URL, init?: RequestInit): P
   if (request instanceof Request) nameTrace(request.headers);
   let response: Response;
   try {
-    response = await fetch(isReading ? new Request(request, { credentials: credentialsOfReader() }) : request, init);
+    response = await fetchFromMember(
+      isReading ? new Request(request, { credentials: credentialsOfReader() }) : request,
+      init,
+    );
   } catch (error) {
     if (!(error instanceof DOMException && error.name === "AbortError")) reportLost("answers");
     throw error;
@@ -31,7 +35,7 @@ async function fetchAndReport(request: RequestInfo | URL, init?: RequestInit): P
   return response;
 }
 
-/** Points the generated client at the node that served this page. Called once, at the start. */
+/** Points the generated client at the cluster. Called once, at the start. */
 export function configureClient(): void {
   client.setConfig({ baseUrl: "", credentials: "same-origin", fetch: fetchAndReport as typeof fetch });
 }

@@ -1,5 +1,6 @@
 import { onlineManager } from "@tanstack/react-query";
 import { useSyncExternalStore } from "react";
+import { fetchFromMember } from "~/lib/member";
 import { createStore, useStore } from "~/lib/store";
 
 /**
@@ -65,7 +66,7 @@ function scheduleProbe(): void {
 
 async function probe(): Promise<void> {
   try {
-    const answer = await fetch("/livez", { cache: "no-store", signal: AbortSignal.timeout(3_000) });
+    const answer = await fetchFromMember("/livez", { cache: "no-store", signal: AbortSignal.timeout(3_000) });
     if (answer.ok) reportFound("answers");
     else scheduleProbe();
   } catch {

@@ -1,6 +1,8 @@
 /** Reading of server-sent events over fetch, which shows what EventSource hides: status codes and
  * heartbeats, so that a session's end and a silent connection are noticed. */
 
+import { currentMember } from "~/lib/member";
+
 export interface StreamEvent {
   kind: string;
   data: Record<string, unknown>;
@@ -66,17 +68,18 @@ function parseData(text: string): Record<string, unknown> {
   }
 }
 
+/** Ends early when the page moves to another member. */
 function wait(ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, ms);
-    signal.addEventListener(
-      "abort",
-      () => {
-        clearTimeout(timer);
-        resolve();
-      },
-      { once: true },
-    );
+    const end = () => {
+      clearTimeout(timer);
+      unsubscribe();
+      signal.removeEventListener("abort", end);
+      resolve();
+    };
+    const timer = setTimeout(end, ms);
+    const unsubscribe = currentMember.subscribe(end);
+    signal.addEventListener("abort", end);
   });
 }
 
@@ -120,9 +123,11 @@ export async function followEventStream(
     const attempt = new AbortController();
     const stop = () => attempt.abort();
     signal.addEventListener("abort", stop, { once: true });
+    const member = currentMember.get();
+    const unsubscribe = currentMember.subscribe(stop);
     let silence = setTimeout(stop, SILENCE_MS_MAX);
     try {
-      const response = await fetch(url, {
+      const response = await member.fetch(url, {
         headers: {
           accept: "text/event-stream",
           ...(lastEventId === undefined ? {} : { "last-event-id": lastEventId }),
@@ -153,6 +158,7 @@ export async function followEventStream(
       // The node is gone or the line was silent for too long; the next attempt tells.
     } finally {
       clearTimeout(silence);
+      unsubscribe();
       signal.removeEventListener("abort", stop);
       attempt.abort();
     }
@@ -160,6 +166,6 @@ export async function followEventStream(
     handlers.onLost();
     failures += 1;
     const delayMs = Math.min(DELAY_MS_MAX, baseDelayMs * 2 ** (failures - 1));
-    await wait(delayMs * (0.5 + Math.random() / 2), signal);
+    if (member === currentMember.get()) await wait(delayMs * (0.5 + Math.random() / 2), signal);
   }
 }

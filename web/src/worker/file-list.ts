@@ -46,12 +46,12 @@ export function writeFileList(): Plugin {
         const guest = listGuestFiles(bundle, entry.fileName);
         const staff = Object.keys(bundle).filter((name) => /\.(js|css)$/.test(name) && !guest.includes(name));
         const version = createHash("sha256").update(page.source).update(Object.keys(bundle).toSorted().join());
+        // For pages that fail over, which have no worker over plain HTTP (`lib/failover/site-files.ts`).
+        const lists = { guest: guest.map(address), staff: staff.filter((name) => name !== WORKER_FILE).map(address) };
+        this.emitFile({ type: "asset", fileName: "files.json", source: JSON.stringify(lists) });
         const written = {
-          "%GUEST_FILES%": [...PUBLIC_FILES, ...guest.map(address)].join(" "),
-          "%STAFF_FILES%": staff
-            .filter((name) => name !== WORKER_FILE)
-            .map(address)
-            .join(" "),
+          "%GUEST_FILES%": [...PUBLIC_FILES, ...lists.guest].join(" "),
+          "%STAFF_FILES%": lists.staff.join(" "),
           "%VERSION%": version.digest("hex").slice(0, 12),
           "%ENTRY%": entry.fileName,
         };

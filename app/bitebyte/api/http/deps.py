@@ -20,6 +20,7 @@ from bitebyte.api.http.cookies import (
     session_cookie_name,
 )
 from bitebyte.api.http.event_stream import OpenStreams
+from bitebyte.api.http.member_pages import MemberPages
 from bitebyte.api.http.rate_limits import Made, RateLimits
 from bitebyte.api.http.refusal_log import RefusalLog
 from bitebyte.api.http.settings import ApiSettings
@@ -53,6 +54,7 @@ class AppState(msgspec.Struct, frozen=True):
     bodies: PublicBodies = msgspec.field(default_factory=PublicBodies)
     body_room: BodyRoom = msgspec.field(default_factory=BodyRoom)
     refusals: RefusalLog = msgspec.field(default_factory=RefusalLog)
+    pages: MemberPages | None = None
 
 
 def is_public(request: Request) -> bool:

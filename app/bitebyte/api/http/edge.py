@@ -15,7 +15,7 @@ from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from bitebyte.api.http.answers import RawAnswer, answer_of
 from bitebyte.api.http.errors import Problem, problem_of_denied, problem_of_unforeseen
-from bitebyte.api.http.headers import Header
+from bitebyte.api.http.headers import POLICY_HEADER, Header
 from bitebyte.api.http.request_meter import IS_STREAM, RequestMeter, route_of
 from bitebyte.api.http.request_traces import RequestTraces
 from bitebyte.api.http.strict_json import is_clean_text
@@ -52,10 +52,11 @@ class Edge:
         meter: RequestMeter | None = None,
         is_leaving: Callable[[], bool] = lambda: False,
         traces: RequestTraces | None = None,
+        cors_headers: Callable[[list[Header]], tuple[Header, ...]] = lambda _: (),
     ) -> None:
         """While `is_leaving`, every answer is the last one on its connection: clients connect
         anew, and so come to a node that stays. Without a `meter` it counts for nobody, and without
-        `traces` nothing is traced."""
+        `traces` nothing is traced. `cors_headers` gives those of the response, by the request's."""
         self._inner = inner
         self.meter = meter or RequestMeter(RequestMetrics(Registry()), ())
         self._common_headers = common_headers
@@ -64,6 +65,7 @@ class Edge:
         self.is_leaving = is_leaving
         self.new_request_id = _request_ids().__next__
         self.traces = traces
+        self.cors_headers = cors_headers
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         if scope["type"] != "http":
@@ -118,7 +120,11 @@ class Edge:
 
     def finish_headers(self, scope: Scope, headers: list[Header], request_id: str) -> list[Header]:
         """The headers of an answer with those that every answer has."""
-        finished = [*headers, *self._common_headers, (b"x-request-id", request_id.encode())]
+        common = self._common_headers
+        if any(name == POLICY_HEADER for name, _ in headers):
+            common = tuple(header for header in common if header[0] != POLICY_HEADER)
+        finished = [*headers, *common, (b"x-request-id", request_id.encode())]
+        finished += self.cors_headers(scope.get("headers", []))
         if self.is_leaving():
             finished.append(_CLOSE)
         if scope["path"].startswith(API_PREFIX):

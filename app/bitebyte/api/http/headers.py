@@ -4,14 +4,23 @@ from typing import Final
 
 Header = tuple[bytes, bytes]
 
-CONTENT_SECURITY_POLICY: Final = (
-    b"default-src 'self'; img-src 'self' data:; style-src 'self'; connect-src 'self';"
-    b" object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
-)
+POLICY_HEADER: Final = b"content-security-policy"
+
+
+def content_security_policy(members: tuple[str, ...] = ()) -> bytes:
+    """For a page that may also send requests to these origins, and load nothing from them."""
+    connect = " ".join(("'self'", *members))
+    return (
+        f"default-src 'self'; img-src 'self' data:; style-src 'self'; connect-src {connect};"
+        " object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'"
+    ).encode()
+
+
+CONTENT_SECURITY_POLICY: Final = content_security_policy()
 
 # The camera reads the barcodes of bottles, on our own pages only.
 SECURITY_HEADERS: Final[tuple[Header, ...]] = (
-    (b"content-security-policy", CONTENT_SECURITY_POLICY),
+    (POLICY_HEADER, CONTENT_SECURITY_POLICY),
     (b"x-content-type-options", b"nosniff"),
     (b"referrer-policy", b"no-referrer"),
     (b"permissions-policy", b"camera=(self), microphone=(), geolocation=(), payment=(), usb=()"),

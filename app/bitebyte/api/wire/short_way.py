@@ -132,7 +132,7 @@ class ShortWayProtocol(BoundedProtocol):
             super()._begin_request()
 
     def _recognise(self, method: bytes, target: str, headers: list[Header]) -> _Exchange | None:
-        if self._is_astray or self.flow.write_paused:
+        if self._is_astray or self.flow.write_paused or self._edge.cors_headers(headers):
             return None
         if method == b"POST":
             if self._orders.has_no_room_for(target, ahead_count=self._groups.gathered_count):

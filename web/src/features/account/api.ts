@@ -5,6 +5,7 @@ import { showToast } from "~/components/toasts";
 import { endSession, forgetAccount, rememberAccount } from "~/lib/account-store";
 import { ALLERGENS, type Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
+import { currentMember } from "~/lib/member";
 import { closeSession, closeSessionLater } from "./sign-out";
 
 export type Role = "customer" | "merchant";
@@ -47,7 +48,7 @@ export function useSignOut() {
     // Loading the site anew leaves nothing in memory of what the account could see.
     onSuccess: () => {
       forgetAccount();
-      location.assign("/");
+      location.assign(`${currentMember.get().origin}/`);
     },
     // Without a node the site may not load again.
     onError: () => {

@@ -12,6 +12,7 @@ import {
 import type { OpenSessionAnswer, PasswordChange } from "~/client/types.gen";
 import { forgetAccount } from "~/lib/account-store";
 import { unwrap } from "~/lib/api";
+import { currentMember } from "~/lib/member";
 
 export type OpenSession = OpenSessionAnswer;
 
@@ -31,7 +32,7 @@ export function useEndSession() {
 
 function leave(): void {
   forgetAccount();
-  location.assign("/");
+  location.assign(`${currentMember.get().origin}/`);
 }
 
 export function useEndAllSessions() {

@@ -1,3 +1,4 @@
+import { t } from "@lingui/core/macro";
 import type { Order } from "./api";
 import { emptyTextOf, isIn, titleOf, type Column } from "./columns";
 import { OrderCard, type OnBoard } from "./order-card";
@@ -7,17 +8,21 @@ interface BoardColumnProps {
   column: Column;
   orders: readonly Order[];
   board: OnBoard;
+  /** Nobody knows how many orders there are now. */
+  isStale: boolean;
 }
 
-export function BoardColumn({ column, orders, board }: BoardColumnProps) {
+export function BoardColumn({ column, orders, board, isStale }: BoardColumnProps) {
   const cards = orders.filter((order) => isIn(column, order));
   const title = titleOf(column);
   return (
     <section className={styles.column} aria-label={title} data-testid={`board-column-${column.phase}`}>
       <h2 className={styles.columnTitle}>
-        {title} <span className={`${styles.count} number`}>{cards.length}</span>
+        {title} <span className={`${styles.count} number`}>{isStale ? "?" : cards.length}</span>
       </h2>
-      {cards.length === 0 && <p className={styles.empty}>{emptyTextOf(column)}</p>}
+      {cards.length === 0 && (
+        <p className={styles.empty}>{isStale ? t`Unknown until reconnected.` : emptyTextOf(column)}</p>
+      )}
       <ul className={styles.cards} data-has-marked={board.marked.length > 0}>
         {cards.map((order) => (
           <OrderCard key={order.id} order={order} column={column} board={board} />

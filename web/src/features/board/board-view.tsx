@@ -3,8 +3,10 @@ import { useEffect, useRef, useState, type ReactNode } from "react";
 import { ORDER_STATES } from "~/client/order-states.gen";
 import { Button } from "~/components/button";
 import { Main } from "~/components/page";
+import { StaleNotice, staleClass } from "~/components/stale-notice";
 import { ErrorState, Notice, Skeleton } from "~/components/states";
 import { useNow } from "~/lib/time";
+import { SCREEN_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useWorkingOrders, type Order } from "./api";
 import { BoardColumn } from "./board-column";
 import { ColumnLinks } from "./column-links";
@@ -35,6 +37,7 @@ const AGES_MS = 5_000; // Ages are in minutes.
     belongs to the bar and not to an order. */
 export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
   const orders = useWorkingOrders(bar);
+  const isStale = useIsStale(orders, SCREEN_HEARTBEAT_MS);
   const { isMuted, signal } = useSignals();
   const arrivals = useArrivals(orders.data, signal);
   const now = useNow(AGES_MS);
@@ -56,9 +59,9 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
   });
 
   useEffect(() => {
-    const title = t`Board`;
+    const title = isStale ? t`Not connected` : t`Board`;
     document.title = newCount > 0 ? `(${newCount}) ${title} · BiteByte` : `${title} · BiteByte`;
-  }, [newCount]);
+  }, [newCount, isStale]);
 
   const board: OnBoard = {
     arrivals,
@@ -94,6 +97,9 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
         <p role="status" aria-live="polite" className="visually-hidden">
           {arrivals.size > 0 ? plural(arrivals.size, { one: "# new order", other: "# new orders" }) : ""}
         </p>
+        {isStale && (
+          <StaleNotice>{t`New orders may be waiting. This board is out of date until it reconnects.`}</StaleNotice>
+        )}
         {isMuted && <Notice tone="plain">{t`Tap anywhere to turn on sound for new orders.`}</Notice>}
         {orders.isPending && <Skeleton rows={4} label={t`Loading board`} />}
         {orders.isError && orders.data === undefined && (
@@ -105,11 +111,17 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
           onMove={move}
           onRecipe={(line) => setRecipe({ lines: [line], first: 0 })}
         />
-        {orders.data !== undefined && <ColumnLinks orders={orders.data} board={cards} />}
+        {orders.data !== undefined && !isStale && <ColumnLinks orders={orders.data} board={cards} />}
         {orders.data !== undefined && (
-          <div ref={cards} className={styles.board} data-testid="board" data-density={density} data-wide={isWide}>
+          <div
+            ref={cards}
+            className={`${styles.board} ${staleClass(isStale)}`}
+            data-testid="board"
+            data-density={density}
+            data-wide={isWide}
+          >
             {COLUMNS.map((column) => (
-              <BoardColumn key={column.phase} column={column} orders={orders.data} board={board} />
+              <BoardColumn key={column.phase} column={column} orders={orders.data} board={board} isStale={isStale} />
             ))}
           </div>
         )}

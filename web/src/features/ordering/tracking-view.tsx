@@ -4,9 +4,11 @@ import type { ComponentType } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { ConfirmButton } from "~/components/confirm-button";
 import { useDocumentTitle } from "~/components/page";
+import { StaleNotice, staleClass } from "~/components/stale-notice";
 import { EmptyState, ErrorState, Notice, Skeleton } from "~/components/states";
 import { ApiProblem, describeError } from "~/lib/problem";
 import { formatRelative, useNow } from "~/lib/time";
+import { GUEST_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useOrderAgain } from "./again";
 import { OrderLines } from "./order-lines";
 import { hasEnded, isCancellable, textsOf } from "~/lib/order-status";
@@ -34,8 +36,10 @@ interface TrackingViewProps {
 /** One order, live: what is happening, how far it is, what it was. */
 export function TrackingView({ orderId, ...parts }: TrackingViewProps) {
   const order = useOrder(orderId);
+  const isOpen = order.data !== undefined && !hasEnded(order.data.status);
+  const isStale = useIsStale(order, isOpen ? GUEST_HEARTBEAT_MS : null) && isOpen;
   if (order.isPending) return <Skeleton rows={4} label={t`Loading your order`} />;
-  if (order.data !== undefined) return <Tracking order={order.data} {...parts} />;
+  if (order.data !== undefined) return <Tracking order={order.data} isStale={isStale} {...parts} />;
   if (order.error instanceof ApiProblem && (order.error.status === 404 || order.error.status === 422)) {
     return (
       <EmptyState
@@ -53,7 +57,12 @@ export function TrackingView({ orderId, ...parts }: TrackingViewProps) {
   return <ErrorState error={order.error} onRetry={() => void order.refetch()} />;
 }
 
-function Tracking({ order, Drawing, TabLink }: { order: Order } & Omit<TrackingViewProps, "orderId">) {
+function Tracking({
+  order,
+  isStale,
+  Drawing,
+  TabLink,
+}: { order: Order; isStale: boolean } & Omit<TrackingViewProps, "orderId">) {
   const now = useNow(15_000);
   const cancel = useCancelOrder();
   const again = useOrderAgain();
@@ -62,12 +71,13 @@ function Tracking({ order, Drawing, TabLink }: { order: Order } & Omit<TrackingV
   const reason = order.history.at(-1)?.reason ?? "";
   const placedAt = formatRelative(order.placed_at, now);
   const portrait = order.lines[0];
-  const state = text.short;
+  const state = isStale ? t`Not connected` : text.short;
   useDocumentTitle(t`${state} · order ${number}`);
 
   return (
     <div className={styles.tracking}>
-      <div className={styles.portrait} data-tone={text.tone}>
+      {isStale && <StaleNotice>{t`This is your order’s last known status. It may have changed.`}</StaleNotice>}
+      <div className={`${styles.portrait} ${staleClass(isStale)}`} data-tone={text.tone}>
         {portrait !== undefined && (
           <Drawing barId={order.bar_id} productId={portrait.product_id} name={portrait.name} level={text.level} />
         )}
@@ -88,7 +98,7 @@ function Tracking({ order, Drawing, TabLink }: { order: Order } & Omit<TrackingV
         <p>{text.detail}</p>
         {reason !== "" && <p className={styles.reason}>{t`“${reason}”`}</p>}
       </div>
-      <PlaceAndTime order={order} />
+      {!isStale && <PlaceAndTime order={order} />}
       {(!hasEnded(order.status) || order.status === "completed") && <OrderSteps order={order} />}
       <OrderLines order={order} />
       <p className={styles.placed}>{t`Placed ${placedAt}`}</p>

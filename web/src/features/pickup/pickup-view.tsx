@@ -1,11 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { useEffect } from "react";
-import { ConnectionBanner } from "~/components/connection-banner";
 import { Icon } from "~/components/icon";
 import { Main, useDocumentTitle } from "~/components/page";
+import { StaleNotice, staleClass } from "~/components/stale-notice";
 import { ErrorState } from "~/components/states";
 import { useBar } from "~/lib/bar";
 import { playChime, prepareChime, useIsChimeMuted } from "~/lib/chime";
+import { SCREEN_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useWakeLock } from "~/lib/wake-lock";
 import { usePickup } from "./api";
 import { useCalled } from "./use-called";
@@ -15,6 +16,7 @@ import styles from "./pickup.module.css";
     needs nobody, so all that can be done with it is to touch it once for the sound. */
 export function PickupView({ bar }: { bar: string }) {
   const pickup = usePickup(bar);
+  const isStale = useIsStale(pickup, SCREEN_HEARTBEAT_MS);
   const name = useBar(bar).data?.name ?? "";
   const called = useCalled(pickup.data?.ready, playChime);
   const isMuted = useIsChimeMuted();
@@ -24,8 +26,12 @@ export function PickupView({ bar }: { bar: string }) {
 
   return (
     <Main width="full">
-      <ConnectionBanner />
-      <div className={styles.screen} data-testid="pickup">
+      {isStale && (
+        <div className={styles.stale}>
+          <StaleNotice>{t`This screen is out of date. Ask at the bar about your order.`}</StaleNotice>
+        </div>
+      )}
+      <div className={`${styles.screen} ${staleClass(isStale)}`} data-testid="pickup">
         <h1 className={styles.bar}>{name}</h1>
         {pickup.isError && pickup.data === undefined ? (
           <ErrorState error={pickup.error} onRetry={() => void pickup.refetch()} />

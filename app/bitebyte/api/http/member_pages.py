@@ -1,0 +1,57 @@
+"""Pages that one member has served may call the others (docs/internals/browser-failover.md).
+
+This is CORS without credentials: a browser sends no cookie with such a request, and the page shows
+a bearer token instead. So the check against cross-site requests is the same as without it.
+"""
+
+from collections.abc import Iterable
+from typing import Final
+
+from bitebyte.api.http.headers import Header
+from bitebyte.node.configuration import ids_of
+from bitebyte.node.node import Node
+
+PREFLIGHT_HEADERS: Final[tuple[Header, ...]] = (
+    (b"access-control-allow-methods", b"GET, POST, PUT, PATCH, DELETE"),
+    # The wildcard does not cover Authorization (Fetch Standard, 3.2.4).
+    (b"access-control-allow-headers", b"authorization, *"),
+    (b"access-control-max-age", b"600"),
+)
+
+
+class MemberPages:
+    """Which requests come from the cluster's own pages, and where those may go."""
+
+    def __init__(self, node: Node, *, is_secure: bool) -> None:
+        self._node = node
+        self._origins = node.keeper.site_origins
+        self._scheme = "https" if is_secure else "http"
+        self.cluster_id = str(node.identity.cluster_id)
+
+    def addresses_for(self, headers: Iterable[Header]) -> tuple[str, ...]:
+        """The members that a page may move to, if it is opened with these request headers. None
+        under a name that the members do not know, such as that of a reverse proxy."""
+        if not self._origins.is_trusted(self.origin_of(headers)):
+            return ()
+        addresses = self._origins.addresses_of(ids_of(self._node.conf_state))
+        return addresses if len(addresses) > 1 else ()
+
+    def origin_of(self, headers: Iterable[Header]) -> str:
+        """The origin that a request was sent to."""
+        return f"{self._scheme}://{dict(headers).get(b'host', b'').decode('latin-1').lower()}"
+
+    def cors_headers(self, headers: Iterable[Header]) -> tuple[Header, ...]:
+        """For the response to a request from another member's page; none for any other."""
+        if not self._origins.is_enabled:
+            return ()
+        origin = dict(headers).get(b"origin", b"")
+        named = origin.decode("latin-1")
+        if not self._origins.is_trusted(named) or named == self.origin_of(headers):
+            return ()
+        return (
+            (b"access-control-allow-origin", origin),
+            (b"access-control-expose-headers", b"*"),
+            (b"vary", b"origin"),
+            # After a DHCP change another device may have a member's address.
+            (b"bitebyte-cluster", self.cluster_id.encode()),
+        )

@@ -1,0 +1,96 @@
+"""The names and addresses under which phones reach a machine at home."""
+
+import contextlib
+import hashlib
+import os
+import socket
+import threading
+from pathlib import Path
+from typing import Final
+
+import typer
+
+from bitebyte.cli.errors import USAGE, fail
+from bitebyte.cli.home_place import Place
+from bitebyte.config import Address
+from bitebyte.config.addresses import NAME, parse_origin
+from bitebyte.demo.public_api import Unreachable, call
+from bitebyte.home.certificates import files_of
+from bitebyte.home.mdns import Responder
+
+NAME_VARIABLE: Final = "BITEBYTE_LOCAL_NAME"
+OFF: Final = "off"
+
+ORIGINS_VARIABLE: Final = "BITEBYTE_SITE_ORIGIN"
+
+ADDRESSES_MAX: Final = 6
+"""Of this machine, the best ones: one that runs containers has dozens."""
+
+LEADER_INTERVAL_S: Final = 0.5
+LEADER_TIMEOUT_S: Final = 2.0
+
+
+def local_name(authority_certificate: bytes, chosen: str | None) -> str | None:
+    """The chosen name, None if that is `off`, or else one that follows from the bar's certificate
+    authority: all machines share it, and it outlasts each of them. Raises ValueError."""
+    if not chosen:
+        return f"bitebyte-{hashlib.sha256(authority_certificate).hexdigest()[:4]}.local"
+    if chosen.lower() == OFF:
+        return None
+    label = chosen.lower().removesuffix(".local")
+    if not NAME.fullmatch(label):
+        raise ValueError(
+            f"{NAME_VARIABLE} must be {OFF}, or a name such as night-owl.local: up to 63 letters "
+            f"(a-z), digits and hyphens before .local, not {chosen!r}"
+        )
+    return f"{label}.local"
+
+
+def name_of(folder: Path, place: Place) -> str | None:
+    """The bar's `.local` name; None if it is off, or the site is in no IPv4 network. Then nothing
+    is ever multicast. Ends the program if the chosen name is not valid."""
+    try:
+        name = local_name(files_of(folder).ca.read_bytes(), os.environ.get(NAME_VARIABLE))
+    except ValueError as error:
+        fail(str(error), exit_code=USAGE)
+    return None if place.network_address() is None else name
+
+
+def site_origins(place: Place, name: str | None, *, is_secure: bool) -> list[str]:
+    """For `NodeConfig.site_origin`: this machine's address, what else people are likely to type,
+    and what its owner has added. With a certificate only the last, as it is for certain names."""
+    added = list(filter(None, os.environ.get(ORIGINS_VARIABLE, "").split(",")))
+    address = place.network_address()
+    if is_secure or address is None:
+        return added
+    label = socket.gethostname().partition(".")[0]
+    hosts = (address, *place.hosts()[:ADDRESSES_MAX], name, label, f"{label}.local")
+    found: list[str] = []
+    for host in filter(None, (*hosts, "localhost", "127.0.0.1")):
+        with contextlib.suppress(ValueError):  # a host name that no browser could open
+            found.append(parse_origin(f"http://{Address(host=host, port=place.listen.port)}"))
+    return [*found, *added]
+
+
+def answer_while_leading(name: str, address: str, place: Place, stopping: threading.Event) -> None:
+    """Until `stopping`. The leader is one machine, and one that takes orders."""
+    responder = Responder(name, address, place.listen.port)
+    has_failed = False
+    try:
+        while not stopping.wait(LEADER_INTERVAL_S):
+            try:
+                (responder.start if _is_leading(place) else responder.stop)()
+            except OSError as error:
+                if not has_failed:
+                    text = f"cannot announce {name} ({error}). Phones can use {address} instead."
+                    typer.echo(f"bitebyte: {text}", err=True)
+                has_failed = True
+    finally:
+        responder.stop()
+
+
+def _is_leading(place: Place) -> bool:
+    with contextlib.suppress(Unreachable):
+        node = call(place.url, "GET", "/api/v1/cluster", timeout_s=LEADER_TIMEOUT_S).field("node")
+        return isinstance(node, dict) and node.get("role") == "leader"
+    return False

@@ -1,0 +1,51 @@
+"""The multicast DNS responder for the bar's `.local` name (RFC 6762)."""
+
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    from zeroconf import Zeroconf
+
+ADDRESS_TTL_S: Final = 10
+"""How long a phone that has missed the next machine's announcement keeps the old address."""
+
+_SERVICE: Final = "_http._tcp.local."
+
+
+class Responder:
+    """Resolves `name` to `address` while it is switched on, in the network of that address only.
+    Has no socket otherwise."""
+
+    def __init__(self, name: str, address: str, port: int) -> None:
+        self._name = name
+        self._address = address
+        self._port = port
+        self._zeroconf: Zeroconf | None = None
+
+    def start(self) -> None:
+        """Announces the address, which replaces another machine's in caches. Does nothing if it is
+        on. Raises OSError."""
+        if self._zeroconf is not None:
+            return
+        import zeroconf  # a tenth of a second, which other commands need not wait for
+
+        service = zeroconf.ServiceInfo(
+            _SERVICE,
+            f"{self._name.removesuffix('.local')}.{_SERVICE}",
+            port=self._port,
+            server=f"{self._name}.",
+            parsed_addresses=[self._address],
+            host_ttl=ADDRESS_TTL_S,
+        )
+        self._zeroconf = zeroconf.Zeroconf(interfaces=[self._address], use_asyncio=False)
+        try:
+            # No probing: the name is ours, and the former leader may not have given it up yet.
+            self._zeroconf.register_service(service, cooperating_responders=True)
+        except zeroconf.Error as error:
+            self.stop()
+            raise OSError(f"{type(error).__name__} in the mDNS responder") from error
+
+    def stop(self) -> None:
+        """Withdraws the address."""
+        if self._zeroconf is not None:
+            self._zeroconf.close()
+            self._zeroconf = None

@@ -1,0 +1,50 @@
+"""What a bar at home is called. The responder is tested in network namespaces, in
+`e2e/suites/browser/test_e2e_dead_machine.py`."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from bitebyte.cli.home_names import local_name, name_of, site_origins
+from bitebyte.cli.home_place import place_of
+from bitebyte.home.certificates import files_of
+from bitebyte.home.wording import welcome
+
+
+def test_the_name_follows_from_the_bars_authority() -> None:
+    # Printed QR codes have it, so it must never change.
+    assert local_name(b"one bar", None) == "bitebyte-d1b7.local"
+    assert local_name(b"another bar", None) != local_name(b"one bar", None)
+
+
+@pytest.mark.parametrize(
+    ("chosen", "name"), [("Eule", "eule.local"), ("eule.local", "eule.local"), ("off", None)]
+)
+def test_the_owner_can_choose_the_name(chosen: str, name: str | None) -> None:
+    assert local_name(b"", chosen) == name
+
+
+@pytest.mark.parametrize("chosen", ["night owl", "a.b.local", "-a", "ü", "a" * 64, ".local"])
+def test_a_name_that_no_phone_resolves_is_refused(chosen: str) -> None:
+    with pytest.raises(ValueError, match="BITEBYTE_LOCAL_NAME must be"):
+        local_name(b"", chosen)
+
+
+@pytest.mark.parametrize("address", [None, "127.0.0.2", "10.1.2.3"])
+@pytest.mark.parametrize("listen", ["127.0.0.1:8080", "localhost:8080", "[::1]:8080"])
+def test_a_site_on_loopback_is_announced_nowhere(
+    listen: str, address: str | None, tmp_path: Path
+) -> None:
+    authority = files_of(tmp_path).ca
+    authority.parent.mkdir()
+    authority.write_text("one bar")
+    place = place_of(listen, 7080, 9080, address)
+    assert name_of(tmp_path, place) is None
+    assert site_origins(place, None, is_secure=False) == []
+
+
+def test_the_welcome_has_an_address_for_phones_that_cannot_resolve_the_name() -> None:
+    told = welcome(["http://eule.local:8080", "http://10.0.0.2:8080"], bar_path="/bars/e", qr="")
+    assert re.search(r"eule.local:8080/bars/e\n +or +http://10.0.0.2:8080/bars/e", told)
+    assert "If a phone cannot open the .local name" in told

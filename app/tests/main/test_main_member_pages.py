@@ -1,0 +1,165 @@
+"""A page that one member has served may call the others, and no other page may."""
+
+import contextlib
+from collections.abc import AsyncGenerator
+from pathlib import Path
+
+import httpx
+import pytest
+from node_cluster import Cluster, until
+
+from bitebyte.api.http.headers import CONTENT_SECURITY_POLICY
+from bitebyte.config import ConfigProblems, load_node_config
+from bitebyte.node.site_origins import MEMBERS_MAX, TRUSTED_MAX, SiteOrigins
+
+pytestmark = pytest.mark.anyio
+
+NAME = "http://bar.local:8080"
+FIRST, SECOND, THIRD = (f"http://10.0.0.{number}:8080" for number in (1, 2, 3))
+ELSEWHERE = "http://10.0.0.99:8080"
+ALLOWED = "access-control-allow-origin"
+HANDOVER = "/api/v1/session/handover"
+ANN = {"email": "ann@example.org", "password": "a night to remember"}
+
+
+async def start(cluster: Cluster, number: int, *, bootstrap: bool) -> None:
+    await cluster.start(
+        number,
+        bootstrap=bootstrap,
+        site_origin=[f"http://10.0.0.{number}:8080", NAME],
+        insecure_cookie=True,
+        site_dir=cluster.folder / "site",
+    )
+
+
+def browser_at(cluster: Cluster, number: int, url: str) -> httpx.AsyncClient:
+    transport = httpx.ASGITransport(cluster.members[number].app)
+    return httpx.AsyncClient(transport=transport, base_url=url)
+
+
+async def until_all_known(cluster: Cluster) -> None:
+    await until(
+        lambda: all(len(node.keeper.site_origins.told()) == 3 for node in cluster.nodes),
+        "every member knows all origins",
+    )
+
+
+@contextlib.asynccontextmanager
+async def three_members(folder: Path) -> AsyncGenerator[Cluster]:
+    (folder / "site").mkdir()
+    (folder / "site" / "index.html").write_text("<html><head></head></html>")
+    cluster = Cluster(folder, 3, None)
+    try:
+        for number in (1, 2, 3):
+            await start(cluster, number, bootstrap=True)
+        await cluster.until_ready()
+        await until_all_known(cluster)
+        yield cluster
+    finally:
+        await cluster.stop_all()
+
+
+async def test_only_the_clusters_own_pages_move_between_members(tmp_path: Path) -> None:
+    async with (
+        three_members(tmp_path) as cluster,
+        browser_at(cluster, 1, FIRST) as home,
+        browser_at(cluster, 1, "http://proxy.example") as proxied,
+        browser_at(cluster, 2, SECOND) as other,
+    ):
+        await check_policy(home, proxied)
+        await check_cors(other)
+        await check_handover(home, proxied, other)
+
+        await cluster.stop(1)
+        await cluster.stop(2)
+        await start(cluster, 2, bootstrap=False)
+        await until_all_known(cluster)
+        async with browser_at(cluster, 2, SECOND) as restarted:
+            response = await restarted.get("/livez", headers={"Origin": FIRST})
+        assert response.headers[ALLOWED] == FIRST, "it has forgotten the member that is down"
+
+
+async def check_policy(home: httpx.AsyncClient, proxied: httpx.AsyncClient) -> None:
+    members = f"{FIRST} {SECOND} {THIRD}"
+    strict = CONTENT_SECURITY_POLICY.decode()
+    page, plain = await home.get("/bars/eule"), await proxied.get("/bars/eule")
+    assert page.headers.get_list("content-security-policy") == [
+        strict.replace("connect-src 'self'", f"connect-src 'self' {members}")
+    ]
+    assert f'content="{members}" data-origin="{FIRST}"' in page.text
+    assert plain.headers.get_list("content-security-policy") == [strict]
+    assert "bitebyte-members" not in plain.text
+    assert page.headers["etag"] != plain.headers["etag"]
+
+
+async def check_cors(other: httpx.AsyncClient) -> None:
+    for method in ("OPTIONS", "GET"):
+        for origin in (FIRST, NAME):
+            response = await other.request(method, "/api/v1/bars", headers={"Origin": origin})
+            assert response.is_success
+            assert response.headers[ALLOWED] == origin
+            assert "access-control-allow-credentials" not in response.headers
+        for origin in (ELSEWHERE, "null", "http://10.0.0.1:8081", "https://10.0.0.1:8080"):
+            response = await other.request(method, "/api/v1/bars", headers={"Origin": origin})
+            assert ALLOWED not in response.headers
+
+
+async def check_handover(
+    home: httpx.AsyncClient, proxied: httpx.AsyncClient, other: httpx.AsyncClient
+) -> None:
+    assert (await home.post(HANDOVER)).status_code == 401
+    await home.post("/api/v1/accounts", json=ANN | {"display_name": "Ann", "role": "customer"})
+    token = (await home.post("/api/v1/session", json=ANN)).json()["token"]
+    assert (await home.post(HANDOVER, headers={"Origin": FIRST})).json() == {"token": token}
+    for origin in (ELSEWHERE, SECOND):  # a cookie counts on its own origin only, as before
+        refused = await home.post(HANDOVER, headers={"Origin": origin})
+        assert refused.json()["code"] == "cross_site_request"
+    cookie = {"Cookie": f"bitebyte_session={token}"}
+    assert (await proxied.post(HANDOVER, headers=cookie)).status_code == 404
+
+    newer = (await other.post("/api/v1/session", json=ANN)).json()["token"]
+    await home.post(HANDOVER, headers={"Authorization": f"Bearer {newer}"})
+    assert home.cookies["bitebyte_session"] == newer
+    replaced = await home.get("/api/v1/me", headers={"Authorization": f"Bearer {token}"})
+    assert replaced.status_code == 401
+
+
+def test_a_member_at_a_new_address_is_sought_there_and_its_open_pages_stay_trusted() -> None:
+    origins = SiteOrigins(1, (FIRST,))
+    origins.note(2, ((2, (SECOND,)),))
+    origins.note(2, ((2, (ELSEWHERE,)),))
+    origins.note(3, ((3, (THIRD,)), (2, (SECOND,)), (1, (NAME,))))
+    assert origins.addresses_of((1, 2)) == (FIRST, ELSEWHERE)
+    assert origins.is_trusted(SECOND)
+
+
+def test_a_member_without_an_origin_trusts_none() -> None:
+    origins = SiteOrigins(1, ())
+    origins.note(2, ((2, (SECOND,)),))
+    assert (origins.is_trusted(SECOND), origins.told()) == (False, ())
+
+
+def test_the_oldest_origins_are_forgotten() -> None:
+    origins = SiteOrigins(0, (FIRST,))
+    for number in range(1, TRUSTED_MAX + 1):
+        origins.note(number, ((number, (f"http://host-{number}",)),))
+    assert len(origins.told()) == MEMBERS_MAX + 1
+    assert (origins.is_trusted("http://host-1"), origins.is_trusted(FIRST)) == (False, True)
+
+
+def configured(*origins: str) -> tuple[str, ...]:
+    options = {"name": "a", "cluster_id": 1, "data_dir": "a", "insecure_cookie": True}
+    return load_node_config(site_origin=origins, **options).site_origin
+
+
+def test_an_origin_is_written_as_browsers_write_it() -> None:
+    assert configured("HTTP://Bar.local:80/", FIRST, FIRST) == ("http://bar.local", FIRST)
+
+
+@pytest.mark.parametrize(
+    "origin",
+    ["*", "bar.local", "http://*.local", "http://a/b", "http://a:70000", "http://a b", "https://a"],
+)
+def test_what_is_no_origin_of_this_site_is_refused(origin: str) -> None:
+    with pytest.raises(ConfigProblems, match=r"site_origin.*http://"):
+        configured(origin)

@@ -1,0 +1,232 @@
+"""Open pages survive the machine that served them, in a bar of three machines on default settings.
+The machines are network namespaces with addresses of their own, so this needs root."""
+
+import re
+import signal
+import socket
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+import pytest
+from playwright.sync_api import Browser, Page, Request, expect
+
+from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.browser import DESKTOP, PHONE, Person, running_chromium
+from bitebyte_e2e.client import Client
+from bitebyte_e2e.house import NETWORK, House, Machine, Typed, house
+from bitebyte_e2e.site_steps import add_to_order, expect_status, order_id_of, sign_in
+from bitebyte_e2e.waiting import wait_until
+
+OPEN: Final = "The bar is open"
+SLUG: Final = "night-owl"
+MOVED_TIMEOUT_MS: Final = 20_000
+"""Less than a silent stream takes to time out. `failover.test.ts` holds the move to 5 s."""
+
+RESOLVE: Final = """python -c '
+import sys, zeroconf
+with zeroconf.Zeroconf(interfaces=[sys.argv[2]]) as asking:
+    name = zeroconf.AddressResolverIPv4(sys.argv[1] + ".")
+    name.request(asking, 2000)
+    print(*name.parsed_addresses())'"""
+
+SEND: Final = """python -c '
+import socket, sys
+udp = socket.socket(type=socket.SOCK_DGRAM)
+udp.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, b"eth0")
+for to in sys.argv[1:]:
+    udp.sendto(to.encode(), (to, 9))'"""
+ETH_P_IP: Final = 0x0800
+
+HAS_CACHED_SITE: Final = """async (readers) => {
+  const files = await (await fetch("/files.json")).json();
+  const loaded = new Set(window.loadedFiles);
+  return readers.every((reader) => files[reader].every((file) => loaded.has(file)));
+}"""
+WIDTH_OF_PICTURE: Final = """(src) => new Promise((resolve) => {
+  const picture = document.body.appendChild(Object.assign(new Image(), { src, hidden: true }));
+  picture.onload = () => resolve(picture.naturalWidth);
+  setTimeout(resolve, 20000, 0);
+})"""
+NOTE_FILES: Final = """window.loadedFiles = [];
+new PerformanceObserver((list) => window.loadedFiles.push(
+  ...list.getEntries().map(({ name }) => new URL(name).pathname))).observe({ type: "resource" })"""
+
+
+@dataclass
+class HomeBar:
+    """Three machines, of which `counter` leads, and a phone that can resolve `.local` names."""
+
+    house: House
+    counter: Machine
+    others: list[Machine]
+    phone: Machine
+    serving: dict[str, Typed]
+    name: str
+    bar: Bar
+    picture: str
+    """The path of an image that only staff may see."""
+
+    def wait_resolved(self, machines: list[Machine]) -> None:
+        """Until the name leads to one of these, and to no other."""
+        line = f"{RESOLVE} {self.name} {self.phone.address}"
+        addresses = {machine.address for machine in machines}
+        wait_until(
+            lambda: self.phone.type(line).strip() in addresses,
+            what=f"{self.name} is one of {addresses}",
+            timeout_s=60,
+        )
+
+
+@pytest.fixture
+def home(tmp_path: Path, site_dir: Path) -> Iterator[HomeBar]:
+    del site_dir  # `bitebyte serve` finds it
+    with house(tmp_path) as made:
+        counter, *others = (made.machine(name) for name in ("counter", "kitchen", "attic"))
+        serving = {"counter": counter.start("bitebyte serve")}
+        name = serving["counter"].wait_said(r"on phones +http://(bitebyte-\w{4}\.local):8080")
+        for machine in others:
+            inviting = counter.start("bitebyte invite")
+            line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
+            serving[machine.name] = machine.start(line)
+            serving[machine.name].wait_said(f"(?s){name}:8080.*{machine.address}:8080")
+            assert inviting.process.wait(60) == 0
+        with Client(counter.url) as client:
+            bar = open_bar(client, slug=SLUG)
+            tables = f"/bars/{SLUG}/tables"
+            table = client.expect(201, "POST", tables, json={"name": "Window"})
+            register_customers(client, slug=SLUG, count=2)
+        picture = f"/api/v1{tables}/{table['id']}/qr"
+        yield HomeBar(made, counter, others, made.machine("phone"), serving, name, bar, picture)
+
+
+class Devices:
+    """In one browser, which finds the bar's name at the counter and asks nobody for it."""
+
+    def __init__(self, browser: Browser, screenshots: Path, stack: ExitStack) -> None:
+        self._browser = browser
+        self._screenshots = screenshots
+        self._stack = stack
+
+    def open(self, url: str, path: str, *, size: tuple[int, int], email: str = "") -> Person:
+        """At that page, and prepared for a failure."""
+        person = Person(self._browser, url, size=size, scheme="dark", screenshots=self._screenshots)
+        self._stack.callback(person.close)
+        page = person.page
+        page.add_init_script(NOTE_FILES)
+        if email:
+            sign_in(page, email)
+        page.goto(path)
+        readers = ["guest", "staff"] if path.startswith("/work") else ["guest"]
+        wait_until(
+            lambda: page.evaluate(HAS_CACHED_SITE, readers), what="a cached site", timeout_s=60
+        )
+        return person
+
+
+@pytest.fixture
+def devices(home: HomeBar, artifacts_dir: Path) -> Iterator[Devices]:
+    rules = f"--host-resolver-rules=MAP {home.name} {home.counter.address}"
+    with running_chromium(rules) as browser, ExitStack() as stack:
+        yield Devices(browser, artifacts_dir.parent / "screenshots", stack)
+
+
+def record_requests(page: Page) -> list[Request]:
+    requests: list[Request] = []
+    page.on("request", lambda request: requests.append(request))  # it takes no built-in method
+    return requests
+
+
+def test_multicast_stays_in_the_house(tmp_path: Path) -> None:
+    with house(tmp_path) as made, socket.socket(socket.AF_PACKET, socket.SOCK_RAW) as outside:
+        outside.bind((made.name, ETH_P_IP))
+        outside.settimeout(30)
+        made.machine("counter").type(f"{SEND} 224.0.0.251 {NETWORK}.1")
+        assert outside.recv(2048).endswith(f"{NETWORK}.1".encode())
+
+
+@pytest.mark.timeout(400)
+def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices) -> None:
+    url, menu = home.counter.url, f"/bars/{SLUG}"
+    board = devices.open(url, f"/work/{SLUG}", size=DESKTOP, email=home.bar.merchant_email)
+    pickup = devices.open(url, f"{menu}/pickup", size=DESKTOP)
+    guest = devices.open(
+        f"http://{home.name}:8080", menu, size=PHONE, email=f"guest-0@{SLUG}.example"
+    )
+    newcomer = devices.open(url, menu, size=PHONE)
+    people = (board, pickup, guest, newcomer)
+    loads = [person.loads for person in people]
+    home.counter.type("bitebyte member transfer counter")
+    home.wait_resolved([home.counter])
+
+    order_id = order_while_the_leader_goes_silent(home, guest.page, board.page)
+    card = board.page.locator(f'[data-order-id="{order_id}"]')
+    card.get_by_role("button", name=re.compile("^Start")).click()
+    expect_status(guest.page, "preparing", MOVED_TIMEOUT_MS)
+    expect(pickup.page.get_by_role("listitem")).to_have_count(1, timeout=MOVED_TIMEOUT_MS)
+    expect(board.page.get_by_test_id("stale-notice")).to_have_count(0)
+    assert board.page.evaluate(WIDTH_OF_PICTURE, home.picture) > 0
+    home.wait_resolved(home.others)
+    sign_in_and_order(newcomer.page)
+    expect(board.page.get_by_test_id("board-order")).to_have_count(2, timeout=MOVED_TIMEOUT_MS)
+
+    home.serving["kitchen"].end(signal.SIGKILL)
+    look_at_a_bar_without_quorum(board, pickup, guest)
+
+    with newcomer.page.expect_response(f"{url}/api/v1/me/events", timeout=60_000):
+        home.house.plug_in(home.counter)
+    for person in people:
+        expect(person.page.get_by_test_id("stale-notice")).to_have_count(0, timeout=60_000)
+        assert not [one for one in person.complaints if re.search("Security Policy|uncaught", one)]
+    assert [person.loads for person in people] == loads, "a page was reloaded"
+    newcomer.page.reload()  # its session is in the cookie now
+    expect_status(newcomer.page, "placed", MOVED_TIMEOUT_MS)
+
+
+def order_while_the_leader_goes_silent(home: HomeBar, guest: Page, board: Page) -> str:
+    add_to_order(guest, "Negroni")
+    guest.get_by_role("link", name="View order").click()
+    place = guest.get_by_role("button", name="Place order")
+    expect(place).to_be_enabled()
+    of_guest, of_board = record_requests(guest), record_requests(board)
+
+    home.house.pull_cable(home.counter)
+    pulled_s, pulled_ms = time.monotonic(), 1000 * time.time()
+    place.click()
+    expect(board.get_by_test_id("board-order")).to_have_count(1, timeout=MOVED_TIMEOUT_MS)
+    print(f"the order is on the board {time.monotonic() - pulled_s:.1f} s after the failure")
+
+    order_id = order_id_of(guest)
+    sent = [one for one in of_guest if one.method == "POST" and one.url.endswith("/orders")]
+    assert len({one.headers["idempotency-key"] for one in sent}) == 1
+    assert sent[-1].url.startswith(tuple(machine.url for machine in home.others))
+    stream = next(one for one in of_board if one.url.endswith(f"{SLUG}/events"))
+    assert stream.headers["last-event-id"]
+    print(f"the board has moved after {(stream.timing['startTime'] - pulled_ms) / 1000:.1f} s")
+    return order_id
+
+
+def sign_in_and_order(page: Page) -> None:
+    """Through pages that this browser has not shown before."""
+    add_to_order(page, "Gimlet")
+    page.get_by_role("link", name="View order").click()
+    page.get_by_role("link", name="Sign in and order").click()
+    page.get_by_label("Email").fill(f"guest-1@{SLUG}.example")
+    page.get_by_label("Password").fill(PASSWORD)
+    page.get_by_role("button", name="Sign in").click()
+    page.get_by_role("button", name="Place order").click()
+    expect_status(page, "placed", MOVED_TIMEOUT_MS)
+
+
+def look_at_a_bar_without_quorum(board: Person, pickup: Person, guest: Person) -> None:
+    """One machine still responds, but knows nothing new."""
+    for name, person in {"board": board, "pickup": pickup, "order": guest}.items():
+        notice = person.page.get_by_test_id("stale-notice")
+        expect(notice).to_contain_text("Not connected", timeout=MOVED_TIMEOUT_MS)
+        person.shoot(f"disconnected-{name}")
+    ready = board.page.get_by_test_id("board-column-ready")
+    expect(ready).to_contain_text("Unknown until reconnected")
+    expect(ready).not_to_contain_text("No orders")

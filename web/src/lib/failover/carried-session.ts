@@ -1,0 +1,79 @@
+import type { HandOverOwnSessionData } from "~/client/types.gen";
+import { accountStore } from "~/lib/account-store";
+
+const HANDOVER_URL: HandOverOwnSessionData["url"] = "/api/v1/session/handover";
+const HANDOVER_MS_MAX = 3_000;
+
+async function jsonOf(response: Response): Promise<Record<string, unknown>> {
+  const body: unknown = await response
+    .clone()
+    .json()
+    .catch(() => null);
+  return typeof body === "object" && body !== null ? (body as Record<string, unknown>) : {};
+}
+
+function handOver(headers: HeadersInit): Promise<Response | null> {
+  const signal = AbortSignal.timeout(HANDOVER_MS_MAX);
+  return fetch(HANDOVER_URL, { method: "POST", headers, signal }).catch(() => null);
+}
+
+/**
+ * What the cookies say at the member that served the page, for the members that get no cookies: the session, and the
+ * newest write. The token stays in this page's memory.
+ */
+export class CarriedSession {
+  #token: string | null = null;
+  /** The session was opened at another member. */
+  #isCookieBehind = false;
+  #needsToken = true;
+  #writtenIndex = 0;
+
+  /** Somebody has signed in or out, here or in another page of this browser. */
+  noteAccount(): void {
+    this.#needsToken = true;
+    if (accountStore.get() !== null) return;
+    this.#token = null;
+    this.#isCookieBehind = false;
+  }
+
+  /** Gets the token while the cookie's member still responds. After a failure the next call tries again. */
+  async takeFromCookie(): Promise<void> {
+    if (!this.#needsToken || accountStore.get() === null) return;
+    this.#needsToken = false;
+    const before = this.#token;
+    const response = await handOver({});
+    const { token } = response === null ? {} : await jsonOf(response);
+    if (typeof token !== "string") this.#needsToken ||= response === null || response.status >= 500;
+    else if (this.#token === before && accountStore.get() !== null) this.#token = token;
+  }
+
+  /** Before the page returns to the cookie's member; whether it may. */
+  async putIntoCookie(): Promise<boolean> {
+    if (!this.#isCookieBehind) return true;
+    const token = this.#token;
+    const response = await handOver({ Authorization: `Bearer ${token}` });
+    if (token === this.#token && (response?.ok === true || response?.status === 401)) this.#isCookieBehind = false;
+    return !this.#isCookieBehind;
+  }
+
+  /** Adds to a request for another member what the cookies would have said. */
+  addTo(headers: Headers, method: string): void {
+    if (this.#token === null) return;
+    headers.set("Authorization", `Bearer ${this.#token}`);
+    if (method === "GET" && this.#writtenIndex > Number(headers.get("BiteByte-Min-Index")))
+      headers.set("BiteByte-Min-Index", String(this.#writtenIndex));
+  }
+
+  /** Takes from a response what its cookies would have kept. */
+  async note(method: string, response: Response, { setsCookies }: { setsCookies: boolean }): Promise<void> {
+    // The cluster may have been put back to an earlier moment.
+    if (response.status === 503 && (await jsonOf(response)).code === "node_behind") this.#writtenIndex = 0;
+    if (method === "GET" || !response.ok) return;
+    this.#writtenIndex = Math.max(this.#writtenIndex, Number(response.headers.get("BiteByte-Index")));
+    if (response.status !== 201) return;
+    const { token, account } = await jsonOf(response);
+    if (typeof token !== "string" || account === undefined) return;
+    this.#token = token;
+    this.#isCookieBehind = !setsCookies;
+  }
+}

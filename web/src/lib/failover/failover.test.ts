@@ -1,0 +1,129 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { accountStore, endSession, rememberAccount } from "~/lib/account-store";
+import { currentMember, fetchFromMember } from "~/lib/member";
+import { startFailover } from "./failover";
+
+const HOME = "";
+const SECOND = "http://10.0.0.2:8080";
+const THIRD = "http://10.0.0.3:8080";
+const ANN = { id: "ann", email: "ann@example.org", display_name: "Ann", role: "customer" } as const;
+
+type State = "ready" | "silent" | "refusing" | "without quorum" | "stranger";
+
+let states: Record<string, State>;
+let seen: { origin: string; path: string; headers: Headers; credentials: string | undefined }[];
+let stop: () => void;
+const unmoved = { ...currentMember.get() };
+
+function respond(path: string, state: State): Response {
+  const headers = { "BiteByte-Cluster": state === "stranger" ? "8" : "7", "BiteByte-Index": "42" };
+  if (path === "/readyz") return new Response("{}", { status: state === "without quorum" ? 503 : 200, headers });
+  if (path === "/files.json") return Response.json({ guest: ["/assets/cart.js"], staff: ["/assets/board.js"] });
+  if (path === "/api/v1/session") return Response.json({ token: "new", account: ANN }, { status: 201, headers });
+  return Response.json({ token: "of-the-cookie" }, { headers });
+}
+
+/** Three machines. */
+async function network(input: string, init: RequestInit = {}): Promise<Response> {
+  const origin = [SECOND, THIRD].find((one) => input.startsWith(one)) ?? HOME;
+  const path = input.slice(origin.length);
+  const state = states[origin] ?? "ready";
+  seen.push({ origin, path, headers: new Headers(init.headers), credentials: init.credentials });
+  if (state === "refusing") throw new TypeError("refused");
+  if (state !== "silent") return respond(path, state);
+  return new Promise((_, reject) => init.signal?.addEventListener("abort", () => reject(init.signal?.reason)));
+}
+
+const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+const last = (path: string) => seen.findLast((one) => one.path === path);
+const origin = () => currentMember.get().origin;
+
+beforeEach(async () => {
+  vi.useFakeTimers();
+  vi.spyOn(AbortSignal, "timeout").mockImplementation((ms) => {
+    const timeout = new AbortController();
+    setTimeout(() => timeout.abort(), ms);
+    return timeout.signal;
+  });
+  vi.stubGlobal("fetch", network);
+  [states, seen] = [{}, []];
+  rememberAccount(ANN);
+  const tag = document.createElement("meta");
+  tag.content = `${location.origin} ${SECOND} ${THIRD}`;
+  tag.dataset.cluster = "7";
+  stop = startFailover(tag);
+  await pass(0);
+});
+
+afterEach(async () => {
+  stop();
+  endSession();
+  await pass(5_000);
+  currentMember.set({ ...unmoved });
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+it.each(["silent", "refusing", "without quorum"] as const)("leaves a member that is %s within 5 s", async (state) => {
+  await pass(1_001); // Just after a heartbeat.
+  states = { [HOME]: state, [SECOND]: "without quorum", [THIRD]: "without quorum" };
+  await pass(2_000); // The election.
+  states = { [HOME]: state };
+  await pass(2_000);
+  expect([SECOND, THIRD]).toContain(origin());
+});
+
+it("stays through an election that its member survives", async () => {
+  states = { [HOME]: "without quorum", [SECOND]: "without quorum", [THIRD]: "silent" };
+  await pass(1_100);
+  states = { [THIRD]: "silent" };
+  await pass(5_000);
+  expect(origin()).toBe(HOME);
+});
+
+it("sends nothing to a device of another cluster that has a member's address", async () => {
+  states = { [HOME]: "silent", [SECOND]: "stranger", [THIRD]: "refusing" };
+  await pass(20_000);
+  expect(origin()).toBe(HOME);
+  expect(seen.filter(({ headers }) => headers.has("Authorization"))).toEqual([]);
+});
+
+it("ends a request that waits for the dead member", async () => {
+  states = { [HOME]: "silent" };
+  const waiting = fetchFromMember("/api/v1/me").catch((error: unknown) => error);
+  await pass(5_000);
+  expect(await waiting).toBeInstanceOf(TypeError);
+});
+
+it("takes the session and its own writes along, without cookies", async () => {
+  states = { [HOME]: "silent", [THIRD]: "silent" };
+  await pass(5_000);
+  await fetchFromMember("/api/v1/me", { method: "PATCH", body: "{}" });
+  await fetchFromMember("/api/v1/me");
+  const sent = last("/api/v1/me");
+  expect([sent?.origin, sent?.credentials]).toEqual([SECOND, "omit"]);
+  expect(sent?.headers.get("Authorization")).toBe("Bearer of-the-cookie");
+  expect(sent?.headers.get("BiteByte-Min-Index")).toBe("42");
+  endSession();
+  await fetchFromMember("/api/v1/me");
+  expect(last("/api/v1/me")?.headers.has("Authorization")).toBe(false);
+});
+
+it("returns with a session that was opened elsewhere, and puts it into the cookie", async () => {
+  states = { [HOME]: "refusing" };
+  await pass(5_000);
+  await fetchFromMember("/api/v1/session", { method: "POST", body: "{}" });
+  seen = [];
+  states = {};
+  await pass(1_100);
+  expect(origin()).toBe(HOME);
+  expect(seen.find(({ path }) => path.endsWith("/handover"))?.headers.get("Authorization")).toBe("Bearer new");
+});
+
+it("caches the pages that its reader may open", async () => {
+  expect([last("/assets/cart.js")?.origin, last("/assets/board.js")]).toEqual([HOME, undefined]);
+  accountStore.set({ ...ANN, role: "merchant" });
+  await pass(0);
+  expect(last("/assets/board.js")?.origin).toBe(HOME);
+});

@@ -1,0 +1,68 @@
+import { accountStore } from "~/lib/account-store";
+import { reportFound } from "~/lib/connection";
+import { findReady, isReady, startHeartbeat } from "~/lib/heartbeat";
+import { currentMember } from "~/lib/member";
+import { onStoredElsewhere } from "~/lib/storage";
+import { CarriedSession } from "./carried-session";
+import { homeMember, otherMember, type WatchedMember } from "./members";
+import { followPictures } from "./pictures";
+import { createSiteCacher } from "./site-files";
+
+/** Moves the page to another member when its own fails, and back (docs/internals/browser-failover.md). */
+
+const HEARTBEAT_MS = 1_000; // With the 1.5 s that a response may take, the page moves about 3 s after a failure.
+
+/** `tag` is that of `findMembersTag`. Returns what stops it. */
+export function startFailover(tag: HTMLMetaElement): () => void {
+  const session = new CarriedSession();
+  const cacheSiteFiles = createSiteCacher();
+  const home = homeMember(session);
+  const origins = tag.content.split(" ").filter((origin) => origin !== location.origin);
+  const members = [home, ...origins.map((origin) => otherMember(origin, tag.dataset.cluster ?? "", session))];
+  let current = home;
+  let isReturning = false;
+
+  const moveTo = (member: WatchedMember) => {
+    current = member;
+    currentMember.set(member);
+    setTimeout(() => reportFound("answers")); // After the requests that the move has ended have failed.
+  };
+  const prepare = () => {
+    if (current !== home) return;
+    void session.takeFromCookie();
+    void cacheSiteFiles();
+  };
+  // A reload needs the cookie, and only the page's own member can set that.
+  const tryToReturn = async () => {
+    if (current === home || isReturning) return;
+    isReturning = true;
+    if ((await isReady(home.probe)) && (await session.putIntoCookie()) && current.pending === 0) moveTo(home);
+    isReturning = false;
+  };
+  const check = async () => {
+    const before = current;
+    const others = members.filter((member) => member !== before);
+    const found = await findReady(before, others);
+    if (found === null) return false;
+    if (found !== before && current === before && (found !== home || (await session.putIntoCookie()))) moveTo(found);
+    prepare();
+    void tryToReturn();
+    return true;
+  };
+  const onAccount = () => {
+    session.noteAccount();
+    prepare();
+  };
+
+  // Not a move: what is under way goes on.
+  Object.assign(currentMember.get(), { fetch: home.fetch });
+  const unsubscribe = accountStore.subscribe(onAccount);
+  onStoredElsewhere("account", onAccount);
+  followPictures();
+  prepare();
+  const stopHeartbeat = startHeartbeat(check, HEARTBEAT_MS);
+  return () => {
+    unsubscribe();
+    stopHeartbeat();
+  };
+}

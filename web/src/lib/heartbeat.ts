@@ -1,0 +1,74 @@
+import { reportFound, reportLost } from "~/lib/connection";
+
+/** Notices a member that is silent or cut off from the others. A connection to it stays open and shows nothing. */
+
+const PART = "heartbeat";
+const RESPONSE_MS_MAX = 1_500;
+const SEARCH_MS_MAX = 3_000; // Longer than an election.
+const SEARCH_PAUSE_MS = 300;
+
+/** Asks one member whether it is ready. */
+export type Probe = (signal: AbortSignal) => Promise<boolean>;
+
+export const pause = (ms: number) => new Promise<void>((resolve) => void setTimeout(resolve, ms));
+
+/** Of the member at `origin`. With `clusterId`, only a member of that cluster counts. */
+export function probeOf(origin: string, clusterId?: string): Probe {
+  return (signal) =>
+    fetch(`${origin}/readyz`, { cache: "no-store", credentials: "omit", signal }).then(
+      ({ ok, headers }) => ok && (clusterId === undefined || headers.get("BiteByte-Cluster") === clusterId),
+      () => false,
+    );
+}
+
+export const isReady = (probe: Probe) => probe(AbortSignal.timeout(RESPONSE_MS_MAX));
+
+/**
+ * The member to use now: `current` if it is ready, else the first of all that is. Null if none is, which the page
+ * then shows as a lost connection.
+ */
+export async function findReady<T extends { probe: Probe }>(current: T, others: readonly T[]): Promise<T | null> {
+  if (await isReady(current.probe)) return current;
+  const search = new AbortController();
+  const deadline = setTimeout(() => search.abort(), SEARCH_MS_MAX);
+  const waitFor = async (member: T): Promise<T> => {
+    // After an election all are ready at once, and the page need not move.
+    if (member !== current) await pause(SEARCH_PAUSE_MS * (1 + Math.random() / 2));
+    while (!search.signal.aborted) {
+      if (await member.probe(search.signal)) return member;
+      await pause(SEARCH_PAUSE_MS);
+    }
+    throw search.signal.reason;
+  };
+  const found = await Promise.any([current, ...others].map(waitFor)).catch(() => null);
+  clearTimeout(deadline);
+  search.abort();
+  return found;
+}
+
+/** Calls `check`, which says whether the bar is in reach, every `intervalMs` and whenever the page is looked at
+ * again. Returns what stops it. */
+export function startHeartbeat(check: () => Promise<boolean>, intervalMs: number): () => void {
+  let isStopped = false;
+  let isChecking = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const beat = async () => {
+    if (isChecking) return;
+    clearTimeout(timer);
+    isChecking = true;
+    const isInReach = await check();
+    isChecking = false;
+    if (isStopped) return;
+    (isInReach ? reportFound : reportLost)(PART);
+    timer = setTimeout(beat, intervalMs);
+  };
+  const onVisibility = () => void (document.hidden || beat());
+  timer = setTimeout(beat, intervalMs);
+  document.addEventListener("visibilitychange", onVisibility);
+  return () => {
+    isStopped = true;
+    clearTimeout(timer);
+    document.removeEventListener("visibilitychange", onVisibility);
+    reportFound(PART);
+  };
+}
