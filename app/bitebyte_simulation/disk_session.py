@@ -134,6 +134,9 @@ class DiskSession:
 
         await self._transact(commit)
 
+    async def delete_expired(self, log_time_ms: int) -> None:
+        raise AssertionError(f"no workload resets log time, which is {log_time_ms}")
+
     async def events_after(self, index: int, limit: int) -> Sequence[AppliedEntry]:
         return await self._read(
             lambda: [e for e in self.disk.applied if e.index > index and e.events][:limit]

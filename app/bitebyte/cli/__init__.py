@@ -8,6 +8,7 @@ import typer
 from bitebyte.cli import (
     backup,
     bar,
+    clock,
     demo,
     doctor,
     invite,
@@ -53,6 +54,7 @@ member_bootstrap.register(app)
 log.register(app)
 verify.register(app)
 recover.register(app)
+clock.register(app)
 backup.register(app)
 sealing.register(app)
 openapi.register(app)

@@ -46,6 +46,7 @@ class ClusterReport(msgspec.Struct, frozen=True):
     state: StateReport
     leader_id: str | None = None
     node: SelfReport | None = None
+    future_log_time: str | None = None
 
     def member(self, name: str) -> MemberReport | None:
         """The member of that name, as the answering node sees it."""

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from bitebyte.doctor.findings import Finding, ok, problem, warning
+from bitebyte.doctor.log_time import log_time_findings
 from bitebyte.doctor.readings import Certificate, Database, Other, Peer, Port, Readings, Volume
 
 MB: Final = 1_000_000
@@ -57,6 +58,7 @@ def _findings(readings: Readings) -> Iterator[Finding]:
     yield from _memory(readings)
     if readings.is_clock_kept is not None:
         yield _clock(is_kept=readings.is_clock_kept)
+    yield from log_time_findings(readings.own)
     if readings.timezone is not None:
         yield _timezone(readings.timezone)
     yield from _running(readings)

@@ -46,6 +46,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.kernel.keyring import Keyring
+from bitebyte.service.log_clock import LogClock
 from bitebyte.service.orders.order_expiry import OrderExpiry
 from bitebyte.service.outbound.pace import DispatchPace
 from bitebyte.service.outbound.public_client import PublicClient
@@ -72,6 +73,7 @@ class OpenMember:
     database: Database
     app: App
     links: PeerLinks
+    log_clock: LogClock | None = None
 
 
 @contextlib.asynccontextmanager
@@ -152,7 +154,7 @@ async def open_member(
             webhook_client=clients[2],
             keyring=backend.keyring,
         )
-        yield OpenMember(node, database, app, links)
+        yield OpenMember(node, database, app, links, LogClock(backend))
 
 
 async def _open_backend(

@@ -20,6 +20,7 @@ from bitebyte import __version__
 from bitebyte.api.admin.app import create_admin_app
 from bitebyte.api.admin.backups import backups_router
 from bitebyte.api.admin.certificates import certificates_router
+from bitebyte.api.admin.clock import clock_router
 from bitebyte.api.metrics_page import MetricsPage
 from bitebyte.backup.requests import BackupRequests
 from bitebyte.config import NodeConfig
@@ -286,13 +287,18 @@ class NodeProcess:
     def _answer_operators(
         self, member: OpenMember, backups: BackupRequests | None, certificates: Certificates
     ) -> None:
+        assert member.log_clock is not None, "open_member makes it"
         self._admin_app.show(
             create_admin_app(
                 member.node,
                 member.database.log,
                 is_tls=self._config.admin_ca_file is not None,
                 found=self._founding.found,
-                of_process=[backups_router(backups), certificates_router(certificates.by_name)],
+                of_process=[
+                    backups_router(backups),
+                    certificates_router(certificates.by_name),
+                    clock_router(member.log_clock),
+                ],
             )
         )
         self._founding.present(member.node)

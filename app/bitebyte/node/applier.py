@@ -12,17 +12,19 @@ from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from functools import partial
 from itertools import islice
-from typing import Protocol
+from typing import Any, Protocol
 
 import msgspec
 
 from bitebyte.domain.apply import apply
+from bitebyte.domain.cluster.log_time import ResetLogTime
 from bitebyte.domain.cluster.membership import Checkpoint
 from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Accepted, Applied, Result
 from bitebyte.domain.kernel.view import NotLoaded
+from bitebyte.node.bulk_commands import Outcome, apply_in_thread, is_bulk
 from bitebyte.node.configuration import apply_conf_change
 from bitebyte.node.envelope import open_envelope
 from bitebyte.node.hash_history import HashHistory
@@ -62,6 +64,9 @@ heartbeats and refusals stay on time under any load."""
 SHORT_QUEUE_TURNS_MAX = 3
 """A queue of so many turns is no backlog, and is applied in one."""
 
+TURN_S_MAX = 0.04
+"""A turn also ends with the entry that takes it beyond this: entries differ a thousandfold."""
+
 ENTRIES_READ_AHEAD_MAX = 256
 """Queued entries whose rows one read brings."""
 
@@ -82,6 +87,10 @@ class StateStorage(Protocol):
 
     async def flush(self, batch: FlushBatch) -> None:
         """Writes the batch in one transaction."""
+        ...
+
+    async def delete_expired(self, log_time_ms: int) -> None:
+        """Deletes all rows that a member may delete at that log time."""
         ...
 
 
@@ -140,6 +149,8 @@ class Applier:
         self._decoded: dict[int, tuple[int, int, int, AnyCommand]] = {}
         self._hashes = HashHistory(hash_history, applied_index=applied_index)
         self._unflushed: list[AppliedEntry] = []
+        self._to_prepare: tuple[int, AnyCommand] | None = None
+        self._prepared: tuple[int, Outcome] | None = None
         self._pump_waits = False
         self._pump_task: asyncio.Task[None] | None = None
         self._flush_wanted = asyncio.Event()
@@ -225,7 +236,7 @@ class Applier:
     def _read_ahead(self, wanted: frozenset[Key]) -> frozenset[Key]:
         """What is not in memory of `wanted`, and of what the entries in the queue will need."""
         ahead = map(self._decode, islice(self._queue, ENTRIES_READ_AHEAD_MAX))
-        commands = [decoded[3] for decoded in ahead if decoded is not None]
+        commands = [decoded[3] for decoded in ahead if decoded and not is_bulk(decoded[3])]
         return rows_to_read(self.rows, wanted, commands)
 
     def _pump(self) -> None:
@@ -234,7 +245,7 @@ class Applier:
             return
         events: list[PositionedEvents] = []
         wanted: frozenset[Key] = frozenset()
-        before = self.applied_index
+        before, until_s = self.applied_index, self._loop.time() + TURN_S_MAX
         self._pumped_s = self._meter.now_s()
         is_short = len(self._queue) <= SHORT_QUEUE_TURNS_MAX * ENTRIES_PER_TURN_MAX
         budget = len(self._queue) if is_short else ENTRIES_PER_TURN_MAX
@@ -247,7 +258,7 @@ class Applier:
             except Exception as error:  # noqa: BLE001  an entry that cannot be applied ends the member
                 self._fail(error)
                 return
-            budget -= 1
+            budget = budget - 1 if self._loop.time() <= until_s else 0
             if self._is_at_checkpoint:
                 break
         if self.applied_index != before:
@@ -274,8 +285,11 @@ class Applier:
         self._pump()
 
     async def _pump_after(self, wanted: frozenset[Key]) -> None:
+        to_prepare, self._to_prepare = self._to_prepare, None
         try:
-            if wanted:
+            if to_prepare is not None and to_prepare[0] == self.applied_index + 1:
+                await self._prepare(*to_prepare)
+            elif wanted:
                 if missing := self._read_ahead(wanted):
                     await self._load(missing)
             else:
@@ -290,6 +304,28 @@ class Applier:
             self._fail(error)
             return
         self._resume()
+
+    def _outcome_of(self, command: AnyCommand, index: int) -> Applied[Any]:
+        """`apply`. Raises NotLoaded, also without keys for a command that `_prepare` has to see."""
+        if not is_bulk(command) and type(command) is not ResetLogTime:
+            return apply(self.rows, command, index)
+        prepared, self._prepared = self._prepared, None
+        if prepared is None or prepared[0] != index:
+            self._to_prepare = (index, command)
+            raise NotLoaded(())
+        return prepared[1]()
+
+    async def _prepare(self, index: int, command: AnyCommand) -> None:
+        # Bulk commands must not add up in one flush.
+        self.want_flush()
+        await self.flushed.wait(self.applied_index, timeout_s=FLUSH_TIMEOUT_S)
+        if type(command) is ResetLogTime:
+            # Members delete expired rows at their own pace. At an earlier log time those would
+            # count again, on some members only: so all of them go now.
+            async with self._flush_lock:
+                await self._storage.delete_expired(self.log_time_ms)
+                self.rows.evict_all()
+        self._prepared = (index, await apply_in_thread(self.rows, command, index))
 
     async def _cancel_pump(self) -> None:
         if self._pump_task is not None and not self._pump_task.done():
@@ -326,9 +362,9 @@ class Applier:
         if decoded is not None:
             _, origin, sequence, command = decoded
             # Log time never runs backwards, whatever the clocks of the proposers say.
-            if command.at_ms < self.log_time_ms:
+            if command.at_ms < self.log_time_ms and type(command) is not ResetLogTime:
                 command = msgspec.structs.replace(command, at_ms=self.log_time_ms)
-            applied = apply(self.rows, command, entry.index)
+            applied = self._outcome_of(command, entry.index)
             self.log_time_ms = command.at_ms
             self.rows.put_changes(applied.changes)
             self._decoded.pop(entry.index, None)

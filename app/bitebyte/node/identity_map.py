@@ -134,6 +134,19 @@ class IdentityMap:
             if key.kind == IDEMPOTENCY and self._seen_keys is not None:
                 self._seen_keys.add(key.parts)
 
+    def copy(self) -> "IdentityMap":
+        """The rows that are here now, for another thread. It knows of no key that it is new."""
+        twin = IdentityMap()
+        twin._rows.update((kind, rows.copy()) for kind, rows in self._rows.items())
+        return twin
+
+    def evict_all(self) -> None:
+        """Every clean row leaves memory, and no read under way is believed. Not during a flush."""
+        for ticket in self._loads:
+            ticket.tainted.update(ticket.keys)
+        for kind, rows in self._rows.items():
+            self._evict(kind, rows, len(rows))
+
     def begin_load(self, keys: frozenset[Key]) -> LoadTicket:
         """Call before reading `keys` from the database, and `end_load` afterwards."""
         ticket = LoadTicket(keys)

@@ -13,10 +13,18 @@ import structlog
 AHEAD_MS_MAX: Final = 60_000
 """Far more than a report takes on its way, and far less than an order waits to be accepted."""
 
+LOG_AHEAD_MS_MAX: Final = 10 * 60_000
+"""A log that is no further ahead of the clock is caught up with before anybody could act."""
+
 _YEAR_MS: Final = 365 * 24 * 3600 * 1000
 """A clock in 1970 was never set, or never told."""
 
 log = structlog.get_logger()
+
+
+def is_log_ahead(log_time_ms: int, now_ms: int) -> bool:
+    """Whether this clock is behind, or another was ahead when it dated a command."""
+    return log_time_ms > now_ms + LOG_AHEAD_MS_MAX
 
 
 class PeerClocks:
@@ -28,6 +36,7 @@ class PeerClocks:
         self._offsets_ms: dict[int, float] = {}
         self._vouched_offset_ms: float | None = None
         self._is_ahead = False
+        self._is_log_ahead = False
         self.has_heard = False
         """Whether another voter has reported since the start, or there is none."""
         self.own_ms: Callable[[], int] | None = None
@@ -45,6 +54,25 @@ class PeerClocks:
         offsets_ms = sorted(ms for ms in self._offsets_ms.values() if ms >= offset_ms_min)
         # The median of all clocks if this one is the latest; the earlier of two in the middle.
         self._vouched_offset_ms = offsets_ms[len(offsets_ms) // 2] if offsets_ms else None
+        if self.own_ms is not None:
+            self._note_log_time(log_time_ms, self.own_ms())
+
+    def _note_log_time(self, log_time_ms: int, own_ms: int) -> None:
+        was_ahead, self._is_log_ahead = self._is_log_ahead, is_log_ahead(log_time_ms, own_ms)
+        if self._is_log_ahead and not was_ahead:
+            log.warning(
+                "node.log_time_ahead",
+                ahead_s=(log_time_ms - own_ms) // 1000,
+                hint="correct the local clock; if it is correct, run `bitebyte clock reset`",
+            )
+
+    def apart_ms(self, own_ms: int, member_ids: Collection[int]) -> int:
+        """The largest difference between `own_ms` and the clock of one of these voters."""
+        now_ms, apart_ms = self._now_s() * 1000, 0
+        for member_id, offset_ms in self._offsets_ms.items():
+            if member_id in member_ids:
+                apart_ms = max(apart_ms, abs(int(offset_ms + now_ms) - own_ms))
+        return apart_ms
 
     def vouched_ms(self, own_ms: int) -> int:
         """`own_ms`, or the time of the others where that is more than AHEAD_MS_MAX earlier."""

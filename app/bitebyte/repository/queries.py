@@ -28,6 +28,7 @@ from bitebyte.domain.webhooks.webhook import Webhooks
 from bitebyte.repository.access_queries import AccessQueries
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.cursors import NameCursor, TimeCursor, decode_cursor, encode_cursor
+from bitebyte.repository.future_rows import FutureRows
 from bitebyte.repository.inbox import Notification, notifications_of
 from bitebyte.repository.reports import ReportQueries
 from bitebyte.repository.tab_queries import TabQueries
@@ -189,6 +190,7 @@ class Queries:
         self._pool = pool
         self.access = AccessQueries(pool)
         self.tabs = TabQueries(pool)
+        self.future_rows = FutureRows(pool)
         self.reports = ReportQueries(pool)
         """Sums over many rows, which take longer."""
 

@@ -186,6 +186,17 @@ class StateStore:
         )
         assert status == "UPDATE 1", "nobody else moves the applied index"
 
+    async def delete_expired(self, log_time_ms: int) -> None:
+        """Deletes all rows that a member may delete at that log time. Not during a flush. Raises
+        WriteFailed."""
+        with self.guard:
+            for table in TABLES.values():
+                if table.delete_after_ms is not None:
+                    prune = _PRUNE.format(table=table.name, rows_max=PRUNE_ROWS_MAX)
+                    before_ms = log_time_ms - table.delete_after_ms
+                    while await self._connection.execute(prune, before_ms) != "DELETE 0":
+                        pass
+
     async def hashes(self, last_n: int) -> tuple[tuple[int, bytes], ...]:
         """(index, state hash) of the newest `last_n` applied entries that are kept, oldest
         first."""

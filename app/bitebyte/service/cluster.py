@@ -3,6 +3,7 @@
 import msgspec
 
 from bitebyte.domain.people.accounts import Account, Role
+from bitebyte.node.peer_clocks import is_log_ahead
 from bitebyte.node.types import NodeStatus
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -16,6 +17,8 @@ class ClusterView(msgspec.Struct, frozen=True):
     status: NodeStatus
     hash_index: int
     hash: str
+    future_log_time_ms: int | None = None
+    """Log time, if it is ahead of this node's clock."""
 
 
 class Cluster:
@@ -34,8 +37,10 @@ class Cluster:
         """The status with the hash of now, or of the index `at`. Raises Denied
         `index_not_kept`."""
         status = self._node.status()
+        log_time_ms = self._node.applied_at_ms
+        future_ms = log_time_ms if is_log_ahead(log_time_ms, self._backend.now_ms()) else None
         if at is None:
-            return ClusterView(status, status.applied_index, status.state_hash)
+            return ClusterView(status, status.applied_index, status.state_hash, future_ms)
         found = self._node.progress.hash_at(at)
         if found is None:
             raise Denied(
@@ -43,7 +48,7 @@ class Cluster:
                 f"This node keeps the hashes of its last 10,000 indexes, up to"
                 f" {status.applied_index}; {at} is not among them.",
             )
-        return ClusterView(status, at, found)
+        return ClusterView(status, at, found, future_ms)
 
     async def upkeep(self, caller: Caller) -> Upkeep | None:
         """How the machines and the backups are, for merchants; None for others. Waits for no other

@@ -8,6 +8,8 @@ from msgspec.structs import replace
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.idempotency import IdempotencyRecord
+from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.menu.product import Product, RecipeLine
 from bitebyte.domain.orders.order import OrderLineInput
@@ -101,6 +103,12 @@ class Member:
     async def flush(self, batch: FlushBatch) -> None:
         self.batches.append(batch)
         self.stored.update((row.key, row) for row in batch.rows)
+
+    async def delete_expired(self, log_time_ms: int) -> None:
+        before_ms = log_time_ms - IDEMPOTENCY_DELETE_AFTER_MS
+        for key, row in list(self.stored.items()):
+            if isinstance(row, IdempotencyRecord) and row.created_at_ms < before_ms:
+                del self.stored[key]
 
     def _next_entries(self, commands: Sequence[AnyCommand]) -> list[Entry]:
         numbered = enumerate(commands, self.applier.applied_index + 1)

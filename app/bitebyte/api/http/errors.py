@@ -111,6 +111,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "webhook_limit_reached": (409, "Too many webhooks"),
     "stock_limit_exceeded": (409, "Maximum quantity exceeded"),
     "wrong_member": (409, "Wrong member or cluster"),
+    "clock_not_trusted": (409, "The clock may be wrong"),
     "stale_version": (412, "Version is stale"),
     # Well-formed requests that make no sense.
     "disposition_required": (422, "Disposition is missing"),

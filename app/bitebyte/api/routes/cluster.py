@@ -83,7 +83,9 @@ class UpkeepAnswer(TypedDict):
 
 
 class ClusterAnswer(TypedDict):
-    """Roles and replication progress of all members. `upkeep` is null except for merchants."""
+    """Roles and replication progress of all members. `upkeep` is null except for merchants.
+    `future_log_time` is the date that new orders get while that is ahead of this node's clock, and
+    otherwise null."""
 
     cluster_id: str
     term: int
@@ -92,6 +94,7 @@ class ClusterAnswer(TypedDict):
     state: StateAnswer
     node: SelfAnswer
     upkeep: UpkeepAnswer | None
+    future_log_time: str | None
 
 
 @router.on("GET /cluster", "Get cluster status", "This node's view of the cluster", 404)
@@ -140,6 +143,7 @@ def cluster_answer(view: ClusterView, upkeep: Upkeep | None) -> ClusterAnswer:
             "leader_contact_age_s": round(min(status.leader_contact_age_s, 1e9), 3),
         },
         "upkeep": None if upkeep is None else _upkeep_answer(upkeep),
+        "future_log_time": _time(view.future_log_time_ms),
     }
 
 

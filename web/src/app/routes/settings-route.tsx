@@ -6,6 +6,7 @@ import { Page } from "~/components/page";
 import { TranslationsView } from "~/features/bar-settings/translations-view";
 import { LookView } from "~/features/bar-settings/look-view";
 import { SettingsView } from "~/features/bar-settings/settings-view";
+import { ClockLine } from "~/features/cluster/clock-line";
 import { ClusterPanel } from "~/features/cluster/cluster-panel";
 
 const route = getRouteApi("/work/$bar");
@@ -27,6 +28,7 @@ export function SettingsRoute() {
           <ButtonLink to="/work/$bar/tab-settings" params={{ bar }}>{t`Tabs and till`}</ButtonLink>
           <LookView bar={bar} />
           <SettingsView bar={bar} />
+          <ClockLine />
           <ClusterPanel />
         </div>
       </OwnersOnly>

@@ -9,6 +9,7 @@ import { ButtonLink } from "~/components/button";
 import { countOpen, useAlerts } from "~/features/alerts/api";
 import { CreateBarForm } from "~/features/bar-setup/create-bar-form";
 import { BoardView } from "~/features/board/board-view";
+import { ClockLine } from "~/features/cluster/clock-line";
 import { ClusterLine } from "~/features/cluster/cluster-panel";
 import { BarsToday } from "~/features/own-bars/bars-today";
 import { TabsLink } from "~/features/tabs/board-link";
@@ -102,6 +103,7 @@ export function BoardRoute() {
   const isOwner = useIsOwner(bar);
   const links = (
     <>
+      <ClockLine />
       <TabsLink bar={bar} />
       {isOwner && <ClusterLine />}
       {open > 0 && (

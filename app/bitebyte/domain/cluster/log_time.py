@@ -1,0 +1,144 @@
+"""The way back after a wrong clock has carried log time into the future.
+
+Log time never runs backwards by itself, so after one command from a clock that was years ahead
+every later one is dated then. `ResetLogTime` is the one exception, and `RedateRows` corrects the
+rows that were written meanwhile.
+"""
+
+from collections.abc import Iterator
+from typing import Any, Final, TypeVar
+
+import msgspec
+
+from bitebyte.domain.kernel.changeset import Changeset, accept
+from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.handling import FOR_OPERATORS, Hops, handles
+from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.view import View
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.people.bar import Bar
+from bitebyte.domain.people.business_days import is_business_day
+from bitebyte.domain.tabs.till import Receipt, Till, TillReport
+
+T = TypeVar("T")
+
+KEPT_AS_ISSUED: Final = frozenset({Receipt.KIND, TillReport.KIND})
+"""Fiscal records are never altered, whatever their date."""
+
+_EXPIRY: Final = "expires_at_ms"
+
+
+class ResetLogTime(Command[None], frozen=True, gc=False, tag="reset_log_time", kw_only=True):
+    """→ nothing. Log time becomes `at_ms`, even if that is earlier. The applier does it."""
+
+
+class Redating(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """What a row gets in place of its dates in the future."""
+
+    key: Key
+    at_ms: int
+    business_day: str = ""
+    """For an order, a bar or a till; empty for others."""
+    order_number_last: int = 0
+    """For a bar: the highest that an order of that day has."""
+
+
+class RedateRows(Command[int], frozen=True, gc=False, tag="redate_rows", kw_only=True):
+    """→ how many rows have changed. Only times after the command's own are replaced, so no row is
+    touched that a member may have deleted for its age."""
+
+    rows: tuple[Redating, ...]
+
+
+def is_time_field(name: str) -> bool:
+    """Whether a field of that name says when something happened."""
+    return name != _EXPIRY and name.endswith(("at_ms", "since_ms"))
+
+
+def redate_rows(view: View, command: RedateRows) -> Applied[int]:
+    """Quantities, money and versions stay as they are."""
+    changes, count = Changeset(view, command.id), 0
+    for redating in _of_known_kinds(command):
+        before = changes.get(redating.key)
+        if before is not None and (after := redated(before, redating, command.at_ms)) != before:
+            changes.put(after)
+            count += 1
+    return changes.close(count)
+
+
+def redated(row: Entity, redating: Redating, now_ms: int) -> Entity:
+    """The row without a time after `now_ms`, and without a business day after the given one."""
+    row = _with_times(row, now_ms, min(max(redating.at_ms, 0), now_ms))
+    day, replace = redating.business_day, msgspec.structs.replace
+    if not is_business_day(day):
+        return row
+    if isinstance(row, Order) and row.business_day > day:
+        return replace(row, business_day=day)
+    if isinstance(row, Bar) and row.order_day > day:
+        # The orders of both days are of one now, and no number is given out again.
+        number = max(row.order_number_last, redating.order_number_last)
+        return replace(row, order_day=day, order_number_last=number)
+    if isinstance(row, Till) and row.shift.business_day > day:
+        return replace(row, shift=replace(row.shift, business_day=day))
+    return row
+
+
+def _with_times(value: T, now_ms: int, to_ms: int) -> T:
+    anything: Any = value
+    if type(anything) is tuple:
+        anything = tuple(_with_times(item, now_ms, to_ms) for item in anything)
+    elif isinstance(anything, msgspec.Struct):
+        fields = msgspec.structs.asdict(anything)
+        changed = dict[str, object]()
+        for name, field in fields.items():
+            if isinstance(field, int):
+                if field > now_ms and is_time_field(name):
+                    changed[name] = to_ms
+            elif isinstance(field, tuple | msgspec.Struct):
+                changed[name] = _with_times(fields[name], now_ms, to_ms)
+        # An expiry that the wrong clock has set keeps its distance from the creation.
+        if "created_at_ms" in changed and fields.get(_EXPIRY, 0) > fields["created_at_ms"]:
+            changed[_EXPIRY] = to_ms + fields[_EXPIRY] - fields["created_at_ms"]
+        anything = msgspec.structs.replace(anything, **changed)
+    return anything
+
+
+def _of_known_kinds(command: RedateRows) -> Iterator[Redating]:
+    kinds = {kind.KIND for kind in Entity.__subclasses__()} - KEPT_AS_ISSUED
+    return (redating for redating in command.rows if redating.key.kind in kinds)
+
+
+def _reads_nothing(view: View, command: ResetLogTime) -> Hops:
+    del view, command
+    yield []
+
+
+def _reads_redate_rows(view: View, command: RedateRows) -> Hops:
+    del view
+    yield [redating.key for redating in _of_known_kinds(command)]
+
+
+def _reset_log_time(view: View, command: ResetLogTime) -> Applied[None]:
+    del view, command
+    return accept(None)
+
+
+HANDLINGS: Final = (
+    handles(
+        ResetLogTime,
+        _reset_log_time,
+        reads=_reads_nothing,
+        area="cluster",
+        audit=FOR_OPERATORS,
+        level=7,
+    ),
+    handles(
+        RedateRows,
+        redate_rows,
+        reads=_reads_redate_rows,
+        area="cluster",
+        audit=FOR_OPERATORS,
+        level=7,
+    ),
+)

@@ -1,0 +1,63 @@
+"""Commands that may take too long for the event loop are applied in a thread.
+
+`apply` is pure and rows are frozen, so the thread needs only its own copy of the index of rows.
+Nothing else is applied meanwhile, but heartbeats, probes and reads go on.
+"""
+
+import asyncio
+from collections.abc import Callable, Mapping
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, Final
+
+from bitebyte.domain.apply import apply
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.view import NotLoaded
+from bitebyte.domain.menu_files.commit import CommitMenuImport, CommitRecipes
+from bitebyte.domain.orders.placing import PlaceChosenOrder, PlaceOrder
+from bitebyte.domain.stocktakes.counting import CountStock
+from bitebyte.node.identity_map import IdentityMap
+
+ORDER_LINES_ON_LOOP_MAX: Final = 10
+"""A line at the limits takes 4 ms (`python -m bench.limits`)."""
+
+REJECTED_ON_LOOP_MAX: Final = 1
+
+Outcome = Callable[[], Applied[Any]]
+"""Returns what `apply` has returned, or raises what it has raised."""
+
+_IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
+    PlaceOrder: lambda order: len(order.lines) > ORDER_LINES_ON_LOOP_MAX,
+    PlaceChosenOrder: lambda order: len(order.lines) > ORDER_LINES_ON_LOOP_MAX,
+    CountStock: lambda count: len(count.rejected_order_ids) > REJECTED_ON_LOOP_MAX,
+    CommitMenuImport: lambda _: True,
+    CommitRecipes: lambda _: True,
+}
+
+_thread: Final = ThreadPoolExecutor(1, thread_name_prefix="apply")
+"""Its own, so that no queue of reads stands before the log."""
+
+
+def is_bulk(command: AnyCommand) -> bool:
+    """Whether it is for `apply_in_thread`. Either way gives the same result."""
+    check = _IS_BULK.get(type(command))
+    return check is not None and check(command)
+
+
+async def apply_in_thread(rows: IdentityMap, command: AnyCommand, index: int) -> Outcome:
+    """`apply`, while the caller changes no row."""
+    view = rows.copy()
+    while True:
+        done = asyncio.get_running_loop().run_in_executor(_thread, apply, view, command, index)
+        try:
+            await done
+        except NotLoaded as missing:
+            # The copy cannot tell that an idempotency key is new.
+            if all(map(rows.is_loaded, missing.keys)):
+                loaded = rows.loaded_among(missing.keys)
+                found = {key: row for key, row in loaded.items() if row is not None}
+                view.end_load(view.begin_load(missing.keys), found)
+                continue
+        except Exception:  # noqa: BLE001  raised again by the outcome
+            pass
+        return done.result

@@ -1,0 +1,71 @@
+"""Entries that take long leave the event loop free, and do what they would have done on it."""
+
+import asyncio
+import threading
+from typing import Any
+
+import pytest
+import uvloop
+from msgspec.structs import replace
+from plain_order_scene import GIMLET, ROWS, Member, order
+
+from bitebyte.domain.apply import apply
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.kernel.limits import ORDER_LINES_MAX
+from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.view import View
+from bitebyte.domain.memory import MemoryState
+from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.node import applier, bulk_commands
+
+LONG = (OrderLineInput(GIMLET.id, 1),) * ORDER_LINES_MAX
+
+
+@pytest.mark.parametrize("has_filter", [True, False])
+def test_the_loop_turns_while_a_long_order_is_applied(
+    monkeypatch: pytest.MonkeyPatch, *, has_filter: bool
+) -> None:
+    log = [order(1), order(2, lines=LONG), order(3), order(2, lines=LONG), order(4, lines=LONG)]
+    turns = list[bool]()
+
+    async def run() -> Member:
+        loop = asyncio.get_running_loop()
+
+        def apply_after_a_turn(view: View, command: AnyCommand, index: int) -> Applied[Any]:
+            turned = threading.Event()
+            loop.call_soon_threadsafe(turned.set)
+            turns.append(turned.wait(30))
+            return apply(view, command, index)
+
+        monkeypatch.setattr(bulk_commands, "apply", apply_after_a_turn)
+        member = Member(ROWS, has_filter=has_filter)
+        await member.apply(log)
+        await member.applier.stop()
+        return member
+
+    member, plain = uvloop.run(run()), MemoryState()
+    plain.store(ROWS)
+    at_ms = 0
+    for command in log:
+        at_ms = max(at_ms, command.at_ms)
+        plain.execute(replace(command, at_ms=at_ms))
+    assert len(turns) >= 3
+    assert all(turns)
+    assert member.accepted_indexes == [1, 2, 3, 5], "the repeat is recognised"
+    assert (member.applier.state_hash, member.stored) == (plain.state_hash, plain.rows)
+
+
+def test_a_turn_ends_when_its_time_is_up(monkeypatch: pytest.MonkeyPatch) -> None:
+    async def run() -> None:
+        member = Member(ROWS)
+        await member.apply([order(1)])
+        monkeypatch.setattr(applier, "TURN_S_MAX", -1)
+        applying = asyncio.create_task(member.apply([order(n) for n in range(2, 7)]))
+        seen = set[int]()
+        while not applying.done():
+            await asyncio.sleep(0)
+            seen.add(member.applier.applied_index)
+        assert seen >= {2, 3, 4, 5, 6}
+        await member.applier.stop()
+
+    uvloop.run(run())
