@@ -26,7 +26,7 @@ from bitebyte.domain.menu import (
     translations,
 )
 from bitebyte.domain.menu_files import commit
-from bitebyte.domain.orders import moving, placing, recalling
+from bitebyte.domain.orders import expiry, moving, placing, recalling, restoring
 from bitebyte.domain.people import (
     accounts,
     attempts,
@@ -57,7 +57,7 @@ _ROOMS: Final = (
     (ingredients, labelling, movements, alerts, counting),
     (products, saving, arrangement, images, looks, translations, commit, favouring),
     (choosing, declaring, pricing),
-    (placing, moving, recalling),
+    (placing, moving, recalling, expiry, restoring),
     (setting_up, arranging, charging, paying, refunding, links, drawer),
     (webhooks, push_sender, membership, stored_secrets),
 )

@@ -159,15 +159,25 @@ _ORDERS_OF_BAR: Final = _by_state_and_time(ORDERS, "status", "placed_at_ms")
 _ORDERS_OF_BAR_OLDEST_FIRST: Final = _by_state_and_time(
     ORDERS, "status", "placed_at_ms", oldest_first=True
 )
-_ORDERS_OVERDUE: Final = """
-SELECT overdue.id::text FROM bars CROSS JOIN LATERAL (
+_LATEST_ORDERS: Final = f"""
+SELECT {ORDERS.select_list} FROM unnest($2::text[]) AS wanted_state CROSS JOIN LATERAL (
+    SELECT * FROM orders WHERE bar_id = $1 AND status = wanted_state
+    ORDER BY placed_at_ms DESC, id DESC LIMIT $3
+) AS orders
+"""
+_OVERDUE: Final = """
+bars CROSS JOIN LATERAL (
     SELECT id, placed_at_ms FROM orders
     WHERE bar_id = bars.id AND status = 'placed'
     AND placed_at_ms <= $1 - bars.accept_within_s * 1000
     AND updated_at_ms <= $1 - bars.accept_within_s * 1000
     ORDER BY placed_at_ms LIMIT $2
-) AS overdue ORDER BY overdue.placed_at_ms LIMIT $2
+) AS overdue
 """
+_ORDERS_OVERDUE: Final = (
+    f"SELECT overdue.id::text FROM {_OVERDUE} ORDER BY overdue.placed_at_ms LIMIT $2"
+)
+_BARS_OVERDUE: Final = f"SELECT bars.id::text FROM {_OVERDUE} ORDER BY bars.id"
 _ALERTS: Final = _by_state_and_time(ALERTS, "state", "opened_at_ms")
 _GUESTS_OF_BAR: Final = _by_time(GUESTS, "joined_at_ms", "bar_id = $1")
 _AUDIT_OF_BAR: Final = _by_time(AUDIT_EVENTS, "at_ms", "bar_id = $1")
@@ -350,6 +360,16 @@ class Queries:
         with reaching_the_database():
             rows = await self._pool.fetch(_ORDERS_OVERDUE, at_ms, limit)
         return tuple(row[0] for row in rows)
+
+    async def bar_ids_overdue(self, at_ms: int) -> tuple[str, ...]:
+        """The bars that have such an order, by id."""
+        with reaching_the_database():
+            rows = await self._pool.fetch(_BARS_OVERDUE, at_ms, 1)
+        return tuple(row[0] for row in rows)
+
+    async def latest_orders_by_status(self, bar_id: str, limit: int) -> tuple[Order, ...]:
+        """The newest `limit` orders of a bar in each status."""
+        return await self._all(ORDERS, _LATEST_ORDERS, (bar_id,), _ALL_STATUSES, limit)
 
     async def alerts(
         self, bar_id: str, states: Collection[str], limit: int, cursor: str | None = None

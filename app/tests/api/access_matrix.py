@@ -212,6 +212,7 @@ MATRIX: Final[dict[str, Access]] = {
     "list_bar_orders": Access(STAFF),
     "get_order": Access(STAFF | {Who.CUSTOMER}),
     "get_queue": Access(STAFF),
+    "list_restorable_orders": Access(STAFF),
     "get_pickup": Access(PUBLIC),
     "get_place_in_queue": Access(STAFF | {Who.CUSTOMER}),
     "move_order": Access(
@@ -219,6 +220,9 @@ MATRIX: Final[dict[str, Access]] = {
     ),
     "recall_order": Access(
         STAFF, {}, {"If-Match": '"99"'}, status=412, refusals={Who.CUSTOMER: 403}
+    ),
+    "restore_order": Access(
+        STAFF, None, {"If-Match": '"99"'}, status=412, refusals={Who.CUSTOMER: 403}
     ),
     # Tabs and the till
     "get_tab_terms": Access(PUBLIC),

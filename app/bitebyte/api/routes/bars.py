@@ -81,7 +81,7 @@ class OrderingRequest(RequestModel):
         Field(
             ge=ORDER_ACCEPT_WITHIN_S_MIN,
             le=ORDER_ACCEPT_WITHIN_S_MAX,
-            description="Seconds until an unaccepted order expires.",
+            description="Seconds until an unaccepted order expires if nobody is tending the bar.",
         ),
     ] = None
     open_orders_max: Annotated[

@@ -302,8 +302,8 @@ async def move_order(
     if_match: OrderTag = None,
 ) -> At[OrderAnswer]:
     """placed → accepted → preparing → ready → completed; or rejected, cancelled, abandoned.
-    Customers can cancel until preparation starts. An order that is not accepted in time becomes
-    `expired` automatically. 409 `invalid_transition`."""
+    Customers can cancel until preparation starts. At a bar that nobody is tending, a placed order
+    becomes `expired`, unless staff entered it or it is paid for. 409 `invalid_transition`."""
     expected_version = _version_in(if_match)
     disposition = body.disposition or ()
     moved = await services.ordering.transition(
@@ -346,6 +346,28 @@ async def recall_order(
         reason=body.reason,
     )
     return recalled.to(seen_order_answer)
+
+
+@router.on(
+    "POST /orders/{order_id}/restore",
+    "Restore an expired order",
+    "The order, accepted; its stock is reserved again",
+    403,
+    409,
+    412,
+    428,
+    has_etag=True,
+)
+async def restore_order(
+    order_id: OrderId, caller: SignedIn, services: WithServices, if_match: OrderTag = None
+) -> At[OrderAnswer]:
+    """Staff only, within an hour of the expiry. The order keeps its number and prices, and its tabs
+    are charged again. 409 `invalid_transition`; 409 `insufficient_stock` with `shortages`; 409
+    `product_not_available` if a drink has left the menu or its recipe has changed."""
+    restored = await services.ordering.restore(
+        caller, order_id, expected_version=_version_in(if_match)
+    )
+    return restored.to(seen_order_answer)
 
 
 def _version_in(if_match: str | None) -> int | None:

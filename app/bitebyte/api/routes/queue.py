@@ -1,11 +1,14 @@
 """The queue: what the bar makes next, and how long a customer waits."""
 
+from typing import NotRequired
+
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.deps import OwnRead, PublicRead, SignedIn, WithServices
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.routes.orders import OrderAnswer, OrderId, seen_order_answer
+from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.service.kernel.reading import At
 
 router = Routes("orders")
@@ -13,10 +16,18 @@ router = Routes("orders")
 
 class QueueAnswer(TypedDict):
     """Open orders in preparation order. With more than 200, the list is marked incomplete and holds
-    the oldest."""
+    the oldest. `expires_at` is present if orders expire within five minutes unless staff work on
+    the queue, and gives the times by order id."""
 
     items: list[OrderAnswer]
     is_complete: bool
+    expires_at: NotRequired[dict[str, str]]
+
+
+class RestorableAnswer(TypedDict):
+    """Orders that expired in the last hour, oldest first; at most 200."""
+
+    items: list[OrderAnswer]
 
 
 class PickupAnswer(TypedDict):
@@ -35,10 +46,13 @@ class WaitAnswer(TypedDict):
 
 class PlaceAnswer(TypedDict):
     """An order's place in the queue. `position` 1 is next; null if the order is not waiting or is
-    too far back. `wait` is null if there is too little history or the queue has stalled."""
+    too far back. `wait` is null if there is too little history or the queue has stalled.
+    `expires_at` is present if the order expires within five minutes unless staff work on the
+    queue."""
 
     position: int | None
     wait: WaitAnswer | None
+    expires_at: NotRequired[str]
 
 
 @router.on(
@@ -54,6 +68,20 @@ async def get_queue(
         "items": [seen_order_answer(seen) for seen in found.value.orders],
         "is_complete": found.value.is_complete,
     }
+    if deadlines := found.value.expires_at_ms:
+        answer["expires_at"] = {one: time_answer(at_ms) for one, at_ms in deadlines.items()}
+    return At(answer, found.index)
+
+
+@router.on(
+    "GET /bars/{bar}/restorable-orders", "List restorable orders", "The recently expired orders"
+)
+async def list_restorable_orders(
+    bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
+) -> At[RestorableAnswer]:
+    """Staff only. Restore one with `POST /orders/{order_id}/restore`."""
+    found = await services.queueing.restorable(caller, bar, intent)
+    answer: RestorableAnswer = {"items": [seen_order_answer(seen) for seen in found.value]}
     return At(answer, found.index)
 
 
@@ -84,4 +112,6 @@ async def get_place_in_queue(
         if wait is None
         else {"minutes_min": wait.minutes_min, "minutes_max": wait.minutes_max},
     }
+    if place is not None and place.expires_at_ms is not None:
+        answer["expires_at"] = time_answer(place.expires_at_ms)
     return At(answer, found.index)

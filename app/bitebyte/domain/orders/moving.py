@@ -90,10 +90,8 @@ def expire_order(view: View, command: ExpireOrder) -> Applied[Order]:
     order = find(view, Order, command.order_id)
     if order is None:
         return order_not_found()
-    # From its last step: that is when it was placed, or when the bar took back that it accepts it.
-    waits_since_ms = order.history[-1].at_ms
-    due_at_ms = waits_since_ms + require(view, Bar, order.bar_id).accept_within_s * 1000
-    if order.status != OrderStatus.PLACED or command.at_ms < due_at_ms:
+    bar = require(view, Bar, order.bar_id)
+    if order.status != OrderStatus.PLACED or command.at_ms < due_at_ms(order, bar):
         return refuse(
             "invalid_transition",
             f"The order is {order.status} and does not expire now.",
@@ -107,6 +105,12 @@ def expire_order(view: View, command: ExpireOrder) -> Applied[Order]:
         expected_version=order.version,
     )
     return _move(view, step, order, [StockEffect.RELEASE] * len(order.lines), is_staff=False)
+
+
+def due_at_ms(order: Order, bar: Bar) -> int:
+    """The earliest time at which a placed order may expire; `expiry` says whether it does."""
+    # From its last step: that is when it was placed, or when the bar took back that it accepts it.
+    return order.history[-1].at_ms + bar.accept_within_s * 1000
 
 
 def order_not_found() -> Applied[Any]:
@@ -264,7 +268,8 @@ def _reads_transition_order(view: View, command: TransitionOrder) -> Hops:
     yield from reads_to_take_off(view, order.bar_id, [order.id], alerts)
 
 
-def _reads_expire_order(view: View, command: ExpireOrder) -> Hops:
+def reads_expire_order(view: View, command: ExpireOrder) -> Hops:
+    """The rows that `expire_order` needs."""
     yield [Order.at(command.order_id)]
     order = find(view, Order, command.order_id)
     if order is None:
@@ -291,7 +296,7 @@ HANDLINGS: Final = (
     handles(
         ExpireOrder,
         expire_order,
-        reads=_reads_expire_order,
+        reads=reads_expire_order,
         area="order_transition",
         audit="the order itself says it",
     ),

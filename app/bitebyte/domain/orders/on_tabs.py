@@ -19,6 +19,7 @@ from bitebyte.domain.people.guests import Guest
 from bitebyte.domain.people.membership import BarMember, is_member
 from bitebyte.domain.seating import parties
 from bitebyte.domain.seating.parties import PartyMember, Seating, is_abandoned, shared_holder_id
+from bitebyte.domain.tabs.amounts import Amount
 from bitebyte.domain.tabs.books import Books, Refusal, with_charges
 from bitebyte.domain.tabs.charging import deposit_line, rounding_of
 from bitebyte.domain.tabs.settings import TabSettings
@@ -128,6 +129,30 @@ def take_off_tabs(changes: Changeset, command: Command[Any], order: Order) -> No
         }
         if amounts:
             books.put_tab(books.corrected(tab, TabLineKind.CALLED_OFF, amounts, order.status))
+
+
+def put_back_on_tabs(
+    changes: Changeset, command: Command[Any], order: Order
+) -> Applied[Any] | None:
+    """Reverses `take_off_tabs`, so splits and discounts hold as before, and a settled tab opens
+    again. Returns the refusal of a till that counts no more."""
+    if find(changes, TabSettings, order.bar_id) is None:
+        return None
+    books = Books(changes, order.bar_id, command)
+    for tab in map(books.tab, find_or(changes, OrderTabs(order.id)).tab_ids):
+        taken_off = dict[int, Amount]()
+        for line in tab.lines:
+            if line.kind == TabLineKind.CALLED_OFF and tab.line(line.corrects).order_id == order.id:
+                before = taken_off.get(line.corrects)
+                taken_off[line.corrects] = line.amount if before is None else before + line.amount
+        amounts = {number: amount for number, amount in taken_off.items() if amount.total_minor}
+        if amounts:
+            try:
+                books.check_turnover()
+            except Refusal as refusal:
+                return Applied(refusal.refused)
+            books.put_tab(books.corrected(tab, TabLineKind.CALLED_OFF, amounts, ""))
+    return None
 
 
 def reads_to_put_on(view: View, bar_id: str, customer_id: str) -> Hops:

@@ -120,6 +120,8 @@ class Place(msgspec.Struct, frozen=True, gc=False):
     """1 is the next."""
     wait: Wait | None
     """None: nobody knows."""
+    expires_at_ms: int | None = None
+    """Only shortly before it does."""
 
 
 def place_in_queue(

@@ -119,7 +119,7 @@ TRANSITIONS: Final[dict[tuple[str, str], Transition]] = {
     )
 }
 """All that somebody can ask for; whatever is not here is refused. Besides, the leader lets a
-placed order expire."""
+placed order expire (`expiry`), and staff can restore that (`restoring`)."""
 
 
 RECALLS: Final[dict[str, str]] = {

@@ -67,6 +67,10 @@ class OrderMeter:
         self._metrics.transitions.at(after.status).inc()
         self._metrics.status_duration.at(before.status).observe((after.at_ms - before.at_ms) / 1000)
 
+    def note_restored(self, order: Order) -> None:
+        """The bar has brought an expired order back. The time between was spent in no queue."""
+        self._metrics.transitions.at(order.status).inc()
+
     def note_recalled(self, order: Order) -> None:
         """The bar has taken its last step back."""
         self._metrics.recalls.at(order.history[-2].status).inc()

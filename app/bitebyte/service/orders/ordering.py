@@ -11,6 +11,7 @@ from bitebyte.domain.menu.variant_facts import Label
 from bitebyte.domain.orders.moving import TransitionOrder
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.recalling import RecallOrder
+from bitebyte.domain.orders.restoring import RestoreOrder
 from bitebyte.domain.orders.status import RECALLS, StockEffect, recall_effect
 from bitebyte.domain.people.accounts import Account
 from bitebyte.repository.types import Page
@@ -145,6 +146,20 @@ class Ordering:
         `stock_corrected` or `stock_limit_exceeded`.
         """
         move = partial(self._recall, caller, order_id, to=to, reason=reason)
+        return await self._at_version(caller, order_id, expected_version, move)
+
+    async def restore(
+        self, caller: Caller, order_id: str, *, expected_version: int | None
+    ) -> At[SeenOrder]:
+        """Brings an expired order back as accepted, in whatever version it is if
+        `expected_version` is None. Raises Denied as `RestoreOrder` says, or NotYetSupported."""
+
+        async def move(version: int) -> At[SeenOrder]:
+            command = RestoreOrder(order_id=order_id, expected_version=version)
+            restored = await self._backend.propose(caller, command)
+            self._meter.note_restored(restored.value)
+            return await self._seen_by_mover(caller, restored)
+
         return await self._at_version(caller, order_id, expected_version, move)
 
     async def _at_version(

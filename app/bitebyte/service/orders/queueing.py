@@ -5,14 +5,15 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.queue import Place, fair_queue, pace_of, place_in_queue
-from bitebyte.domain.orders.status import HOLDING, MADE, OrderStatus, Phase, statuses_in
+from bitebyte.domain.orders.restoring import is_restorable
+from bitebyte.domain.orders.status import MADE, OrderStatus, Phase, statuses_in
 from bitebyte.domain.people.staff import Staff
 from bitebyte.repository.queries import PAGE_ITEMS_MAX
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.reading import At, ReadIntent
+from bitebyte.service.orders.deadlines import near_deadlines, open_orders
 from bitebyte.service.orders.ordering import Ordering, SeenOrder
 from bitebyte.service.people.bars import Bars
 
@@ -41,6 +42,8 @@ class OpenQueue(msgspec.Struct, frozen=True):
     orders: tuple[SeenOrder, ...]
     is_complete: bool
     """False: more are open than a page holds."""
+    expires_at_ms: dict[str, int] = {}
+    """By id, of those that are about to expire."""
 
 
 @dataclass(frozen=True)
@@ -55,10 +58,25 @@ class Queueing:
         """For those who work at the bar. Raises Denied `bar_not_found`."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         index = await self._backend.settle_flushed(intent)
-        page = await self._open_orders(bar.value.id)
+        page = await open_orders(self._backend, bar.value.id)
         queue = fair_queue(page, await self._staff_ids(bar.value.id))
         orders = await self._ordering.named(queue)
-        return At(OpenQueue(orders, len(page) < PAGE_ITEMS_MAX), index)
+        deadlines = await near_deadlines(self._backend, bar.value.id, page, page)
+        return At(OpenQueue(orders, len(page) < PAGE_ITEMS_MAX, deadlines), index)
+
+    async def restorable(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent
+    ) -> At[tuple[SeenOrder, ...]]:
+        """Expired orders that staff can still restore, oldest first; of the newest
+        `PAGE_ITEMS_MAX`. For those who work at the bar. Raises Denied `bar_not_found`."""
+        bar = await self._bars.find_as_staff(caller, bar_ref, intent)
+        index = await self._backend.settle_flushed(intent)
+        page = await self._backend.queries.orders_of_bar(
+            bar.value.id, (OrderStatus.EXPIRED.value,), PAGE_ITEMS_MAX
+        )
+        now_ms = self._backend.now_ms()
+        orders = (order for order in reversed(page.items) if is_restorable(order, now_ms))
+        return At(await self._ordering.named(orders), index)
 
     async def pickup(self, bar_ref: str, intent: ReadIntent) -> At[Pickup]:
         """What a screen for guests shows; for everybody. Raises Denied `bar_not_found`."""
@@ -98,13 +116,17 @@ class Queueing:
         made = await self._backend.queries.orders_of_bar(
             order.bar_id, statuses_in(MADE), ORDERS_MADE_MAX
         )
+        queue = await open_orders(self._backend, order.bar_id)
         place = place_in_queue(
             order.id,
-            await self._open_orders(order.bar_id),
+            queue,
             pace_of(made.items),
             await self._staff_ids(order.bar_id),
             now_ms=self._backend.now_ms(),
         )
+        if place is not None:
+            deadlines = await near_deadlines(self._backend, order.bar_id, (order,), queue)
+            place = msgspec.structs.replace(place, expires_at_ms=deadlines.get(order.id))
         return At(place, index)
 
     async def _staff_ids(self, bar_id: str) -> frozenset[str]:
@@ -112,9 +134,3 @@ class Queueing:
         staff = (await self._backend.rows((key,))).get(key)
         assert isinstance(staff, Staff), "a bar has staff"
         return frozenset((*staff.owner_ids, *staff.bartender_ids))
-
-    async def _open_orders(self, bar_id: str) -> tuple[Order, ...]:
-        page = await self._backend.queries.orders_of_bar(
-            bar_id, statuses_in(HOLDING), PAGE_ITEMS_MAX, oldest_first=True
-        )
-        return page.items

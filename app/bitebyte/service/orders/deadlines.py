@@ -1,0 +1,61 @@
+"""When waiting orders expire: one answer for the leader, the board and the guest."""
+
+from collections.abc import Sequence
+from typing import Final
+
+from bitebyte.domain.memory import MemoryState
+from bitebyte.domain.orders.expiry import (
+    WARNING_MS,
+    never_expires,
+    reads_never_expires,
+    tended_until_ms,
+)
+from bitebyte.domain.orders.moving import due_at_ms
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.status import HOLDING, OrderStatus, statuses_in
+from bitebyte.domain.people.bar import Bar
+from bitebyte.domain.people.staff import Staff
+from bitebyte.repository.queries import PAGE_ITEMS_MAX
+from bitebyte.service.kernel.backend import Backend
+
+LATEST_ORDERS_MAX: Final = 20
+"""Of each status. A queue is worked from its front, so the last step of the staff is among the
+newest orders that have reached a status."""
+
+
+async def open_orders(backend: Backend, bar_id: str) -> tuple[Order, ...]:
+    """The oldest `PAGE_ITEMS_MAX` orders that the bar has yet to make."""
+    page = await backend.queries.orders_of_bar(
+        bar_id, statuses_in(HOLDING), PAGE_ITEMS_MAX, oldest_first=True
+    )
+    return page.items
+
+
+async def near_deadlines(
+    backend: Backend, bar_id: str, orders: Sequence[Order], queue: Sequence[Order]
+) -> dict[str, int]:
+    """By id, when those of `orders` expire that have at most `WARNING_MS` left. `queue` is the
+    bar's `open_orders`. While no order has waited that long, the database is not asked."""
+    placed = [order for order in orders if order.status == OrderStatus.PLACED]
+    if not placed:
+        return {}
+    rows = await backend.rows((Bar.at(bar_id), Staff.at(bar_id)))
+    bar, staff = rows[Bar.at(bar_id)], rows[Staff.at(bar_id)]
+    assert isinstance(bar, Bar)
+    assert isinstance(staff, Staff)
+    horizon_ms = backend.now_ms() + WARNING_MS
+    near = [order for order in placed if due_at_ms(order, bar) <= horizon_ms]
+    if not near:
+        return {}
+    latest = await backend.queries.latest_orders_by_status(bar_id, LATEST_ORDERS_MAX)
+    tended_ms = tended_until_ms((*queue, *latest), {*staff.owner_ids, *staff.bartender_ids})
+    if tended_ms > horizon_ms:
+        return {}
+    state = MemoryState()
+    for keys in reads_never_expires(state, near):
+        state.store(tuple((await backend.rows(set(keys))).values()))
+    return {
+        order.id: max(due_at_ms(order, bar), tended_ms)
+        for order in near
+        if not never_expires(state, order)
+    }

@@ -1,0 +1,128 @@
+"""Which orders expire, and what restoring one does to stock and tabs."""
+
+import pytest
+from bar_scene import BarScene, kinds, takes
+from msgspec.structs import replace
+from tab_scene import TabScene
+
+from bitebyte.domain.kernel.limits import ORDER_ACCEPT_WITHIN_S
+from bitebyte.domain.orders.expiry import TENDED_MS, ExpireUnclaimedOrder, tended_until_ms
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.recalling import RecallOrder
+from bitebyte.domain.orders.restoring import RESTORE_WITHIN_MS, RestoreOrder
+from bitebyte.domain.tabs.charging import CorrectTab
+
+
+def expiring(scene: BarScene, order: Order) -> ExpireUnclaimedOrder:
+    scene.at_ms += ORDER_ACCEPT_WITHIN_S * 1000
+    return scene.say(ExpireUnclaimedOrder, order_id=order.id)
+
+
+def restoring(scene: BarScene, order: Order, actor_id: str = "") -> RestoreOrder:
+    version = scene.the_order(order.id).version
+    return scene.say(RestoreOrder, actor_id=actor_id, order_id=order.id, expected_version=version)
+
+
+def tended_until(scene: BarScene) -> int:
+    orders = [row for row in scene.state.rows.values() if isinstance(row, Order)]
+    return tended_until_ms(orders, {scene.merchant_id})
+
+
+def test_a_bar_is_tended_for_an_hour_after_a_step_that_leaves_orders_to_make() -> None:
+    scene = BarScene()
+    drink = scene.product()
+    first, second = scene.order((drink, 1)), scene.order((drink, 1))
+    assert tended_until(scene) == 0
+    done = scene.move(first.id, "accepted", "preparing", "ready", "completed")
+    assert tended_until(scene) == done.updated_at_ms + TENDED_MS
+    scene.accepted(scene.moving(second.id, "cancelled", actor_id=scene.guest_id))
+    assert tended_until(scene) == done.updated_at_ms + TENDED_MS, "a guest changes nothing of it"
+
+
+def test_staff_who_cleared_the_queue_may_have_left() -> None:
+    scene = BarScene()
+    drink = scene.product()
+    scene.move(scene.order((drink, 1)).id, "accepted", "preparing", "ready")
+    scene.at_ms += 1
+    scene.order((drink, 1))
+    assert tended_until(scene) == 0
+
+
+def test_an_order_that_staff_entered_never_expires() -> None:
+    scene = BarScene()
+    order = scene.order((scene.product(), 1), actor_id=scene.merchant_id)
+    assert scene.refused(expiring(scene, order)).code == "invalid_transition"
+
+
+@pytest.mark.parametrize("parts", [1, 3])
+def test_an_order_that_is_paid_or_partly_paid_never_expires(parts: int) -> None:
+    scene = TabScene(190_000)
+    order = scene.drink(1150)
+    if parts > 1:
+        scene.split(parts)
+    scene.pay(parts)
+    before = scene.tabs
+    assert scene.refused(expiring(scene, order)).code == "invalid_transition"
+    assert scene.tabs == before
+
+
+def test_paying_for_another_order_on_the_tab_keeps_only_that_one() -> None:
+    scene = TabScene()
+    scene.drink(900)
+    unpaid = scene.drink(600)
+    scene.pay(lines=(1,), amount_minor=900)
+    scene.accepted(expiring(scene, unpaid))
+    assert scene.balances == [0]
+
+
+def test_a_restored_order_is_accepted_and_holds_its_stock_once() -> None:
+    scene = BarScene()
+    gin = scene.ingredient("Gin", "100")
+    order = scene.order((scene.product(takes(gin, "50")), 1))
+    scene.accepted(expiring(scene, order))
+    command = restoring(scene, order)
+    assert kinds(scene.do(command)) == ["order.accepted", "stock.changed"]
+    assert scene.refused(replace(command, id=scene.new_id())).code == "stale_version"
+    assert scene.refused(restoring(scene, order)).code == "invalid_transition"
+    assert scene.stock(gin) == (100, 50)
+    made = scene.move(order.id, "preparing", "ready")
+    assert (made.number, made.lines, scene.stock(gin)) == (order.number, order.lines, (50, 0))
+
+
+def test_a_restore_is_refused_if_others_got_the_stock() -> None:
+    scene = BarScene()
+    gin = scene.ingredient("Gin", "60")
+    neat = scene.product(takes(gin, "50"))
+    order = scene.order((neat, 1))
+    scene.accepted(expiring(scene, order))
+    scene.order((neat, 1))
+    refused = scene.refused(restoring(scene, order))
+    assert (refused.code, refused.detail) == ("insufficient_stock", "Not enough in stock: Gin.")
+    assert (scene.the_order(order.id).status, scene.stock(gin)) == ("expired", (60, 50))
+
+
+def test_only_staff_restore_and_only_for_an_hour() -> None:
+    scene = BarScene()
+    order = scene.order((scene.product(), 1))
+    scene.accepted(expiring(scene, order))
+    stranger_id = scene.register("stranger@example.org")
+    assert scene.refused(restoring(scene, order, scene.guest_id)).code == "forbidden"
+    assert scene.refused(restoring(scene, order, stranger_id)).code == "order_not_found"
+    scene.at_ms += RESTORE_WITHIN_MS
+    assert scene.refused(restoring(scene, order)).code == "invalid_transition"
+
+
+def test_tabs_get_back_what_expiry_took_with_discount_and_split_each_time() -> None:
+    scene = TabScene(190_000)
+    order = scene.drink(1000)
+    scene.on(1, CorrectTab, kind="discount", amount_minor=100, reason="Regular")
+    scene.split(3)
+    for _ in range(2):
+        scene.accepted(expiring(scene, order))
+        assert scene.balances == [0, 0, 0]
+        scene.accepted(restoring(scene, order))
+        assert scene.balances == [300, 300, 300]
+        version = scene.the_order(order.id).version
+        scene.accepted(scene.say(RecallOrder, order_id=order.id, expected_version=version))
+    assert [scene.pay(number).total_minor for number in (1, 2, 3)] == [300, 300, 300]
+    assert scene.shift.unpaid_minor == 0
