@@ -88,7 +88,7 @@ const ALL_TEXTS: Record<OrderStatus, () => StatusText> = {
   }),
   expired: () => ({
     headline: t`Order expired`,
-    detail: t`The bar didn’t accept this order in time. You won’t be charged, and you can order again.`,
+    detail: t`The bar didn’t accept this order in time. You won’t be charged. Ask the bar to restore it, or order again.`,
     short: t`Expired`,
     tone: "bad",
     level: 0,

@@ -1,5 +1,5 @@
 import { useMutation, useMutationState, useQuery, useQueryClient, type QueryClient } from "@tanstack/react-query";
-import { getQueue, listBarOrders, moveOrder, recallOrder } from "~/client/sdk.gen";
+import { getQueue, listBarOrders, listRestorableOrders, moveOrder, recallOrder, restoreOrder } from "~/client/sdk.gen";
 import type { OrderAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { noteNews, readNotOlder } from "~/lib/bar-news";
@@ -7,7 +7,8 @@ import { useLive } from "~/lib/live";
 import { hasEnded, wayTo } from "~/lib/order-status";
 import { refreshQueries } from "~/lib/refresh-queries";
 
-export type Order = OrderAnswer;
+/** `expires_at` only shortly before it does. */
+export type Order = OrderAnswer & { expires_at?: string | undefined };
 export type Disposition = "release" | "waste";
 
 const PAGE_SIZE = 100;
@@ -32,7 +33,8 @@ function readOrders(bar: string): Promise<Order[]> {
     ]);
     // An order may have become ready between the two answers.
     const readyIds = new Set(ready.map(({ id }) => id));
-    return [...queue.items.filter(({ id }) => !readyIds.has(id)), ...ready];
+    const open = queue.items.filter(({ id }) => !readyIds.has(id));
+    return [...open.map((order) => ({ ...order, expires_at: queue.expires_at?.[order.id] })), ...ready];
   });
 }
 
@@ -44,6 +46,7 @@ export function useWorkingOrders(bar: string) {
   const refresh = () => void refreshQueries(queryClient, queryKey);
   const refreshAlerts = () => void refreshQueries(queryClient, ["alerts", bar]);
   const refreshRecipes = () => void refreshQueries(queryClient, ["recipes", bar]);
+  const refreshRestorable = () => void refreshQueries(queryClient, ["restorable", bar]);
   useLive(`/api/v1/bars/${encodeURIComponent(bar)}/events`, {
     onEvent: ({ kind, data }) => {
       // The menu has the allergens of what is ordered.
@@ -51,6 +54,7 @@ export function useWorkingOrders(bar: string) {
         noteNews(bar, data.index);
         refresh();
       }
+      if (kind === "order.expired" || kind === "order.accepted") refreshRestorable();
       if (kind.startsWith("stock.")) refreshAlerts();
       if (kind.startsWith("menu.")) refreshRecipes();
     },
@@ -59,6 +63,7 @@ export function useWorkingOrders(bar: string) {
       refresh();
       refreshAlerts();
       refreshRecipes();
+      refreshRestorable();
     },
     staysInBackground: true,
   });
@@ -121,6 +126,29 @@ export function useRecallOrder(bar: string) {
     mutationFn: ({ id, version }: Pick<Order, "id" | "number" | "version">) =>
       changed(bar, recallOrder({ path: { order_id: id }, headers: { "If-Match": `"${version}"` }, body: {} })),
     onSettled: () => void refreshQueries(queryClient, ["board", bar]),
+  });
+}
+
+/** Expired orders that staff can still restore; `useWorkingOrders` keeps them current. */
+export function useRestorableOrders(bar: string) {
+  return useQuery({
+    queryKey: ["restorable", bar],
+    queryFn: () =>
+      readNotOlder(bar, async (headers) => (await unwrap(listRestorableOrders({ path: { bar }, headers }))).items),
+    refetchInterval: POLL_MS,
+  });
+}
+
+/** Brings an expired order back to the board, accepted. Refused if its ingredients are gone. */
+export function useRestoreOrder(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: ({ id, version }: Order) =>
+      changed(bar, restoreOrder({ path: { order_id: id }, headers: { "If-Match": `"${version}"` } })),
+    onSettled: () => {
+      void refreshQueries(queryClient, ["board", bar]);
+      void refreshQueries(queryClient, ["restorable", bar]);
+    },
   });
 }
 

@@ -13,6 +13,7 @@ import { ColumnLinks } from "./column-links";
 import { COLUMNS } from "./columns";
 import { densityFor, isWaitingWide, type Density } from "./density";
 import { useDeviceSettings } from "./device-settings";
+import { ExpiredOrders, ExpiryWarning } from "./expiry";
 import { KeysDialog } from "./keys-dialog";
 import type { OnBoard } from "./order-card";
 import { OrderingSwitch } from "./ordering-switch";
@@ -105,6 +106,8 @@ export function BoardView({ bar, links }: { bar: string; links: ReactNode }) {
         {orders.isError && orders.data === undefined && (
           <ErrorState error={orders.error} onRetry={() => void orders.refetch()} />
         )}
+        <ExpiryWarning orders={orders.data ?? NOTHING} />
+        <ExpiredOrders bar={bar} names={names} working={orders.data ?? NOTHING} />
         <TotalsBar
           batch={batch}
           names={names}

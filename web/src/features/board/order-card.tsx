@@ -7,6 +7,7 @@ import type { OrderNames } from "~/lib/order-names";
 import { nextOf, textsOf } from "~/lib/order-status";
 import { describeLabel } from "~/lib/label";
 import { describeSubstitutions } from "~/lib/substitutions";
+import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
 import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
 import { OrderDialog } from "./order-dialog";
@@ -65,6 +66,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
         <Who order={order} />
         <Wait urgency={urgency} time={formatWait(order, now)} />
       </header>
+      {order.expires_at !== undefined && <Expiry at={order.expires_at} />}
       <Drinks order={order} board={board} />
       <Steps order={order} column={column} board={board} />
       {/* A key without a button in sight: the dialog has it. */}
@@ -104,12 +106,17 @@ function Steps({ order, column, board: { movingIds, onMove } }: OrderCardProps) 
 
 function Who({ order: { customer_name: name, table_name: table, status } }: { order: Order }) {
   return (
-    <span className={styles.who}>
+    <span className={styles.who} data-testid="who">
       {table !== undefined && table !== "" && <strong>{table}</strong>}
       <span>{name === "" || name === undefined ? t`Account deleted` : name}</span>
       {status === "accepted" && <span className={styles.accepted}>{textsOf(status).short}</span>}
     </span>
   );
+}
+
+function Expiry({ at }: { at: string }) {
+  const time = formatClock(at);
+  return <p className={styles.expiry}>{t`Expires at ${time}`}</p>;
 }
 
 const SHAPES: Record<Urgency, IconName | null> = { fresh: null, waiting: "clock", late: "warning" };

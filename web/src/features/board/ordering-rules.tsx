@@ -32,7 +32,7 @@ export function OrderingRules({ bar }: { bar: string }) {
       />
       {!data.auto_accept && (
         <Select
-          label={t`Cancel orders not accepted within`}
+          label={t`If nobody tends the bar, orders expire after`}
           value={String(waitMinutes)}
           options={withCurrent(WAITS_MINUTES, waitMinutes).map((minutes) => [
             String(minutes),

@@ -2,7 +2,7 @@ import { plural, t } from "@lingui/core/macro";
 import { useEffect, useMemo } from "react";
 import { Notice } from "~/components/states";
 import { hasEnded, isCancellable } from "~/lib/order-status";
-import { useNow } from "~/lib/time";
+import { formatClock, useNow } from "~/lib/time";
 import { usePlace, type Order } from "./orders-api";
 import {
   formatReadyTime,
@@ -44,6 +44,7 @@ export function PlaceAndTime({ order }: { order: Order }) {
   if (hasEnded(order.status) || order.status === "ready") return null;
 
   const position = isCancellable(order.status) ? (place.data?.position ?? null) : null;
+  const expiresAt = order.status === "placed" ? place.data?.expires_at : undefined;
   const ready = told === null || isOver(told.latest, now) ? null : told.latest;
   return (
     <>
@@ -69,8 +70,19 @@ export function PlaceAndTime({ order }: { order: Order }) {
           </div>
         )}
       </dl>
-      {told !== null && isLate(told, now) && <Late told={told} hasNewTime={ready !== null} />}
+      {expiresAt === undefined ? (
+        told !== null && isLate(told, now) && <Late told={told} hasNewTime={ready !== null} />
+      ) : (
+        <Expiring at={expiresAt} />
+      )}
     </>
+  );
+}
+
+function Expiring({ at }: { at: string }) {
+  const time = formatClock(at);
+  return (
+    <Notice tone="warn">{t`The bar hasn’t accepted your order yet. It expires at ${time} unless they do. Ask at the bar.`}</Notice>
   );
 }
 

@@ -15,6 +15,7 @@ export function groupLines(lines: readonly Line[]): [Line, ...Line[]][] {
     const isWhole = !line.is_share && line.corrects === null;
     const alike = JSON.stringify([
       line.kind,
+      isRestored(line),
       line.name,
       isWhole && line.price_minor,
       line.reason,
@@ -24,6 +25,17 @@ export function groupLines(lines: readonly Line[]): [Line, ...Line[]][] {
     groups.set(alike, [...(groups.get(alike) ?? []), line]);
   }
   return [...groups.values()];
+}
+
+/** Charges again what an expiry took off. */
+function isRestored(line: Line): boolean {
+  return line.kind === "called_off" && line.price_minor > 0;
+}
+
+function nameLine(line: Line, quantity: number): string {
+  if (!isRestored(line)) return nameItem(line, quantity);
+  const item = nameItem({ ...line, kind: "drink" }, quantity);
+  return t`Restored: ${item}`;
 }
 
 function isPaid(line: Line): boolean {
@@ -62,7 +74,7 @@ export function billOf(tab: Tab, { isForGuest }: { isForGuest: boolean }): Block
     const [line] = group;
     const isNamed = !isForGuest && (line.corrects !== null || tab.guest_names.length > 1);
     return {
-      label: nameItem(line, group.length),
+      label: nameLine(line, group.length),
       note: joinParts(isNamed && line.actor_name, !isForGuest && line.reason, isPaid(line) && t`Paid`),
       minor: sumOf(group, (one) => one.price_minor),
     };

@@ -1,0 +1,92 @@
+import { plural, t } from "@lingui/core/macro";
+import { Button } from "~/components/button";
+import { Notice } from "~/components/states";
+import { showToast } from "~/components/toasts";
+import type { OrderNames } from "~/lib/order-names";
+import { describeError, isProblem } from "~/lib/problem";
+import { formatClock } from "~/lib/time";
+import { useRestorableOrders, useRestoreOrder, type Order } from "./api";
+import styles from "./expiry.module.css";
+
+/** Says that orders are about to expire, and what keeps them. */
+export function ExpiryWarning({ orders }: { orders: readonly Order[] }) {
+  const times = orders.flatMap(({ expires_at: at }) => at ?? []).toSorted();
+  const [first] = times;
+  if (first === undefined) return null;
+  const time = formatClock(first);
+  return (
+    <div className={styles.warning} data-testid="expiry-warning">
+      <Notice tone="warn">
+        {plural(times.length, {
+          one: `# order expires at ${time}. Accept or start it to keep it.`,
+          other: `# orders expire soon, the first at ${time}. Accept or start any order to keep them all.`,
+        })}
+      </Notice>
+    </div>
+  );
+}
+
+interface ExpiredOrdersProps {
+  bar: string;
+  names: OrderNames;
+  /** What is on the board. */
+  working: readonly Order[];
+}
+
+/** What left the board while nobody was tending it, for as long as it can be restored. */
+export function ExpiredOrders({ bar, names, working }: ExpiredOrdersProps) {
+  const expired = useRestorableOrders(bar).data ?? [];
+  if (expired.length === 0) return null;
+  return (
+    <details className={styles.expired} data-testid="expired-orders">
+      <summary>
+        {plural(expired.length, {
+          one: "# order expired. You can still restore it.",
+          other: "# orders expired. You can still restore them.",
+        })}
+      </summary>
+      <ul>
+        {expired.map((order) => (
+          <ExpiredOrder key={order.id} bar={bar} names={names} working={working} order={order} />
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+function ExpiredOrder({ bar, names, working, order }: ExpiredOrdersProps & { order: Order }) {
+  const restore = useRestoreOrder(bar);
+  const { number } = order;
+  // The guest was told that they can order again: restoring as well would make the drinks twice.
+  const again = working.find((one) => one.customer_id === order.customer_id && one.placed_at > order.updated_at);
+  const newer = again?.number;
+  const onError = (error: unknown) => {
+    const reason = describeError(error);
+    const isStale = isProblem(error, "stale_version");
+    showToast(
+      isStale
+        ? t`Order ${number} was already updated. The board has been refreshed.`
+        : t`Order ${number} can’t be restored. ${reason}`,
+      { isBad: true },
+    );
+  };
+  return (
+    <li>
+      <strong className={`${styles.number} number`}>{number}</strong>
+      <span className={styles.words}>
+        <strong>{[order.table_name, order.customer_name].filter(Boolean).join(" · ")}</strong>
+        <span>
+          {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
+        </span>
+        {newer !== undefined && <em>{t`This guest has since placed order ${newer}.`}</em>}
+      </span>
+      <Button
+        aria-label={t`Restore order ${number}`}
+        disabled={restore.isPending}
+        onClick={() => restore.mutate(order, { onError })}
+      >
+        {t({ message: "Restore", context: "Expired order" })}
+      </Button>
+    </li>
+  );
+}
