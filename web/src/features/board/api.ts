@@ -33,8 +33,9 @@ function readOrders(bar: string): Promise<Order[]> {
     ]);
     // An order may have become ready between the two answers.
     const readyIds = new Set(ready.map(({ id }) => id));
-    const open = queue.items.filter(({ id }) => !readyIds.has(id));
-    return [...open.map((order) => ({ ...order, expires_at: queue.expires_at?.[order.id] })), ...ready];
+    const open: Order[] = queue.items.filter(({ id }) => !readyIds.has(id));
+    for (const order of open) order.expires_at = queue.expires_at?.[order.id];
+    return [...open, ...ready];
   });
 }
 
