@@ -34,9 +34,15 @@ class OrderExpiry:
 
     async def run(self) -> None:
         """Looks at a steady pace, until it is cancelled."""
+        self.hold_off()
         await look_while_leading(
-            self._backend, self.look, every_s=LOOK_EVERY_S, work="orders", rest=self.hold_off
+            self._backend, self.look, every_s=LOOK_EVERY_S, work="orders", rest=self._rest
         )
+
+    def _rest(self) -> None:
+        # A term that changed between two looks was no outage that staff would notice.
+        if self._backend.node.leading_term == 0:
+            self.hold_off()
 
     def hold_off(self) -> None:
         """A new leader first gives the full warning: during an outage staff could not work."""
