@@ -1,0 +1,164 @@
+"""Three nodes on default settings whose clocks a test moves forward, and people who use them."""
+
+import contextlib
+import time
+import uuid
+from collections.abc import Collection, Generator, Mapping
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
+from typing import Any, Final
+
+import httpx
+
+from bitebyte_e2e.bar import PASSWORD, Bar, IngredientPlan, ProductPlan, open_bar
+from bitebyte_e2e.client import Answer, Client, Json, UnexpectedAnswer
+from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.waiting import WaitExpired, wait_until
+from bitebyte_soak.devices import PATIENCE_S, new_key
+from bitebyte_soak.fast_clock import FastClock
+
+_WATER: Final = IngredientPlan("Water", "ml", "100000", "1")
+_GLASS: Final = ProductPlan("Water", "Soft", 0, {"Water": "200"})
+_LOOK_S_MAX: Final = 12.0
+"""Two of the leader's looks for expired orders."""
+_NEW_LEADER_HOLDS_OFF: Final = timedelta(minutes=6)
+_LEADER_CHANGES_MAX: Final = 3
+
+
+def _real_time() -> datetime:
+    return datetime.fromtimestamp(time.time(), UTC)
+
+
+class Visitor:
+    """Somebody at one node, who repeats a request at the next if that one gives no response."""
+
+    def __init__(self, client: Client, urls: list[str], url: str) -> None:
+        """All visitors share `client`, so each sees what the others have done."""
+        self._client = client
+        self._urls = urls
+        self.url = url
+        self.token: str | None = None
+
+    def send(
+        self, request: str, body: object = None, headers: Mapping[str, str] | None = None
+    ) -> Answer:
+        """The first definite response to `GET /path` or the like."""
+        method, path = request.split()
+
+        def attempt() -> Answer | None:
+            self._client.token = self.token
+            with contextlib.suppress(httpx.TransportError):
+                answer = self._client.request(
+                    method, path, json=body, headers=headers, base_url=self.url
+                )
+                if answer.status not in {503, 504}:
+                    return answer
+            self.url = self._urls[(self._urls.index(self.url) + 1) % len(self._urls)]
+            return None
+
+        return wait_until(attempt, what=f"a response to {request}", timeout_s=PATIENCE_S)
+
+    def ask(
+        self,
+        request: str,
+        body: object = None,
+        headers: Mapping[str, str] | None = None,
+        also_fine: Collection[int] = (),
+    ) -> Any:
+        """Its decoded body. Raises UnexpectedAnswer for a refusal that is not named."""
+        answer = self.send(request, body, headers)
+        if answer.status >= 400 and answer.status not in also_fine:
+            raise UnexpectedAnswer(f"{request}: {answer.status} {answer.content[:500]!r}")
+        return answer.body
+
+    def sign_in(self, email: str) -> Json:
+        """The account."""
+        self.token = None
+        session = self.ask("POST /session", {"email": email, "password": PASSWORD})
+        self.token = session["token"]
+        return session["account"]
+
+    def register(self, email: str, name: str) -> None:
+        account = {"email": email, "password": PASSWORD, "display_name": name, "role": "customer"}
+        self.ask("POST /accounts", account)
+
+
+class FastCluster:
+    """Has a bar of its own that nobody tends. Its orders expire, which shows that the leader has
+    looked at the orders of all bars."""
+
+    def __init__(self, cluster: Cluster, clock: FastClock, client: Client) -> None:
+        self.cluster = cluster
+        self._clock = clock
+        self._client = client
+        clock.set_time(0)
+        self._began = _real_time()
+        self._ahead = timedelta()
+        self._empty = self.open_bar("empty", (_WATER,), (_GLASS,))
+        self._owner, self._guest = self.visitor("node-1"), self.visitor("node-1")
+        self._guest.register("guest@empty.example", "Guest")
+
+    def open_bar(
+        self, slug: str, ingredients: tuple[IngredientPlan, ...], products: tuple[ProductPlan, ...]
+    ) -> Bar:
+        self._client.token = None
+        return open_bar(self._client, slug=slug, ingredients=ingredients, products=products)
+
+    def visitor(self, node: str) -> Visitor:
+        return Visitor(self._client, list(self.cluster.urls.values()), self.cluster.urls[node])
+
+    def now(self) -> datetime:
+        return _real_time() + self._ahead
+
+    def skip_to(self, moment: datetime) -> None:
+        """Returns when every running node goes by that time: each first hears it from another."""
+        self._ahead = max(self._ahead, moment - _real_time())
+        self._clock.set_time((self.now() - self._began).total_seconds())
+        for node in self.cluster.nodes.values():
+            if node.is_running:
+                wait_until(
+                    lambda url=node.spec.url: self._has_reached(url, moment),
+                    what=f"{node.spec.name} goes by {moment}",
+                    timeout_s=PATIENCE_S,
+                )
+
+    def _has_reached(self, url: str, moment: datetime) -> bool:
+        self._owner.url = url
+        delivery = {"kind": "receive", "amount": "1", "unit": "ml"}
+        delivery["ingredient_id"] = self._empty.ingredients[_WATER.name]
+        answer = self._owner.send("POST /bars/empty/stock-movements", delivery, new_key())
+        if answer.status == 401:
+            self._owner.sign_in(self._empty.merchant_email)
+            return False
+        assert answer.status == 201, answer.content
+        # A UUIDv7 begins with the time of the node that made it; `at` is the time of the log.
+        return (uuid.UUID(answer.body["id"]).int >> 80) / 1000 >= moment.timestamp()
+
+    def let_pass(self, minutes: int) -> None:
+        """More than an order waits by default. Returns when the leader has expired what was due."""
+        self._guest.sign_in("guest@empty.example")
+        lines = [{"product_id": self._empty.products[_GLASS.name], "quantity": 1}]
+        order = self._guest.ask("POST /bars/empty/orders", {"lines": lines}, new_key())
+        self.skip_to(self.now() + timedelta(minutes=minutes))
+        for _ in range(_LEADER_CHANGES_MAX):
+            with contextlib.suppress(WaitExpired):
+                wait_until(
+                    lambda: self._guest.ask(f"GET /orders/{order['id']}")["status"] == "expired",
+                    what="an order expires",
+                    timeout_s=_LOOK_S_MAX,
+                )
+                return
+            self.skip_to(self.now() + _NEW_LEADER_HOLDS_OFF)
+        raise WaitExpired("the order at the bar that nobody tends does not expire")
+
+
+@contextlib.contextmanager
+def fast_cluster(
+    folder: Path, *, seed: int, site_dir: Path | None = None
+) -> Generator[FastCluster]:
+    """Running for the length of a `with`. Raises ClusterError without a C compiler."""
+    clock = FastClock(folder)
+    cluster = Cluster(folder, seed=seed, site_dir=site_dir, place=clock.place)
+    with contextlib.closing(cluster), Client(cluster.specs[0].url, timeout_s=30) as client:
+        cluster.bootstrap(timeout_s=PATIENCE_S)
+        yield FastCluster(cluster, clock, client)
