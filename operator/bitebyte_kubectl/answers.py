@@ -61,7 +61,9 @@ ANSWERS: Final[dict[str, Answer]] = {
         "logs",
     ),
     "QuorumLost": Answer(
-        "The cluster resumes automatically once a majority of the voters are back.",
+        "The cluster resumes automatically once a majority of the voters are back with their "
+        "data. Until then no member is repaired or replaced, and one with an empty volume cannot "
+        "vote.",
         "Bring their nodes or volumes back to avoid data loss. If they are permanently gone, "
         "preview what a recovery would lose (this changes nothing):",
         "recover",

@@ -117,6 +117,8 @@ def _signs_of_age(bar: Bar, pods: tuple[Pod, ...] | None) -> Iterator[str]:
 def _of_conditions(bar: Bar) -> Iterator[_Point]:
     """Conditions repeat each other: each line is said once."""
     said: set[str] = set()
+    available = bar.status.condition(AVAILABLE)
+    is_quorum_lost = available is not None and available.reason == "QuorumLost"
     for one in bar.status.conditions:
         is_echo = one.reason in ("NotInitialized", "Paused")  # of Initialized, and of Paused
         if one.reason in ALL_IS_WELL or is_echo:
@@ -125,7 +127,9 @@ def _of_conditions(bar: Bar) -> Iterator[_Point]:
         said.update(lines)
         answer = ANSWERS.get(one.reason, UNKNOWN)
         why = f"{one.reason}: " + "\n".join(lines) if lines else ""
-        yield _Point(why, answer.outlook, "\n  ".join([answer.remedy, *commands_of(answer, bar)]))
+        # Every other forecast takes a leader for granted.
+        outlook = "" if is_quorum_lost and one.reason != "QuorumLost" else answer.outlook
+        yield _Point(why, outlook, "\n  ".join([answer.remedy, *commands_of(answer, bar)]))
 
 
 def commands_of(answer: Answer, bar: Bar) -> list[str]:

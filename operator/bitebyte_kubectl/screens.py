@@ -32,10 +32,17 @@ def status_screen(bar: Bar, operator: Presence) -> str:
         ("Backups:", bar.cluster.spec.backup.store if bar.cluster.spec.backup else "none"),
         ("Operator:", operator.text),
     ]
+    available = status.condition(AVAILABLE)
     if status.operation is not None:
+        is_held_up = available is not None and available.reason == "QuorumLost"
         since = to_text(status.operation.started_s)
-        rows.append(("In progress:", f"{status.operation.message} (since {since})"))
+        title = "Waiting for quorum:" if is_held_up else "In progress:"
+        what = status.operation.type if is_held_up else status.operation.message
+        rows.append((title, f"{what} (since {since})"))
     parts = [table(rows), members_screen(bar)]
+    if available is not None and available.status != "True":
+        # The rest may hold a command that loses data, which `explain` puts in its context.
+        parts.append(available.message.partition(". ")[0].removesuffix(".") + ".")
     explain = bar.kubectl.line("bar", "explain", bar.name)
     if operator.is_alive is False or not bar.is_observed:
         parts.append(f"This may be out of date: {explain}")

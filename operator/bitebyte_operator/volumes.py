@@ -13,6 +13,7 @@ from bitebyte_operator.kube import Kube, KubeForbidden, KubeRefused
 from bitebyte_operator.model import (
     BarCluster,
     Claim,
+    ConfirmedMembers,
     GrowClaim,
     Observed,
     ReleaseClaim,
@@ -43,7 +44,7 @@ class Volumes:
         is_missing = False
         for index, claim in enumerate(claims):
             if claim.volume_name and _is_in_question(claim, cluster, observed):
-                claims[index] = msgspec.structs.replace(claim, volume=await self._volume_of(claim))
+                claims[index] = await self._with_volume(claim)
         wanted = cluster.spec.storage.storage_class_name
         if any(one.volume is not None and one.is_of_another_class(wanted) for one in claims):
             is_missing = await self._is_missing(wanted or "")
@@ -91,20 +92,21 @@ class Volumes:
         is_due = self._monotonic() >= until_s
         return msgspec.structs.replace(claim, growth_refusal=why, may_ask_to_grow=is_due)
 
-    async def _volume_of(self, claim: Claim) -> Volume | None:
+    async def _with_volume(self, claim: Claim) -> Claim:
         try:
             found = await self._kube.get("PersistentVolume", "", claim.volume_name)
         except KubeForbidden:
-            return None
+            return msgspec.structs.replace(claim, volume_lookup="forbidden")
         if found is None or found["spec"].get("claimRef", {}).get("uid") != claim.uid:
-            return None
+            return msgspec.structs.replace(claim, volume_lookup="missing")
         metadata = found["metadata"]
         is_retained = found["spec"].get("persistentVolumeReclaimPolicy") == "Retain"
-        return Volume(
+        volume = Volume(
             name=metadata["name"],
             resource_version=metadata["resourceVersion"],
             is_kept=is_retained and KEPT_FOR in metadata.get("labels", {}),
         )
+        return msgspec.structs.replace(claim, volume=volume, volume_lookup="found")
 
     async def _is_missing(self, class_name: str) -> bool:
         try:
@@ -114,10 +116,22 @@ class Volumes:
 
 
 def _is_in_question(claim: Claim, cluster: BarCluster, observed: Observed) -> bool:
+    # Also without a pod: a released claim outlives its pod, and only its volume shows the release.
+    if claim.is_deleting or _is_ordered_or_unheard(claim, cluster, observed):
+        return True
     pod = next((one for one in observed.pods if one.ordinal == claim.ordinal), None)
     if pod is None:
         return cluster.recovery is not None and not cluster.recovery.is_fenced
-    if pod.identity is None or not pod.is_ready or claim.is_deleting:
+    if pod.identity is None or not pod.is_ready:
         return True
-    is_ordered = pod.identity.member_id == cluster.orders.replace
-    return is_ordered or claim.is_of_another_class(cluster.spec.storage.storage_class_name)
+    return claim.is_of_another_class(cluster.spec.storage.storage_class_name)
+
+
+def _is_ordered_or_unheard(claim: Claim, cluster: BarCluster, observed: Observed) -> bool:
+    """By the leader's answer, which is what the rules go by."""
+    answer = observed.members
+    return isinstance(answer, ConfirmedMembers) and any(
+        member.id == cluster.orders.replace or not member.is_healthy
+        for member in answer.members
+        if member.name == cluster.pod_name(claim.ordinal)
+    )

@@ -43,9 +43,9 @@ def answering(ordinal, **told):
     return replace(pod(ordinal), identity=replace(pod(ordinal).identity, **told))
 
 
-def stranded(*, away_s, volume=VOLUME, lag=0):
+def stranded(*, away_s, volume=VOLUME, lookup="found", lag=0):
     held = replace(pod(2, ready=False, deleting=True), gone_by_s=0.0, away_since_s=NOW_S - away_s)
-    claims = [claim(0), claim(1), claim(2, volume_name="pv-2", volume=volume)]
+    claims = [claim(0), claim(1), claim(2, volume_name="pv-2", volume=volume, volume_lookup=lookup)]
     return look(
         [*pods(2), held], [voter(0), voter(1, lag=lag), voter(2, healthy=False)], claims=claims
     )
@@ -65,10 +65,21 @@ def test_a_patience_of_zero_waits_for_an_order():
     assert isinstance(found.step, Wait)
 
 
-def test_a_volume_that_cannot_be_kept_is_not_given_up_even_by_an_order():
-    found = decided(ordered(replace="102"), stranded(away_s=1e5, volume=None))
+@pytest.mark.parametrize(
+    ("lookup", "told", "names_the_deletion"),
+    [
+        ("forbidden", "rbac.keepVolumes", True),
+        ("missing", "pv-2, no longer exists", True),
+        ("skipped", "has not inspected its volume yet", False),
+    ],
+)
+def test_a_volume_that_cannot_be_kept_is_not_given_up_even_by_an_order(
+    lookup, told, names_the_deletion
+):
+    found = decided(ordered(replace="102"), stranded(away_s=1e5, volume=None, lookup=lookup))
     assert isinstance(found.step, Wait)
-    assert "rbac.keepVolumes" in message(found, "Progressing")
+    assert told in message(found, "Progressing")
+    assert ("--force" in message(found, "Progressing")) is names_the_deletion
 
 
 def test_a_repair_waits_while_another_member_is_behind_and_says_so():

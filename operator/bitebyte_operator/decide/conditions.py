@@ -41,6 +41,9 @@ REASON_OF_OPERATION: Final = {
     "Delete": "Deleting",
 }
 
+NEED_A_QUORUM: Final = frozenset({"ScalingUp", "ScalingDown", "Repairing"})
+"""Operations that change the membership."""
+
 
 def conditions_after(
     situation: Situation, operation: Operation | None, refusal: Refusal | None
@@ -61,6 +64,10 @@ def conditions_after(
     if available.reason in ("Hibernated", "Waking") and progressing.reason != "Paused":
         is_moving = available.reason == "Waking"
         progressing = msgspec.structs.replace(available, status="True" if is_moving else "False")
+    elif available.reason == "QuorumLost" and progressing.reason in NEED_A_QUORUM:
+        # The operation's own message tells of a step that nobody can take now.
+        text = f"{progressing.reason} is suspended until quorum is restored."
+        progressing = msgspec.structs.replace(progressing, message=text)
     findings = {
         INITIALIZED: initialized,
         AVAILABLE: available,

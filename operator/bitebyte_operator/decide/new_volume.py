@@ -172,13 +172,23 @@ def _why_not_released(name: str, claim: Claim, situation: Situation) -> str:
     other = next((one.name for one in (*copying, *starting) if one.name != name), None)
     if other is not None:
         return f"the replacement of {other} must finish first."
-    if not claim.can_be_kept:
+    return "" if claim.can_be_kept else _why_not_kept(claim, situation)
+
+
+def _why_not_kept(claim: Claim, situation: Situation) -> str:
+    """The command may destroy the volume, so it is named only for a cause that was seen."""
+    delete = remedies.give_a_new_volume(situation.desired, claim.ordinal)
+    if claim.volume_lookup == "forbidden":
         return (
             "the operator lacks permission to retain the old volume (chart value "
-            "rbac.keepVolumes). To proceed without retaining it: "
-            f"{remedies.give_a_new_volume(bar, claim.ordinal)}"
+            f"rbac.keepVolumes). To proceed without retaining it: {delete}"
         )
-    return ""
+    if claim.volume_lookup == "missing":
+        return (
+            f"its volume, {claim.volume_name}, no longer exists or belongs to another PVC, so "
+            f"there is nothing to retain. To proceed: {delete}"
+        )
+    return "the operator has not inspected its volume yet."
 
 
 def _on_their_way(situation: Situation) -> list[Member]:

@@ -1,6 +1,6 @@
 """What one look at Kubernetes and at the nodes has found. Read without a cache."""
 
-from typing import Final
+from typing import Final, Literal
 
 import msgspec
 
@@ -110,6 +110,10 @@ class Volume(msgspec.Struct, frozen=True, kw_only=True):
     """The operator has marked it, and it outlives its claim."""
 
 
+VolumeLookup = Literal["skipped", "found", "forbidden", "missing"]
+"""`skipped`: there was no reason to look. `missing`: gone, or bound to another claim."""
+
+
 class Claim(msgspec.Struct, frozen=True, kw_only=True):
     """A PersistentVolumeClaim of the template, with or without a pod."""
 
@@ -136,11 +140,13 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
     volume_name: str = ""
     """Empty as long as it has no volume."""
     volume: Volume | None = None
-    """None also where the operator may not see it, or had no reason to look."""
+    """None also where `volume_lookup` has not found it."""
+    volume_lookup: VolumeLookup = "skipped"
 
     @property
     def can_be_kept(self) -> bool:
-        """Whether it can be given up without any data being destroyed."""
+        """Whether it is known that it can be given up without any data being destroyed. False is
+        no reason to delete it: `volume_lookup` says why it is not known."""
         return self.volume is not None or not self.volume_name
 
     @property
