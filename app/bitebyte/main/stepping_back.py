@@ -9,7 +9,7 @@ import structlog
 from bitebyte.node.node import Node
 from bitebyte.node.room import is_majority
 from bitebyte.node.types import NodeError
-from bitebyte.raft.types import ConfState
+from bitebyte.raft.types import NONE_ID, ConfState
 from bitebyte.transport.frames import StatusReport
 
 HAND_OVER_AGAIN_S: Final = 5.0
@@ -21,15 +21,13 @@ log = structlog.get_logger()
 async def let_another_lead(node: Node) -> None:
     """A leader hands over to a voter with a good volume, if there is one. That one has no reason
     to hand back."""
-    sound = [
-        (report.applied_index, one)
-        for one, report in node.keeper.reports(node.conf_state).items()
-        if one in node.conf_state.voters and not (report.is_full or report.is_damaged)
-    ]
-    if not node.leading_term or not sound:
+    reports = node.keeper.reports(node.conf_state)
+    sound = [one for one, report in reports.items() if not (report.is_full or report.is_damaged)]
+    successor = node.best_successor(sound)
+    if successor == NONE_ID:
         return
     try:
-        await node.transfer_leader(max(sound)[1], timeout_s=node.options.hand_over_s_max)
+        await node.transfer_leader(successor, timeout_s=node.options.hand_over_s_max)
     except NodeError as error:
         log.warning("leader.not_handed_over", reason=str(error))
         await asyncio.sleep(HAND_OVER_AGAIN_S)

@@ -15,7 +15,7 @@ from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.node.configuration import ids_of, is_voter
 from bitebyte.node.own_commands import OwnCommands
-from bitebyte.node.types import MembershipRefused, NodeError, Proposed
+from bitebyte.node.types import MembershipRefused, Proposed
 from bitebyte.raft.types import NONE_ID, ChangeKind, ConfState, SingleChange
 from bitebyte.transport.links import parse_address
 
@@ -46,7 +46,7 @@ class AdministeredNode(Protocol):
     async def change_configuration(
         self, parts: Sequence[SingleChange], command: ChangeMembers, *, timeout_s: float
     ) -> Proposed: ...
-    async def transfer_leader(self, transferee: int, *, timeout_s: float) -> None: ...
+    async def replace_leader(self, *, timeout_s: float) -> None: ...
 
 
 class MemberAdministration:
@@ -273,15 +273,7 @@ class MemberAdministration:
             await asyncio.sleep(CHANGE_AGAIN_S)
 
     async def _move_leadership_from(self, member_id: int, deadline_s: float) -> None:
-        """To the healthy voter with the smallest id. If that does not work out, the removal of a
-        leader does it by itself, a little later."""
-        if self._node.leader_id != member_id:
-            return
+        """If that does not work out, the removal of a leader does it by itself, a little later."""
         others = set(self._node.conf_state.voters) & self._node.healthy_ids() - {member_id}
-        if not others:
-            return
-        left_s = deadline_s - self._loop.time()
-        try:
-            await self._node.transfer_leader(min(others), timeout_s=left_s / 2)
-        except NodeError:
-            return
+        if self._node.leader_id == member_id and others:
+            await self._node.replace_leader(timeout_s=(deadline_s - self._loop.time()) / 2)

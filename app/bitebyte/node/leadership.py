@@ -1,6 +1,7 @@
 """Moving leadership on purpose, and waiting for it to have moved."""
 
 import asyncio
+import contextlib
 from collections.abc import Callable
 
 from bitebyte.node.meter import NodeMeter
@@ -52,20 +53,6 @@ class Leadership:
         self._changed.set()
         self._changed = asyncio.Event()
 
-    def best_successor(self) -> int:
-        """On a leader: the voter that was heard lately and has most of the log; NONE_ID if there is
-        none."""
-        raw = self._raw
-        candidates = [
-            (progress.is_recently_active, progress.match_index, member_id)
-            for member_id, progress in raw.progress().items()
-            if member_id != raw.id
-            and member_id in raw.conf_state.voters
-            and progress.is_in_touch
-            and not progress.has_lost_log
-        ]
-        return max(candidates, default=(False, 0, NONE_ID))[-1]
-
     async def transfer(self, transferee: int, *, timeout_s: float) -> None:
         """Returns when this node knows `transferee` as the leader.
 
@@ -82,7 +69,6 @@ class Leadership:
                 if was_asked:
                     raise OutcomeUnknown("the leadership transfer timed out; it may still complete")
                 raise NoLeader("no leader was found that could hand over in time")
-            changed = self._changed
             if raw.leader_id != NONE_ID:
                 try:
                     raw.transfer_leader(transferee)
@@ -91,20 +77,14 @@ class Leadership:
                     self._transfers.at("refused").inc()
                     raise MembershipRefused("transfer_refused", str(error)) from None
                 self._schedule_turn()
-            try:
-                async with asyncio.timeout(min(left_s, ASK_AGAIN_S)):
-                    await changed.wait()
-            except TimeoutError:
-                continue
+            await self._wait_for_change(left_s)
         if was_asked:
             self._transfers.at("moved").inc()
 
     async def hand_over(self, *, timeout_s: float) -> bool:
         """A leader lets the best other voter take over. False: it does not lead, there is nobody,
         or it did not happen in time; then an election will find the next one."""
-        if self._raw.role != Role.LEADER:
-            return False
-        successor = self.best_successor()
+        successor = self._raw.best_successor()
         if successor == NONE_ID:
             return False
         try:
@@ -112,3 +92,28 @@ class Leadership:
         except (MembershipRefused, NoLeader, OutcomeUnknown):
             return self._raw.role != Role.LEADER
         return True
+
+    async def replace_leader(self, *, timeout_s: float) -> None:
+        """On any member: has the leader hand over to its best successor. Returns when another one
+        leads, or at the timeout."""
+        raw, former = self._raw, self._raw.leader_id
+        if raw.role == Role.LEADER:
+            await self.hand_over(timeout_s=timeout_s)
+            return
+        deadline_s = self._loop.time() + timeout_s
+        while raw.leader_id in (former, NONE_ID):
+            left_s = deadline_s - self._loop.time()
+            if left_s <= 0:
+                self._transfers.at("unknown").inc()
+                return
+            if raw.leader_id != NONE_ID:
+                raw.ask_leader_to_hand_over()
+                self._schedule_turn()
+            await self._wait_for_change(left_s)
+        self._transfers.at("moved").inc()
+
+    async def _wait_for_change(self, left_s: float) -> None:
+        """Or until it is time to ask again."""
+        with contextlib.suppress(TimeoutError):
+            async with asyncio.timeout(min(left_s, ASK_AGAIN_S)):
+                await self._changed.wait()

@@ -208,6 +208,14 @@ class Node:
         MembershipRefused, NoLeader or OutcomeUnknown."""
         await self._loop.leadership.transfer(transferee, timeout_s=timeout_s)
 
+    def best_successor(self, among: Collection[int]) -> int:
+        """On a leader, the best of those voters to hand over to; otherwise NONE_ID."""
+        return self._loop.raw.best_successor(among)
+
+    async def replace_leader(self, *, timeout_s: float) -> None:
+        """Has the leader hand over to the successor of its choice, if that can be done in time."""
+        await self._loop.leadership.replace_leader(timeout_s=timeout_s)
+
     async def hand_over(self) -> None:
         """If this node leads, lets another one take over before it goes. Without anybody who could,
         or in time, nothing happens, and the others elect a leader when this one is gone."""

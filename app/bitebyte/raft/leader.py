@@ -8,7 +8,7 @@ travels in one message, and a commit index rides on entries that go out anyway.
 from bitebyte.raft import membership, transfer
 from bitebyte.raft.commitment import advance_commit, finish_reads, start_reads
 from bitebyte.raft.core import Core
-from bitebyte.raft.errors import ProposalDropped, TransferRefused
+from bitebyte.raft.errors import ProposalDropped
 from bitebyte.raft.lost_log import note_loss
 from bitebyte.raft.messages import (
     MsgApp,
@@ -51,10 +51,7 @@ def step_leader(core: Core, message: PeerMessage) -> None:
         case MsgReadIndex():
             core.reads.add(ReadRequest(message.sender, message.request_id))
         case MsgTransferLeader():
-            try:
-                transfer.start_transfer(core, message.transferee)
-            except TransferRefused:
-                return
+            transfer.transfer_as_asked(core, message.transferee)
         case MsgApp() | MsgHeartbeat():
             raise AssertionError(f"two leaders in term {core.term}")
         case _:
@@ -85,6 +82,8 @@ def tick_leader(core: Core) -> None:
     core.election_elapsed_ticks += 1
     core.heartbeat_elapsed_ticks += 1
     core.leader_contact_age_ticks += 1
+    for peer in core.peers:
+        peer.silent_ticks += 1
     if core.election_elapsed_ticks >= core.config.election_ticks:
         core.election_elapsed_ticks = 0
         active = [peer.id for peer in core.peers if peer.is_recently_active]
@@ -135,7 +134,7 @@ def handle_unreachable(core: Core, message: PeerUnreachable) -> None:
 
 
 def _handle_append_response(core: Core, peer: Progress, message: MsgAppResp) -> None:
-    peer.is_recently_active = True
+    peer.note_heard()
     if message.is_rejected:
         note_loss(peer, message, message.hint_index)
         if message.needs_snapshot and peer.match_index == 0:
@@ -155,7 +154,7 @@ def _handle_append_response(core: Core, peer: Progress, message: MsgAppResp) -> 
 def _handle_heartbeat_response(core: Core, peer: Progress, message: MsgHeartbeatResp) -> None:
     """A sign of life. If appends were lost, nobody else will notice, so look again; but not when
     one is under way, whose answer will tell."""
-    peer.is_recently_active = True
+    peer.note_heard()
     note_loss(peer, message, message.last_index)
     if not peer.is_append_sent and peer.fetch_low == 0:
         peer.is_paused = False

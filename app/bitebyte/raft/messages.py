@@ -128,7 +128,8 @@ class MsgSnap(Message, frozen=True, gc=False, tag="snap", kw_only=True):
 
 
 class MsgTransferLeader(Message, frozen=True, gc=False, tag="transfer", kw_only=True):
-    """A follower asks its leader to hand leadership over to `transferee` (thesis §3.10)."""
+    """A follower asks its leader to hand leadership over to `transferee` (thesis §3.10); with
+    NONE_ID, to the successor of the leader's choice. Releases 1 and 2 ignore the latter."""
 
     transferee: int
 

@@ -67,6 +67,7 @@ class Progress:
         "pending_snapshot",
         "prompt_through",
         "read_seq_acked",
+        "silent_ticks",
         "state",
         "was_active",
     )
@@ -89,6 +90,8 @@ class Progress:
         """It said something since the last quorum check."""
         self.was_active = False
         """The last quorum check found it so."""
+        self.silent_ticks = 0
+        """Since it last said something."""
         self.commit_sent = 0
         """Highest commit index it was told of, if nothing was lost."""
         self.read_seq_acked = 0
@@ -99,6 +102,16 @@ class Progress:
         """See ProgressView."""
         self.has_lost_log = False
         """It says so itself; see ProgressView."""
+
+    @property
+    def is_in_touch(self) -> bool:
+        """It was heard since the quorum check before the last."""
+        return self.is_recently_active or self.was_active
+
+    def note_heard(self) -> None:
+        """It has answered something."""
+        self.is_recently_active = True
+        self.silent_ticks = 0
 
     def become_probe(self, next_index: int) -> None:
         """The logs may part anywhere after match_index: look from `next_index` downwards."""
@@ -162,7 +175,7 @@ class Progress:
             next_index=self.next_index,
             state=self.state,
             is_recently_active=self.is_recently_active,
-            is_in_touch=self.is_recently_active or self.was_active,
+            is_in_touch=self.is_in_touch,
             is_learner=is_learner,
             pending_snapshot=self.pending_snapshot,
             has_lost_log=self.has_lost_log,

@@ -1,6 +1,6 @@
 """One member of a Raft group, without any IO: the public entry of the package."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from mypy_extensions import mypyc_attr
 
@@ -147,6 +147,12 @@ class RawNode:
         else:
             follower.transfer_as_follower(core, transferee)
         core.check_invariants()
+
+    def ask_leader_to_hand_over(self) -> None:
+        """A follower asks its leader to hand over to its `best_successor`. Raises TransferRefused
+        if it knows no leader."""
+        follower.transfer_as_follower(self.core, NONE_ID)
+        self.core.check_invariants()
 
     def forget_leader(self) -> None:
         """A follower no longer believes that there is a leader, because its driver knows better:
@@ -321,6 +327,13 @@ class RawNode:
     def leader_contact_age_ticks(self) -> int:
         """Ticks since the leader was heard; on a leader, since a quorum was last found active."""
         return self.core.leader_contact_age_ticks
+
+    def best_successor(self, among: Collection[int] | None = None) -> int:
+        """On a leader, the voter to hand over to, of those `among` if given; otherwise, or if none
+        is in touch, NONE_ID."""
+        if self.core.role is not Role.LEADER:
+            return NONE_ID
+        return transfer.best_successor(self.core, among)
 
     def progress(self) -> Mapping[int, ProgressView]:
         """On a leader, what it knows of every member including itself; elsewhere empty."""

@@ -12,6 +12,7 @@ takes over in time. While the others' disks hang as well, as they do when all sh
 would lead better, and the leader waits much longer.
 """
 
+from collections.abc import Collection
 from typing import Final
 
 from bitebyte.raft.core import Core
@@ -23,6 +24,9 @@ from bitebyte.raft.types import NONE_ID
 SHARED_STALL_FACTOR: Final = 10
 """After so many times `disk_stall_ticks` a leader steps down although nobody is ahead of its disk:
 they may only lack entries that it cannot read any more."""
+
+HEARTBEATS_MISSED_MAX: Final = 2
+"""A peer that is silent for longer may be dead. The answer to one heartbeat may be on its way."""
 
 
 def start_transfer(core: Core, transferee: int) -> None:
@@ -79,15 +83,43 @@ def reconsider(core: Core) -> None:
         hand_over(core)
 
 
+def best_successor(core: Core, among: Collection[int] | None = None) -> int:
+    """The voter that a leader should hand over to; NONE_ID if none is in touch. `among` limits the
+    choice for reasons that the core does not know.
+
+    One that still answers heartbeats comes first, then the longest log, then the lowest id. The
+    flags of the quorum check cannot tell the first: right after a check, a peer that died just
+    before it looks like any other.
+    """
+    silent_ticks_max = HEARTBEATS_MISSED_MAX * core.config.heartbeat_ticks
+    ranks = [
+        (peer.silent_ticks <= silent_ticks_max, peer.match_index, -peer.id)
+        for peer in _candidates(core)
+        if peer.is_in_touch and (among is None or peer.id in among)
+    ]
+    return -max(ranks)[2] if ranks else NONE_ID
+
+
 def hand_over(core: Core) -> None:
-    """Hands over to the voter that is best prepared: one that was heard lately, then the one with
-    the longest log, then the one with the lowest id."""
-    candidates = _candidates(core)
-    if candidates:
-        best = max(candidates, key=lambda peer: (peer.is_recently_active, peer.match_index))
-        start_transfer(core, best.id)
+    """Hands over to the best successor. Without one, a leader that is no voter steps down."""
+    successor = best_successor(core)
+    if successor != NONE_ID:
+        start_transfer(core, successor)
     elif not core.is_voter:
         core.become_follower(core.term, NONE_ID)
+
+
+def transfer_as_asked(core: Core, transferee: int) -> None:
+    """For a follower's request, which is refused silently. NONE_ID leaves the choice to the leader,
+    and does not disturb a transfer under way."""
+    if transferee == NONE_ID:
+        if not core.is_transferring:
+            hand_over(core)
+        return
+    try:
+        start_transfer(core, transferee)
+    except TransferRefused:
+        return
 
 
 def flush_transfer(core: Core) -> None:

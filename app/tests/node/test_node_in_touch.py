@@ -5,7 +5,6 @@ from member_waiting import until
 from prompt_member import ELECTION_TICKS, Group, three
 from test_node_log_keeper import Log
 
-from bitebyte.node.leadership import Leadership
 from bitebyte.node.log_keeper import LogKeeper
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.types import NodeOptions
@@ -19,22 +18,6 @@ def group() -> Group:
     group = three()
     group.elect(1)
     return group
-
-
-def successor_in(group: Group) -> int:
-    return Leadership(group[1].node, schedule_turn=lambda: None, meter=NodeMeter()).best_successor()
-
-
-@pytest.mark.parametrize(("dead", "alive"), [(2, 3), (3, 2)])
-async def test_a_leader_has_a_living_successor_at_every_tick(
-    group: Group, dead: int, alive: int
-) -> None:
-    group.isolate(dead)
-    group.tick(1, ELECTION_TICKS)
-    for _ in range(2 * ELECTION_TICKS):
-        unanswered = group[1].tick()
-        assert successor_in(group) == alive
-        group.deliver(unanswered)
 
 
 @pytest.mark.parametrize(("is_dead", "through_index"), [(False, 11), (True, 21)])
