@@ -49,6 +49,8 @@ def _reasons(node: Node) -> list[str]:
     status = node.status()
     if status.is_removed:
         return ["removed from the cluster"]
+    if node.is_database_refusing:
+        return ["its database refuses connections"]
     if node.is_leaving:
         return ["stopping"]
     if node.has_lost_rows:

@@ -4,7 +4,6 @@ import contextlib
 import ctypes
 import errno
 import os
-import pwd
 import re
 import socket
 import statistics
@@ -16,6 +15,7 @@ from typing import Final
 from bitebyte.doctor.readings import Database, Port, Volume
 from bitebyte.repository.embedded import MAJOR_VERSION
 from bitebyte.repository.errors import EmbeddedPostgresError
+from bitebyte.repository.postgres_access import account_name, find_access_problem
 from bitebyte.repository.postgres_launch import find_launch
 
 BLOCK_BYTES: Final = 8192
@@ -47,7 +47,7 @@ def read_volume(folder: Path) -> Volume:
         file_system=_file_system(there),
         flush_s=flush_s,
         write_error=write_error,
-        owner=_account(there.stat().st_uid),
+        owner=account_name(there.stat().st_uid),
     )
 
 
@@ -88,24 +88,20 @@ def file_system_of(path: Path, mountinfo: str) -> str | None:
     return found[max(found)] if found else None
 
 
-def _account(uid: int) -> str:
-    try:
-        return pwd.getpwuid(uid).pw_name
-    except KeyError:
-        return f"the account {uid}"
-
-
 def read_database(data_dir: Path) -> Database:
     """Whether PostgreSQL can run here, and on this data."""
     launch_error, given_to, found_version = None, None, None
     try:
         owner = find_launch(_nearest(data_dir)).owner
-        given_to = _account(owner[0]) if owner is not None and owner[0] != os.geteuid() else None
+        given_to = (
+            account_name(owner[0]) if owner is not None and owner[0] != os.geteuid() else None
+        )
     except EmbeddedPostgresError as error:
         launch_error = str(error)
     with contextlib.suppress(OSError):  # there is none yet, or it is another account's
         found_version = (data_dir / "postgres" / "PG_VERSION").read_text().strip()
-    return Database(launch_error, given_to, found_version, MAJOR_VERSION)
+    access = find_access_problem(data_dir / "postgres")
+    return Database(launch_error, given_to, found_version, MAJOR_VERSION, access)
 
 
 def read_memory() -> tuple[int | None, int | None]:

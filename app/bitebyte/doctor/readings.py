@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 
 from bitebyte.demo.cluster_view import ClusterReport
+from bitebyte.repository.postgres_access import AccessProblem
 
 
 @dataclass(frozen=True)
@@ -38,6 +39,7 @@ class Database:
     found_version: str | None
     """That of the data; None if there is none yet."""
     brought_version: str
+    access_problem: AccessProblem | None = None
 
 
 @dataclass(frozen=True)

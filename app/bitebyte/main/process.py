@@ -2,7 +2,7 @@
 
 A member is replaced by the next one in the same process when it founds a cluster, or was removed
 before it started and is to join anew: the database and the addresses stay. After damage the next
-one has a new database.
+one has a new database, and after refused connections a restarted server.
 """
 
 import asyncio
@@ -28,6 +28,7 @@ from bitebyte.main.allocator import return_large_blocks
 from bitebyte.main.backup_keeper import keeping_backups
 from bitebyte.main.backup_maker import BackupPlan
 from bitebyte.main.certificates import LOOK_EVERY_S, Certificates, renewing
+from bitebyte.main.database_probe import wait_until_restart_is_due
 from bitebyte.main.database_watch import watching_database
 from bitebyte.main.fence import unfenced
 from bitebyte.main.founding import Founding
@@ -89,6 +90,7 @@ class Ending(enum.Enum):
     TOLD = "the process was told to stop"
     FAILED = "the member failed"
     DAMAGED = "its database is damaged, and the others can do without it"
+    DATABASE_REFUSES = "its embedded PostgreSQL refuses connections, and is restarted"
     FOUNDS = "it becomes the first of a new cluster"
     REMOVED = "the process was told to stop, and its member had been removed from the cluster"
     JOINS_ANEW = "it was removed before it started, and a new member takes its place"
@@ -156,11 +158,15 @@ class NodeProcess:
     async def _outlast_volume(
         self, http: socket.socket, certificates: Certificates, keeping: Keeping
     ) -> Ending:
-        """Runs members, and again after what damage or a full volume has ended."""
+        """Runs members, and again after what damage, a full volume or a broken server has ended."""
         while not self._stop.is_set():
             self._damage = failure = None
             try:
                 ending = await self._run_members(http, certificates, keeping)
+                if ending is Ending.DATABASE_REFUSES:
+                    self._admin_app.hide()
+                    log.warning("database.restarting")
+                    continue
                 if ending not in (Ending.FAILED, Ending.DAMAGED):
                     return ending
             except Exception as error:  # noqa: BLE001  raised below, unless the volume is the cause
@@ -221,7 +227,7 @@ class NodeProcess:
                 ):
                     self._readings.watch(member)
                     self._answer_operators(member, backups, certificates)
-                    ending = await self._serve(member, http, certificates.site, keeping)
+                    ending = await self._serve(member, dsn, http, certificates.site, keeping)
                     self._readings.watch(None)
                     if ending is Ending.FAILED:
                         self._damage = damage_in(member.node.failed.result())
@@ -264,7 +270,12 @@ class NodeProcess:
         return False
 
     async def _serve(
-        self, member: OpenMember, http: socket.socket, tls: RenewedTls | None, keeping: Keeping
+        self,
+        member: OpenMember,
+        dsn: str,
+        http: socket.socket,
+        tls: RenewedTls | None,
+        keeping: Keeping,
     ) -> Ending:
         """From the first request to the last one that this member answers."""
         _settle_memory()
@@ -274,7 +285,7 @@ class NodeProcess:
         log.info("node.started", http=self._config.site_url, version=__version__)
         try:
             async with keeping(member.node):
-                ending = await self._wait_for_end(member)
+                ending = await self._wait_for_end(member, dsn)
                 await self._withdraw(member, ending)
             # After a failure another member may follow, too.
             await server.last_call(http if ending is Ending.TOLD else None)
@@ -317,17 +328,21 @@ class NodeProcess:
             log.info("node.withdraws", shutdown_delay_s=self._config.shutdown_delay_s)
             await asyncio.wait({member.node.failed}, timeout=until_s - loop.time())
 
-    async def _wait_for_end(self, member: OpenMember) -> Ending:
+    async def _wait_for_end(self, member: OpenMember, dsn: str) -> Ending:
         loop = asyncio.get_running_loop()
         told = loop.create_task(self._stop.wait())
         founds = loop.create_task(self._founding.given.wait())
         joins_anew = loop.create_task(self._is_to_join_anew(member))
         noting = loop.create_task(_note_contacts(member))
         damaged = loop.create_task(self._repair.wait_until_due(member.node))
-        tasks: list[asyncio.Task[Any]] = [told, founds, joins_anew, noting, damaged]
+        is_embedded = self._config.data_dir is not None
+        refused = loop.create_task(
+            wait_until_restart_is_due(member.node, dsn, is_embedded=is_embedded)
+        )
+        tasks: list[asyncio.Task[Any]] = [told, founds, joins_anew, noting, damaged, refused]
         try:
             await asyncio.wait(
-                {told, founds, joins_anew, damaged, member.node.failed},
+                {told, founds, joins_anew, damaged, refused, member.node.failed},
                 return_when=asyncio.FIRST_COMPLETED,
             )
         finally:
@@ -341,6 +356,9 @@ class NodeProcess:
         if not damaged.cancelled():
             self._damage = damaged.result()
             return Ending.DAMAGED
+        if not refused.cancelled():
+            refused.result()
+            return Ending.DATABASE_REFUSES
         return Ending.FOUNDS if self._founding.given.is_set() else Ending.JOINS_ANEW
 
     async def _is_to_join_anew(self, member: OpenMember) -> None:

@@ -75,6 +75,8 @@ class Node:
         """Set by whoever looks at the volumes."""
         self.is_left_behind = False
         """Set with it: the member takes no entries, though others may be confirming some."""
+        self.is_database_refusing = False
+        """Set by whoever finds that its database takes no new connections."""
 
     @cached_property
     def members(self) -> MemberAdministration:
@@ -390,6 +392,7 @@ class Node:
         return (
             not self._loop.is_stopping
             and not self.is_leaving
+            and not self.is_database_refusing
             and not self.keeper.is_removed
             and not (self.has_lost_rows and self._loop.raw.role != Role.LEADER)
             and self.leader_contact_age_s <= contact_s_max
@@ -435,4 +438,6 @@ class Node:
             first_index=raw.first_index,
             has_lost_log=raw.has_lost_log,
             is_removed=self.keeper.is_removed,
+            is_read_only=self.no_room is NoRoom.READ_ONLY,
+            is_database_refusing=self.is_database_refusing,
         )

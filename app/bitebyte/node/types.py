@@ -130,6 +130,9 @@ class NodeStatus(msgspec.Struct, frozen=True):
     has_lost_log: bool = False
     is_removed: bool = False
     """A member has told this one that it does not belong to the cluster any more."""
+    is_read_only: bool = False
+    """Too few voters have room on their volumes to confirm an order."""
+    is_database_refusing: bool = False
 
 
 class NodeSizes(msgspec.Struct, frozen=True):

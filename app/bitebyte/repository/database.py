@@ -8,6 +8,7 @@ Who uses which connection:
     queries      4   lists and searches of users
     views        ≤ 4   one for each snapshot or digest under way, two of them going out at most
     scrubber     1   looks for damage, where a new member could follow
+    probe        1   for a moment every few seconds: whether new connections succeed
 
 A lock is held by the very connection that writes under it: a writer that lost its lock has lost
 its connection, so it can't write beside its successor, not even for a moment.
@@ -377,6 +378,19 @@ async def connect_view(dsn: str, name: str) -> asyncpg.Connection:
     """A connection for whoever reads much at once, beside the member or without one. `name` is what
     people find it by. Raises what the driver does."""
     return await _connect(dsn, name, _VIEW_SETTINGS)
+
+
+async def find_refusal(dsn: str) -> Exception | None:
+    """Why the server takes no new connection; None if it does. One whose connections are all in
+    use works."""
+    try:
+        connection = await _connect(dsn, "bitebyte probe", {})
+        await connection.close(timeout=_CLOSE_TIMEOUT_S)
+    except asyncpg.TooManyConnectionsError:
+        return None
+    except (asyncpg.PostgresError, *CONNECTION_LOST) as error:
+        return error
+    return None
 
 
 async def _connect(

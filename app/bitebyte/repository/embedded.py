@@ -34,6 +34,7 @@ import asyncpg
 
 from bitebyte.repository.aside import run_script
 from bitebyte.repository.errors import DataDirInUse, EmbeddedPostgresError
+from bitebyte.repository.postgres_access import find_access_problem
 from bitebyte.repository.postgres_launch import Launch, find_launch
 from bitebyte.repository.postgres_settings import (
     CONNECTIONS_MAX,
@@ -59,7 +60,8 @@ _SOCKET_NAME: Final = ".s.PGSQL.5432"
 _SOCKET_PATH_BYTES_MAX: Final = 107  # sockaddr_un.sun_path less its final NUL, unix(7)
 _INITDB_TIMEOUT_S: Final = 60.0
 _POLL_INTERVAL_S: Final = 0.02
-_LOG_TAIL_BYTES: Final = 2000
+_EXCERPT_CHARACTERS_MAX: Final = 600
+"""The node's own log cuts a text at 1000, and the next step has to fit behind it."""
 
 
 class EmbeddedPostgres:
@@ -105,6 +107,32 @@ class EmbeddedPostgres:
         `connections_max`: one node needs no more than the default.
         Raises EmbeddedPostgresError with what to do.
         """
+        try:
+            return await cls._start(data_dir, takeover_timeout_s, ready_timeout_s, connections_max)
+        except DataDirInUse:
+            raise
+        except (
+            EmbeddedPostgresError,
+            PermissionError,
+            asyncpg.InsufficientPrivilegeError,
+        ) as error:
+            # Whichever step met it first, its own words would send people the wrong way.
+            if (problem := find_access_problem(data_dir / "postgres")) is not None:
+                raise EmbeddedPostgresError(
+                    f"this node takes no orders, because its database cannot start: "
+                    f"{problem.cause}. Run `{problem.command}`, then start it again"
+                ) from error
+            if isinstance(error, EmbeddedPostgresError):
+                raise
+            raise EmbeddedPostgresError(
+                f"this node takes no orders, because its database cannot start: {error}. "
+                f"Give this account access to {data_dir} and all in it, then start it again"
+            ) from error
+
+    @classmethod
+    async def _start(
+        cls, data_dir: Path, takeover_timeout_s: float, ready_timeout_s: float, connections_max: int
+    ) -> "EmbeddedPostgres":
         data_dir, lock_fd = _lock_data_dir(data_dir)
         try:
             launch = find_launch(data_dir)
@@ -122,13 +150,15 @@ class EmbeddedPostgres:
             socket_dir = _prepare_socket_dir(launch, data_dir)
             _write_settings(pg_data, socket_dir, connections_max)
             log_path = data_dir / "postgres.log"
+            _bound_log(log_path)
+            log_offset = log_path.stat().st_size if log_path.exists() else 0
             process = _spawn(launch, pg_data, log_path)
         except BaseException:
             os.close(lock_fd)
             raise
         server = cls(process, socket_dir, log_path, lock_fd)
         try:
-            await server._wait_until_ready(ready_timeout_s)
+            await server._wait_until_ready(ready_timeout_s, log_offset)
         except BaseException:
             await server.stop(timeout_s=5.0)
             raise
@@ -160,13 +190,14 @@ class EmbeddedPostgres:
                 return
             await asyncio.sleep(_POLL_INTERVAL_S)
 
-    async def _wait_until_ready(self, timeout_s: float) -> None:
+    async def _wait_until_ready(self, timeout_s: float, log_offset: int) -> None:
         deadline = time.monotonic() + timeout_s
         while True:
             if self._process.poll() is not None:
                 raise EmbeddedPostgresError(
-                    f"PostgreSQL ended with status {self._process.returncode} while starting:"
-                    f" {_tail(self._log_path)}"
+                    "this node takes no orders, because PostgreSQL ended with status"
+                    f" {self._process.returncode} while starting:"
+                    f" {_excerpt(self._log_path, log_offset)}"
                 )
             try:
                 connection = await asyncpg.connect(self.dsn, timeout=5)
@@ -174,7 +205,7 @@ class EmbeddedPostgres:
                 if time.monotonic() > deadline:
                     raise EmbeddedPostgresError(
                         f"PostgreSQL does not answer after {timeout_s:.0f} s ({error}):"
-                        f" {_tail(self._log_path)}"
+                        f" {_excerpt(self._log_path, log_offset)}"
                     ) from error
                 await asyncio.sleep(_POLL_INTERVAL_S)
             else:
@@ -244,7 +275,8 @@ def _lock_data_dir(data_dir: Path) -> tuple[Path, int]:
         lock_fd = os.open(data_dir / "node.lock", os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
     except OSError as error:
         raise EmbeddedPostgresError(
-            f"the data directory {data_dir} cannot be written: {error.strerror}"
+            f"the data directory {data_dir} cannot be written: {error.strerror}. This node takes"
+            " no orders until it can: run `bitebyte doctor` with the same options for the fix"
         ) from error
     try:
         fcntl.flock(lock_fd, fcntl.LOCK_EX | fcntl.LOCK_NB)
@@ -390,7 +422,6 @@ def _write_settings(pg_data: Path, socket_dir: Path, connections_max: int) -> No
 def _spawn(launch: Launch, pg_data: Path, log_path: Path) -> subprocess.Popen[bytes]:
     """Forks from the calling thread, as the parent-death signal needs; asyncio is not involved,
     so the server may outlive the event loop that started it."""
-    _bound_log(log_path)
     command = launch.command_bound_to_parent("postgres", "-D", str(pg_data))
     with log_path.open("ab") as log:
         # A group of its own: Ctrl-C in the terminal is for the node, which stops us in order.
@@ -419,9 +450,20 @@ def _bound_log(log_path: Path) -> None:
             os.truncate(log_path, 0)
 
 
-def _tail(log_path: Path) -> str:
+def _excerpt(log_path: Path, offset: int) -> str:
+    """What the server has said since `offset`: from its first fatal error on, or else the end."""
     try:
-        said = log_path.read_bytes()[-_LOG_TAIL_BYTES:].decode(errors="replace").strip()
+        lines = log_path.read_bytes()[offset:].decode(errors="replace").strip().splitlines()
     except OSError:
-        said = ""
-    return f"{said or 'it said nothing'} (see {log_path})"
+        lines = []
+    fatal = [
+        number
+        for number, line in enumerate(lines)
+        # Our own attempts to connect are refused as FATAL, too.
+        if ("FATAL:" in line or "PANIC:" in line) and "the database system is" not in line
+    ]
+    if fatal:
+        said = " ".join(lines[fatal[0] :])[:_EXCERPT_CHARACTERS_MAX]
+    else:
+        said = " ".join(lines)[-_EXCERPT_CHARACTERS_MAX:]
+    return f"{said or 'it said nothing'} (see {log_path}, and run `bitebyte doctor`)"

@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Final
 
 CONNECTIONS_MAX: Final = 20
-"""A node holds at most 15 (see database.py); the rest is for people with psql and backups."""
+"""A node holds at most 16 (see database.py); the rest is for people with psql and backups."""
 
 WAL_SEGMENT_MIB: Final = 4
 """Of a new database. While the WAL grows, each file is filled with zeros and flushed first, and all
@@ -22,6 +22,11 @@ _SETTINGS: Final[Mapping[str, str]] = {
     # Nobody but this machine's owner gets in: no TCP, a socket in a directory of mode 0700.
     "listen_addresses": "",
     "unix_socket_permissions": "0700",
+    # Not in /dev/shm, where systemd-logind deletes an account's segments at its last logout
+    # (RemoveIPC in logind.conf) and no new connection succeeds after that. The reserve is taken
+    # from the main region first, so the files in pg_dynshmem are hardly ever written.
+    "dynamic_shared_memory_type": "mmap",
+    "min_dynamic_shared_memory": "16MB",
     # Small: three of these run beside three nodes on one laptop. The buffers hold the index of a
     # million idempotency keys beside what passes through; with 64MB each order read a page of it.
     "shared_buffers": "128MB",

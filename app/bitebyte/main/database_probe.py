@@ -1,0 +1,52 @@
+"""Finds out that PostgreSQL refuses new connections.
+
+The member's open connections may go on working for days, while backups, snapshots and a growing
+pool all fail. So only a new connection tells.
+"""
+
+import asyncio
+from typing import Final
+
+import structlog
+
+from bitebyte.main.stepping_back import let_another_lead
+from bitebyte.node.node import Node
+from bitebyte.repository.database import find_refusal
+from bitebyte.repository.scrubbing import damage_in
+
+INTERVAL_S: Final = 5.0
+"""A connection costs the server a process and a few milliseconds."""
+
+AGAIN_S: Final = 1.0
+"""After a failure."""
+
+FAILURES_UNTIL_UNREADY: Final = 2
+"""In a row. A single one may be a moment without memory."""
+
+FAILURES_UNTIL_RESTART: Final = 4
+"""In a row: 3 s of refusals, or 43 s of a server that hangs."""
+
+log = structlog.get_logger()
+
+
+async def wait_until_restart_is_due(node: Node, dsn: str, *, is_embedded: bool) -> None:
+    """Keeps `node.is_database_refusing` up to date. Returns when an embedded server shall be
+    restarted; never for somebody else's."""
+    failures = 0
+    while True:
+        await asyncio.sleep(AGAIN_S if failures else INTERVAL_S)
+        error = await find_refusal(dsn)
+        failures = 0 if error is None else failures + 1
+        is_refusing = failures >= FAILURES_UNTIL_UNREADY
+        if is_refusing and not node.is_database_refusing:
+            log.error("database.refuses_connections", reason=str(error) or type(error).__name__)
+        elif node.is_database_refusing and not is_refusing:
+            log.info("database.accepts_connections")
+        node.is_database_refusing = is_refusing
+        # A restart cures neither a full volume nor damage, and the server might not come back.
+        may_restart = is_embedded and not node.keeper.is_full and damage_in(error) is None
+        if may_restart and failures >= FAILURES_UNTIL_RESTART:
+            return
+        # Once: if every member's database refuses, leadership must not go round and round.
+        if failures == FAILURES_UNTIL_UNREADY:
+            await let_another_lead(node)
