@@ -9,6 +9,7 @@ from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_place import Data, data_folder
 from bitebyte.cli.roster_view import MEMBERS_PATH, MemberRow, Roster, parse_roster
 from bitebyte.cli.running_bar import RunningBar, in_plain_words, running_bar
+from bitebyte.doctor.ordering import RECOVER_AT_HOME
 from bitebyte.home.addresses import card_of
 from bitebyte.home.folder import FolderError
 from bitebyte.home.keepalived import NoSuchNetwork, keepalived_conf
@@ -28,7 +29,7 @@ def register(app: typer.Typer) -> None:
 
 @machine.command("list")
 def list_machines(data: Data = None) -> None:
-    """List this bar's machines with their addresses and status.
+    """List this bar's machines with their addresses and status, and say if it takes orders.
 
     Exit codes: 0 shown; 1 the bar is not running on this machine.
     """
@@ -105,8 +106,17 @@ def _show(bar: RunningBar, roster: Roster) -> None:
     width = max(len(one.name) for one in members)
     for one in members:
         own = "  (this one)" if one.id == bar.own_id else ""
-        typer.echo(f"{one.name:<{width}}  {host_of(one):<15}  {_state(one)}{own}")
-    typer.echo(strength(sum(one.state == "voter" for one in members)))
+        state = _state(one, roster)
+        typer.echo(f"{one.name:<{width}}  {host_of(one):<15}  {state}{own}")
+    ordering = roster.ordering
+    typer.echo(ordering.told(RECOVER_AT_HOME))
+    if ordering.outage is not None:
+        return
+    if ordering.voters_down:
+        name = ordering.voters_down[0]
+        typer.echo(f"If {name} is permanently lost, run `bitebyte invite --replace {name}`.")
+    else:
+        typer.echo(strength(sum(one.state == "voter" for one in members)))
 
 
 def host_of(member: MemberRow) -> str:
@@ -114,7 +124,7 @@ def host_of(member: MemberRow) -> str:
     return (member.peer_address or "?").rpartition(":")[0]
 
 
-def _state(member: MemberRow) -> str:
-    if not member.healthy:
+def _state(member: MemberRow, roster: Roster) -> str:
+    if not roster.is_up(member):
         return "does not answer"
     return "runs" if member.state == "voter" else "catching up"

@@ -83,7 +83,7 @@ def list_members(
     """List members with their role and replication progress.
 
     Queries every address and shows the leader's view if available. Otherwise ? marks values that
-    only the leader knows, and the last line names the node to add. Columns that do not fit are
+    only the leader knows, and a line below names the node to add. Columns that do not fit are
     shown below the table.
 
     *state*: voter, learner or leaving. *lag*: entries committed but not yet applied. *flushed*:
@@ -98,7 +98,9 @@ def list_members(
         if as_json:
             tell_json(body)
         else:
-            Console(file=sys.stdout).print(roster_table(parse_roster(body)))
+            roster = parse_roster(body)
+            Console(file=sys.stdout).print(roster_table(roster))
+            typer.echo(roster.ordering.told())
 
 
 @member.command()

@@ -8,6 +8,7 @@ from rich.text import Text
 
 from bitebyte.cli.admin_client import AdminClient, Refused
 from bitebyte.cli.fitted_table import FittedTable
+from bitebyte.doctor.ordering import Ordering
 
 MEMBERS_PATH = "/admin/v1/members"
 
@@ -49,6 +50,7 @@ class Roster(msgspec.Struct, frozen=True):
     commit_index: int
     members: tuple[MemberRow, ...]
     leader_id: str | None = None
+    read_only: bool = False
 
     def member(self, member_id: str) -> MemberRow | None:
         """The member of that id; one that is only looking on from outside is none."""
@@ -74,6 +76,21 @@ class Roster(msgspec.Struct, frozen=True):
         names = ", ".join(f"{member.name} ({member.id})" for member in self.members)
         raise Refused(
             "member_not_found", f"no member is called {reference}; the members are {names}"
+        )
+
+    def is_up(self, member: MemberRow) -> bool:
+        """Without a leader the answering node calls itself unhealthy, but it has answered."""
+        return member.healthy or member.id == self.answered_by
+
+    @property
+    def ordering(self) -> Ordering:
+        """Whether orders are taken."""
+        voters = [one for one in self.members if one.state in ("voter", "leaving")]
+        return Ordering(
+            voters_up=tuple(one.name for one in voters if self.is_up(one)),
+            voters_down=tuple(one.name for one in voters if not self.is_up(one)),
+            has_leader=self.leader_id is not None,
+            is_read_only=self.read_only,
         )
 
     @property
@@ -121,7 +138,7 @@ def roster_table(roster: Roster) -> RenderableType:
     table = FittedTable(
         f"cluster {roster.cluster_id}, term {roster.term}, level {roster.cluster_version}",
         HEADINGS,
-        [_cells(member, roster.members) for member in roster.members],
+        [_cells(member, roster) for member in roster.members],
         right=NUMBERS,
     )
     source = source_text(roster)
@@ -159,12 +176,12 @@ def state_text(member: MemberRow, members: Sequence[MemberRow]) -> str:
     return f"learner, replacing {old}"
 
 
-def _cells(member: MemberRow, members: Sequence[MemberRow]) -> tuple[str | Text, ...]:
-    health = Text("healthy", style="green") if member.healthy else Text("lost", style="red")
+def _cells(member: MemberRow, roster: Roster) -> tuple[str | Text, ...]:
+    health = Text("healthy", style="green") if roster.is_up(member) else Text("lost", style="red")
     return (
         member.name,
         member.id,
-        state_text(member, members),
+        state_text(member, roster.members),
         Text(member.role, style="bold" if member.role == "leader" else ""),
         health,
         number(member.lag),

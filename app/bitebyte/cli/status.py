@@ -29,6 +29,7 @@ from bitebyte.demo.cluster_view import (
     without_silent,
 )
 from bitebyte.demo.public_api import Unreachable, call
+from bitebyte.doctor.ordering import Ordering
 
 URLS_DEFAULT = ("http://127.0.0.1:8080", "http://127.0.0.1:8081", "http://127.0.0.1:8082")
 """The three nodes of `bitebyte demo`."""
@@ -36,7 +37,13 @@ EVERYWHERE = {"0.0.0.0": "127.0.0.1", "::": "::1"}
 """Addresses to listen on that nobody can call, and what to call instead."""
 LISTEN_VARIABLE = "BITEBYTE_HTTP_LISTEN"
 """The option of the node that says where it listens. Any node knows how the others are."""
-GUESSED = " at the demo's addresses: set --url or BITEBYTE_URL to your node's address"
+GUESSED = (
+    "no node answers at the demo's addresses: set --url or BITEBYTE_URL to your node's address"
+)
+NOBODY = (
+    "no node answers, so no orders are taken at these addresses. Start the nodes, or run "
+    "`bitebyte doctor` on their machines"
+)
 
 HEADINGS = ("node", "role", "vote", "health", "lag", "applied", "commit", "progress", "version")
 NUMBERS = frozenset(("lag", "applied", "commit", "progress"))
@@ -95,8 +102,7 @@ def status(
 
     Queries every address and merges the responses; the highest term wins.
 
-    Exit codes: 0 there is a leader with a quorum; 1 there is not, or no node responds; 2 usage
-    error.
+    Exit codes: 0 orders are being taken; 1 they are not, or no node responds; 2 usage error.
     """
     own_url = _own_url(os.environ.get(LISTEN_VARIABLE))
     chosen = url or ([own_url] if own_url else URLS_DEFAULT)
@@ -107,7 +113,7 @@ def status(
         Console(file=sys.stdout).print(render(seen))
         if not seen.can_serve:
             is_guess = not seen.reports and chosen is URLS_DEFAULT
-            fail(verdict(seen) + (GUESSED if is_guess else ""))
+            fail(GUESSED if is_guess else verdict(seen))
         typer.echo(verdict(seen))
         return
     seen = _watch(urls, interval_s=interval_s, timeout_s=timeout_s)
@@ -127,19 +133,18 @@ def look(urls: Sequence[str], *, timeout_s: float) -> Look:
 
 
 def verdict(seen: Look) -> str:
-    """One sentence: can the cluster serve, and if not, why."""
+    """Whether the cluster takes orders; if not, why, and what to do."""
     if not seen.reports:
-        return "no node answers"
+        return NOBODY
     different = describe_reports(seen.reports)
     if different is not None:
         return different
     view = seen.view
     assert view is not None
-    if view.leader_name is None:
-        return "no leader: new orders are not accepted until one is elected"
-    if not view.has_quorum:
-        return f"{view.leader_name} leads, but fewer than half of the nodes are healthy"
-    return f"{view.leader_name} leads in term {view.term}"
+    ordering = Ordering.of(view)
+    if ordering.outage is not None:
+        return f"{ordering.verdict()}.\n{ordering.next_step()}."
+    return f"{view.leader_name} leads in term {view.term}\n{ordering.told()}"
 
 
 def render(seen: Look) -> RenderableType:
@@ -149,6 +154,11 @@ def render(seen: Look) -> RenderableType:
     if view is not None:
         parts.append(_table(view))
     parts += [Text(f"unreachable: {problem}", style="red") for problem in seen.problems.values()]
+    parts += [
+        Text(f"{url}: its database refuses connections; run `bitebyte doctor` there", style="red")
+        for url, report in seen.reports.items()
+        if report.node is not None and report.node.is_database_refusing
+    ]
     return Group(*parts)
 
 

@@ -9,6 +9,8 @@ from collections.abc import Mapping, Sequence
 
 import msgspec
 
+from bitebyte.node.outage import find_outage
+
 
 class MemberReport(msgspec.Struct, frozen=True):
     """A member as one node sees it; what that node does not know is None."""
@@ -35,6 +37,7 @@ class SelfReport(msgspec.Struct, frozen=True):
     """The node that answers."""
 
     id: str
+    is_database_refusing: bool = msgspec.field(name="database_refuses", default=False)
 
 
 class ClusterReport(msgspec.Struct, frozen=True):
@@ -47,6 +50,7 @@ class ClusterReport(msgspec.Struct, frozen=True):
     leader_id: str | None = None
     node: SelfReport | None = None
     future_log_time: str | None = None
+    is_read_only: bool = msgspec.field(name="read_only", default=False)
 
     def member(self, name: str) -> MemberReport | None:
         """The member of that name, as the answering node sees it."""
@@ -60,6 +64,7 @@ class ClusterView(msgspec.Struct, frozen=True):
     term: int
     leader_name: str | None
     members: tuple[MemberReport, ...]
+    is_read_only: bool = False
 
     @property
     def has_quorum(self) -> bool:
@@ -69,8 +74,11 @@ class ClusterView(msgspec.Struct, frozen=True):
 
     @property
     def can_serve(self) -> bool:
-        """New orders can be confirmed: there is a leader, and a quorum behind it."""
-        return self.leader_name is not None and self.has_quorum
+        """New orders can be confirmed: there is a leader, and a quorum with room behind it."""
+        has_leader = self.leader_name is not None
+        return not find_outage(
+            has_quorum=self.has_quorum, has_leader=has_leader, is_read_only=self.is_read_only
+        )
 
 
 class NotAClusterReport(ValueError):
@@ -101,6 +109,7 @@ def merge(reports: Sequence[ClusterReport]) -> ClusterView:
         term=newest.term,
         leader_name=leader.name if leader is not None else None,
         members=tuple(_with_lag(member, commit_index) for member in members),
+        is_read_only=newest.is_read_only,
     )
 
 
@@ -162,7 +171,8 @@ def _merge_member(
         commit_index=max((one.commit_index for one in seen if one.commit_index), default=None),
         applied_index=max((one.applied_index for one in seen if one.applied_index), default=None),
         version=next((one.version for one in seen if one.version is not None), None),
-        is_healthy=seen[0].is_healthy,
+        # Without a leader a node calls itself unhealthy, but it has answered.
+        is_healthy=seen[0].is_healthy or (newest.node is not None and newest.node.id == member_id),
     )
 
 

@@ -4,8 +4,10 @@ import errno
 from collections.abc import Iterator
 from typing import Final
 
+from bitebyte.demo.cluster_view import ClusterReport, merge
 from bitebyte.doctor.findings import Finding, ok, problem, warning
 from bitebyte.doctor.log_time import log_time_findings
+from bitebyte.doctor.ordering import Ordering
 from bitebyte.doctor.readings import Certificate, Database, Other, Peer, Port, Readings, Volume
 
 MB: Final = 1_000_000
@@ -62,6 +64,8 @@ def _findings(readings: Readings) -> Iterator[Finding]:
     if readings.timezone is not None:
         yield _timezone(readings.timezone)
     yield from _running(readings)
+    if readings.own is not None:
+        yield from _ordering(readings.own)
     for port in readings.ports if readings.own is None else ():
         yield _port(port)
     for certificate in readings.certificates:
@@ -142,6 +146,8 @@ def _database(database: Database) -> Finding:
     if database.launch_error is not None:
         text, _, remedy = database.launch_error.partition(": ")
         return problem(about, text, remedy[:1].upper() + remedy[1:])
+    if (access := database.access_problem) is not None:
+        return problem(about, f"cannot start: {access.cause}", f"Run `{access.command}`")
     if found is not None and found != brought:
         return problem(
             about,
@@ -208,6 +214,21 @@ def _running(readings: Readings) -> Iterator[Finding]:
                 f"{readings.own_version}"
             )
             yield warning("members", text, "Upgrade all members to the same version")
+
+
+def _ordering(own: ClusterReport) -> Iterator[Finding]:
+    ordering = Ordering.of(merge([own]))
+    if ordering.outage is None:
+        yield ok("orders", ordering.verdict())
+    else:
+        yield problem("orders", ordering.verdict(), ordering.next_step())
+    if own.node is not None and own.node.is_database_refusing:
+        yield problem(
+            "database",
+            "PostgreSQL refuses new connections, so backups fail and this node is not ready",
+            "The bundled PostgreSQL restarts automatically; restart any other. For the cause, see "
+            "`database.refuses_connections` in the node's log",
+        )
 
 
 def _port(port: Port) -> Finding:

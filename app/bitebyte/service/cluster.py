@@ -4,6 +4,8 @@ import msgspec
 
 from bitebyte.domain.people.accounts import Account, Role
 from bitebyte.node.peer_clocks import is_log_ahead
+from bitebyte.node.outage import find_outage
+from bitebyte.node.room import is_majority
 from bitebyte.node.types import NodeStatus
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -60,7 +62,11 @@ class Cluster:
         status, now_ms = self._node.status(), self._backend.now_ms()
         own_id = status.member_id
         return Upkeep(
-            takes_orders=self._node.has_leader,
+            outage=find_outage(
+                has_quorum=is_majority(self._node.conf_state, self._node.healthy_ids() | {own_id}),
+                has_leader=self._node.has_leader,
+                is_read_only=status.is_read_only,
+            ),
             may_fail=may_fail(self._node.conf_state, self._node.healthy_ids()),
             machines=tuple(
                 machine_of(member, is_own=member.id == own_id, now_ms=now_ms)

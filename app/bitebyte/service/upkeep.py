@@ -5,6 +5,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte.node.outage import Outage
 from bitebyte.node.types import MemberStatus
 from bitebyte.raft.types import ConfState
 from bitebyte.transport.frames import BackupReport
@@ -38,7 +39,8 @@ class Backups(msgspec.Struct, frozen=True):
 class Upkeep(msgspec.Struct, frozen=True):
     """What an owner has to know before touching a plug."""
 
-    takes_orders: bool
+    outage: Outage | None
+    """None while orders are taken."""
     may_fail: int
     machines: tuple[Machine, ...]
     backups: Backups | None

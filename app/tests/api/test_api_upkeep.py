@@ -16,7 +16,13 @@ async def test_merchants_are_told_what_they_may_switch_off_and_others_nothing(
 ) -> None:
     upkeep = (await scene.merchant.get("/cluster"))["upkeep"]
     own = {"name": member.node.identity.name, "answers": True, "silent_since": None}
-    assert upkeep == {"takes_orders": True, "may_fail": 0, "machines": [own], "backups": None}
+    assert upkeep == {
+        "takes_orders": True,
+        "outage": None,
+        "may_fail": 0,
+        "machines": [own],
+        "backups": None,
+    }
     forged = Http(http.client, "x" * 43)
     for other in (http, forged, scene.customer, scene.guest):
         assert (await other.get("/cluster"))["upkeep"] is None

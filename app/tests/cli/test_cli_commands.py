@@ -130,7 +130,7 @@ def test_status_fails_when_no_node_answers(closed_url: str) -> None:
     ("body", "reason"),
     [
         (cluster_body(leader=None), "no leader"),
-        (cluster_body(leader="1", healthy="1"), "fewer than half of the nodes are healthy"),
+        (cluster_body(leader="1", healthy="1"), "no quorum, with 1 of 3 machines reachable"),
     ],
 )
 def test_status_fails_when_the_cluster_cannot_confirm_orders(

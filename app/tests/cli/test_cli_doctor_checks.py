@@ -36,14 +36,15 @@ DATABASE = Database(launch_error=None, given_to=None, found_version="18", brough
 
 
 def cluster(*, cluster_id: str = "7", healthy: bool = True, version: str = "2.0") -> ClusterReport:
-    """What node-1 says of itself and of node-2."""
+    """What node-1 says of itself and of the others."""
     members = [
         {"id": "1", "name": "node-1", "role": "leader", "voter": True, "healthy": True},
         {"id": "2", "name": "node-2", "role": "follower", "voter": True, "healthy": healthy},
+        {"id": "3", "name": "node-3", "role": "follower", "voter": True, "healthy": True},
     ]
     members[0]["version"], members[1]["version"] = "2.0", version
     body = {"cluster_id": cluster_id, "term": 1, "members": members, "state": {"index": 1}}
-    return parse_report(body | {"node": {"id": "1"}})
+    return parse_report(body | {"node": {"id": "1"}, "leader_id": "1"})
 
 
 WELL = Readings(

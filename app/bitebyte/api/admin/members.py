@@ -78,6 +78,8 @@ class MembersAnswer(TypedDict):
     cluster_version: int
     term: int
     leader_id: str | None
+    read_only: bool
+    """Full volumes stop all orders."""
     answered_by: str
     commit_index: int
     members: list[MemberAnswer]
@@ -176,6 +178,7 @@ def _answer(admin: AdminState) -> Response:
         "cluster_version": status.cluster_version,
         "term": status.term,
         "leader_id": str(status.leader_id) if status.leader_id else None,
+        "read_only": status.is_read_only,
         "answered_by": str(status.member_id),
         "commit_index": status.commit_index,
         "members": [_member_answer(member) for member in status.members],

@@ -10,6 +10,7 @@ from bitebyte.api.http.cookies import INDEX_MAX
 from bitebyte.api.http.deps import WithServices, token_of
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.schemas.quantities import time_answer
+from bitebyte.node.outage import Outage
 from bitebyte.node.types import MemberStatus
 from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.cluster import ClusterView
@@ -42,7 +43,7 @@ class StateAnswer(TypedDict):
 
 
 class SelfAnswer(TypedDict):
-    """The responding node."""
+    """The responding node. `database_refuses`: its PostgreSQL takes no new connections."""
 
     id: str
     name: str
@@ -51,6 +52,7 @@ class SelfAnswer(TypedDict):
     applied_index: int
     flushed_index: int
     leader_contact_age_s: float
+    database_refuses: bool
 
 
 class MachineAnswer(TypedDict):
@@ -74,9 +76,11 @@ class BackupsAnswer(TypedDict):
 
 class UpkeepAnswer(TypedDict):
     """Redundancy and backup status. `may_fail`: how many more machine failures the bar can tolerate
-    while taking orders. `backups` is null if backups are disabled."""
+    while taking orders. `outage`: why `takes_orders` is false. `backups` is null if backups are
+    disabled."""
 
     takes_orders: bool
+    outage: Outage | None
     may_fail: int
     machines: list[MachineAnswer]
     backups: BackupsAnswer | None
@@ -85,11 +89,12 @@ class UpkeepAnswer(TypedDict):
 class ClusterAnswer(TypedDict):
     """Roles and replication progress of all members. `upkeep` is null except for merchants.
     `future_log_time` is the date that new orders get while that is ahead of this node's clock, and
-    otherwise null."""
+    otherwise null. `read_only`: full volumes stop all orders."""
 
     cluster_id: str
     term: int
     leader_id: str | None
+    read_only: bool
     members: list[MemberAnswer]
     state: StateAnswer
     node: SelfAnswer
@@ -131,6 +136,7 @@ def cluster_answer(view: ClusterView, upkeep: Upkeep | None) -> ClusterAnswer:
         "cluster_id": str(status.cluster_id),
         "term": status.term,
         "leader_id": str(status.leader_id) if status.leader_id else None,
+        "read_only": status.is_read_only,
         "members": [_member_answer(member) for member in status.members],
         "state": {"index": view.hash_index, "hash": view.hash},
         "node": {
@@ -141,6 +147,7 @@ def cluster_answer(view: ClusterView, upkeep: Upkeep | None) -> ClusterAnswer:
             "applied_index": status.applied_index,
             "flushed_index": status.flushed_index,
             "leader_contact_age_s": round(min(status.leader_contact_age_s, 1e9), 3),
+            "database_refuses": status.is_database_refusing,
         },
         "upkeep": None if upkeep is None else _upkeep_answer(upkeep),
         "future_log_time": _time(view.future_log_time_ms),
@@ -150,7 +157,8 @@ def cluster_answer(view: ClusterView, upkeep: Upkeep | None) -> ClusterAnswer:
 def _upkeep_answer(upkeep: Upkeep) -> UpkeepAnswer:
     backups = upkeep.backups
     return {
-        "takes_orders": upkeep.takes_orders,
+        "takes_orders": upkeep.outage is None,
+        "outage": upkeep.outage,
         "may_fail": upkeep.may_fail,
         "machines": [
             {

@@ -10,6 +10,7 @@ const machine = (name: string, silentSince?: Date) => ({
 });
 const HEALTHY: Upkeep = {
   takes_orders: true,
+  outage: null,
   may_fail: 1,
   machines: [machine("bar"), machine("cellar"), machine("office")],
   backups: null,
@@ -29,10 +30,16 @@ it("says in one sentence whether another machine may be switched off", () => {
 
 it("does not say that the bar works where nobody can order", () => {
   const machines = [machine("bar"), machine("cellar", new Date(0)), machine("office", new Date(0))];
-  const { tone, text } = tell({ machines, may_fail: 0, takes_orders: false });
+  const { tone, text } = tell({ machines, may_fail: 0, takes_orders: false, outage: "no_quorum" });
   expect(tone).toBe("bad");
-  expect(text).toBe("2 of 3 servers are offline: cellar, office. Ordering is down until one of them is back online.");
-  expect(tell({ takes_orders: false }).text).toContain("in a moment");
+  expect(text).toMatch(/^2 of 3 servers are offline: cellar, office\. Ordering is down until more than half/);
+  expect(text).toContain("bitebyte status");
+  expect(tell({ takes_orders: false, outage: "volumes_full" }).text).toContain("disks are full");
+});
+
+it("does not wait for a dead server during a failover", () => {
+  const machines = [machine("bar"), machine("cellar", new Date(0)), machine("office")];
+  expect(tell({ machines, takes_orders: false, outage: "no_leader" }).text).toContain("in a moment");
 });
 
 it("tells a missed backup from one that was tried out", () => {

@@ -31,13 +31,17 @@ function tellAway(machines: Upkeep["machines"], nowMs: number): string {
 }
 
 /** Whether the bar goes on, and what its owner may do: what to know before touching a plug. */
-export function tellMachines({ machines, may_fail: mayFail, takes_orders: takesOrders }: Upkeep, nowMs: number): Told {
+export function tellMachines({ machines, may_fail: mayFail, outage }: Upkeep, nowMs: number): Told {
   const isWhole = machines.every(({ answers }) => answers);
-  if (!takesOrders) {
-    const text = isWhole
-      ? t`Switching servers. Ordering will resume in a moment.`
-      : t`${tellAway(machines, nowMs)} Ordering is down until one of them is back online.`;
-    return { tone: "bad", text };
+  if (outage === "volumes_full")
+    return { tone: "bad", text: t`Ordering is down because server disks are full. Free up space to resume.` };
+  if (outage === "no_leader") return { tone: "bad", text: t`Switching servers. Ordering will resume in a moment.` };
+  if (outage === "no_quorum") {
+    const away = tellAway(machines, nowMs);
+    return {
+      tone: "bad",
+      text: t`${away} Ordering is down until more than half are online. Check their power and network, or run “bitebyte status” on a server.`,
+    };
   }
   if (machines.length === 1)
     return { tone: "good", text: t`Your only server is online. Ordering will stop if it goes offline.` };

@@ -1,0 +1,110 @@
+"""Whether orders are being taken, why not, and what to do next, as every command says it. Pure."""
+
+from dataclasses import dataclass
+from typing import Final
+
+from bitebyte.demo.cluster_view import ClusterView
+from bitebyte.node.outage import Outage, find_outage
+
+TAKEN: Final = "orders are being taken"
+NOT_TAKEN: Final = "orders are NOT being taken"
+
+RECOVER_AT_HOME: Final = "stop this machine's bar and run `bitebyte machine alone`"
+RECOVER_ANYWHERE: Final = (
+    "stop the survivors and run `bitebyte machine alone` (home install) or `bitebyte recover`; on "
+    "Kubernetes, run `kubectl bar explain` instead"
+)
+
+
+@dataclass(frozen=True)
+class Ordering:
+    """The cluster as the nodes that were asked see it."""
+
+    voters_up: tuple[str, ...]
+    voters_down: tuple[str, ...]
+    has_leader: bool
+    is_read_only: bool = False
+
+    @classmethod
+    def of(cls, view: ClusterView) -> "Ordering":
+        """From the public API."""
+        voters = [one for one in view.members if one.is_voter]
+        return cls(
+            voters_up=tuple(one.name for one in voters if one.is_healthy),
+            voters_down=tuple(one.name for one in voters if not one.is_healthy),
+            has_leader=view.leader_name is not None,
+            is_read_only=view.is_read_only,
+        )
+
+    @property
+    def spare(self) -> int:
+        """How many more voters may fail; negative for as many as a quorum lacks."""
+        return len(self.voters_up) - self._quorum
+
+    @property
+    def outage(self) -> Outage | None:
+        """None while orders are taken."""
+        return find_outage(
+            has_quorum=self.spare >= 0, has_leader=self.has_leader, is_read_only=self.is_read_only
+        )
+
+    def verdict(self) -> str:
+        """One sentence, in lower case and without its full stop."""
+        match self.outage:
+            case "no_quorum" if not self._voter_count:
+                return f"{NOT_TAKEN} here: this node has not joined a cluster yet"
+            case "no_quorum":
+                return (
+                    f"{NOT_TAKEN} here: no quorum, with {len(self.voters_up)} of "
+                    f"{self._voter_count} machines reachable and {self._quorum} needed"
+                )
+            case "volumes_full":
+                return f"{NOT_TAKEN}: disks are full, so the bar is read-only"
+            case "no_leader":
+                return f"{NOT_TAKEN} here: no leader has been elected yet"
+            case None if not self.voters_down:
+                return TAKEN
+            case None:
+                more = (
+                    f"{self.spare} more may fail" if self.spare else "one more failure stops them"
+                )
+                return f"{TAKEN} without {self._down}, and {more}"
+
+    def next_step(self, recover: str = RECOVER_ANYWHERE) -> str:
+        """Without its last full stop; empty if all is well."""
+        start = f"Start {self._down}, or check the network"
+        match self.outage:
+            case "no_quorum" if not self._voter_count:
+                return "On a member, run `bitebyte invite` (home install) or `bitebyte member add`"
+            case "no_quorum":
+                # A node that is cut off sees the same, and a recovery would then split the bar.
+                return (
+                    f"{start}: machines that run and form a majority elsewhere still take orders. "
+                    f"Only if they are permanently lost, {recover}. That may lose recent orders"
+                )
+            case "volumes_full":
+                return "Run `bitebyte doctor` on each machine, and free space where it is short"
+            case "no_leader":
+                return (
+                    "An election takes a few seconds. If this persists, run `bitebyte doctor` on "
+                    "each machine"
+                )
+            case None:
+                return start if self.voters_down else ""
+
+    def told(self, recover: str = RECOVER_ANYWHERE) -> str:
+        """The verdict and the next step, a line each."""
+        lines = (self.verdict(), self.next_step(recover))
+        return "\n".join(f"{line[0].upper()}{line[1:]}." for line in lines if line)
+
+    @property
+    def _voter_count(self) -> int:
+        return len(self.voters_up) + len(self.voters_down)
+
+    @property
+    def _quorum(self) -> int:
+        return self._voter_count // 2 + 1
+
+    @property
+    def _down(self) -> str:
+        return " and ".join(self.voters_down)

@@ -1,0 +1,93 @@
+"""Every status command says whether orders are being taken, why not, and what to type next."""
+
+from collections.abc import Callable
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+import pytest
+from cluster_double import cluster_body, serve
+from test_cli_doctor_checks import WELL
+from typer.testing import CliRunner
+
+from bitebyte.cli import app
+from bitebyte.demo.cluster_view import parse_report
+from bitebyte.doctor.checks import examine
+from bitebyte.home.folder import Identity, Running, write_identity, write_running
+
+Body = dict[str, Any]
+
+
+def answer(*, leader: str | None, heard: str, read_only: bool = False) -> Body:
+    """Of node-1, to every request. Without a leader it calls itself unhealthy."""
+    body: Body = cluster_body(leader=leader, healthy=heard + ("1" if leader else ""))
+    for member in body["members"]:
+        member |= {"state": "voter", "peer_address": f"10.0.0.{member['id']}:7080"}
+    own = {"id": "1", "name": "node-1", "node": {"id": "1"}, "answered_by": "1"}
+    return body | own | {"cluster_version": 7, "commit_index": 1_234, "read_only": read_only}
+
+
+def status(body: Body, _: Path) -> str:
+    with serve(body) as url:
+        result = CliRunner().invoke(app, ["status", "--url", url])
+    assert result.exit_code == ("NOT" in result.output)
+    return result.output
+
+
+def member_list(body: Body, _: Path) -> str:
+    with serve(body) as url:
+        return CliRunner().invoke(app, ["member", "list", "--admin", url]).output
+
+
+def machine_list(body: Body, folder: Path) -> str:
+    with serve(body) as url:
+        write_identity(folder, Identity(cluster_id=7, member_id=1, name="node-1"))
+        write_running(folder, Running(admin_url=url, address="", peer_port=7080, site_url=url))
+        return CliRunner().invoke(app, ["machine", "list", "--data", str(folder)]).output
+
+
+def doctor(body: Body, _: Path) -> str:
+    findings = examine(replace(WELL, own=parse_report(body)))
+    [orders] = [one for one in findings if one.about == "orders"]
+    assert (orders.level == "problem") == ("NOT" in orders.text)
+    return " ".join(f"{one.text}. {one.remedy}" for one in findings)
+
+
+NO_QUORUM = (
+    "NOT being taken here: no quorum, with 1 of 3 machines reachable and 2 needed",
+    "Start node-2 and node-3",
+    "`bitebyte machine alone`",
+)
+
+
+@pytest.mark.parametrize("command", [status, member_list, machine_list, doctor])
+@pytest.mark.parametrize(
+    ("body", "told"),
+    [
+        (answer(leader=None, heard=""), NO_QUORUM),
+        (answer(leader="1", heard=""), NO_QUORUM),
+        (answer(leader=None, heard="2"), ("NOT being taken here: no leader", "`bitebyte doctor`")),
+        (answer(leader="1", heard="23", read_only=True), ("NOT being taken: disks are full",)),
+        (answer(leader="1", heard="2"), ("taken without node-3, and one more failure stops them",)),
+    ],
+    ids=["alone", "a leader left alone", "an election", "full disks", "one is down"],
+)
+def test_no_command_promises_what_is_not_so(
+    command: Callable[[Body, Path], str], body: Body, told: tuple[str, ...], tmp_path: Path
+) -> None:
+    said = command(body, tmp_path)
+    assert [text for text in told if text not in said] == [], said
+    assert "may fail" not in said
+
+
+def test_with_all_machines_up_any_one_may_fail(tmp_path: Path) -> None:
+    said = machine_list(answer(leader="1", heard="23"), tmp_path)
+    assert said.endswith("Orders are being taken.\nThree machines: any one may fail.\n")
+
+
+@pytest.mark.parametrize("command", [status, doctor])
+def test_a_database_that_refuses_is_named(
+    command: Callable[[Body, Path], str], tmp_path: Path
+) -> None:
+    body = answer(leader="1", heard="23") | {"node": {"id": "1", "database_refuses": True}}
+    assert "refuses" in command(body, tmp_path)
