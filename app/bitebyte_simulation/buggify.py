@@ -38,6 +38,9 @@ ROWS_KEPT = "ROWS_KEPT_MAX"
 FILTER_IS_FULL = "FILTER_IS_FULL"
 """1: the filter of idempotency keys never says that a key is new, so each is looked up."""
 
+RIVAL_SNAPSHOTS = "RIVAL_SNAPSHOTS"
+"""1: every snapshot is overlapped by others (snapshot_rivals.py)."""
+
 IS_RUSH = "IS_RUSH"
 """1: a single entry makes a rush, and orders are proposed in groups."""
 

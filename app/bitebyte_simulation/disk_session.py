@@ -80,6 +80,8 @@ class DiskSession:
         self._archive = archive
         self._watch = watch
         self._stage: SimulatedStage | None = None
+        self.once_staged: Callable[[], object] | None = None
+        """Called when the next snapshot is complete here, before the node has acted on that."""
         self._under_way: dict[int, Callable[[], None]] = {}
         self._transaction_count = 0
         self._is_closed = False
@@ -157,8 +159,13 @@ class DiskSession:
 
     async def stage(self, meta: SnapshotMeta) -> SimulatedStage:
         await self._pause()
-        self._stage = SimulatedStage(meta, self._pause)
+        self._stage = SimulatedStage(meta, self._pause, self._note_staged)
         return self._stage
+
+    def _note_staged(self) -> None:
+        once, self.once_staged = self.once_staged, None
+        if once is not None:
+            once()
 
     async def install(self, meta: SnapshotMeta, hard_state: HardState) -> None:
         stage = self._stage

@@ -8,7 +8,7 @@ one hides what another would show (Groce and others, Swarm Testing, 2012).
 
 from random import Random
 
-from bitebyte_simulation.buggify import KEPT_ENTRIES, UPKEEP_TICKS
+from bitebyte_simulation.buggify import KEPT_ENTRIES, RIVAL_SNAPSHOTS, UPKEEP_TICKS
 from bitebyte_simulation.events import EVENTS
 from bitebyte_simulation.plan import (
     HERE,
@@ -55,6 +55,7 @@ def small_plan(seed: int, world: str, mode: str) -> Plan:
             "RETRY_DELAY": random.choice([20, 200]),
             "FLUSH_INTERVAL": random.choice([5, 5, 30, 200]),
             "APPLY_DELAY": random.choice([4, 30, 200]),
+            RIVAL_SNAPSHOTS: Random(f"{seed}/rivals").choice([0, 0, 1]),
         }
     weights = _WEIGHTS | (_WEIGHTS_OF_NODES if has_nodes else _WEIGHTS_OF_CORES)
     return Plan(

@@ -31,6 +31,11 @@ class SnapshotArchive:
         return dict(self._rows[number])
 
 
+def pieces_of(number: int) -> list[bytes]:
+    """Of the snapshot with that number in the archive."""
+    return [f"{number}:{piece}".encode() for piece in range(PIECES)]
+
+
 class DamagedSnapshot(Exception):
     """The pieces are not what was sent."""
 
@@ -46,9 +51,9 @@ class SimulatedReader:
         self._pause = pause
 
     async def chunks(self) -> AsyncIterator[bytes]:
-        for piece in range(PIECES):
+        for piece in pieces_of(self._number):
             await self._pause()
-            yield f"{self._number}:{piece}".encode()
+            yield piece
 
     async def close(self) -> None:
         return
@@ -57,8 +62,14 @@ class SimulatedReader:
 class SimulatedStage:
     """The node's SnapshotStage. It holds what is complete, for `install`."""
 
-    def __init__(self, meta: SnapshotMeta, pause: Callable[[], Awaitable[None]]) -> None:
+    def __init__(
+        self,
+        meta: SnapshotMeta,
+        pause: Callable[[], Awaitable[None]],
+        on_finished: Callable[[], None],
+    ) -> None:
         self.meta = meta
+        self._on_finished = on_finished
         self.number: int | None = None
         """In the archive; None until all pieces are here."""
         self._pause = pause
@@ -73,10 +84,10 @@ class SimulatedStage:
         if hashlib.sha256(b"".join(self._pieces)).digest() != sha256:
             raise DamagedSnapshot("the pieces are not what was sent")
         number = int(self._pieces[0].partition(b":")[0])
-        expected = [f"{number}:{piece}".encode() for piece in range(PIECES)]
-        if self._pieces != expected:
+        if self._pieces != pieces_of(number):
             raise DamagedSnapshot("pieces are missing or out of order")
         self.number = number
+        self._on_finished()
 
     async def abort(self) -> None:
         self._pieces.clear()

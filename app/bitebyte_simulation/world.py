@@ -30,6 +30,7 @@ from bitebyte.transport.frames import SnapshotBegin, StatusReport
 from bitebyte_simulation.buggify import (
     FILTER_IS_FULL,
     KEPT_ENTRIES,
+    RIVAL_SNAPSHOTS,
     ROWS_KEPT,
     UPKEEP_TICKS,
     ExactSeenKeys,
@@ -43,6 +44,7 @@ from bitebyte_simulation.loop import Scheduler, SimulatedLoop
 from bitebyte_simulation.network import Network, SimulatedLinks
 from bitebyte_simulation.oracle import Oracle
 from bitebyte_simulation.plan import DiskOptions, Plan
+from bitebyte_simulation.snapshot_rivals import RIVAL_COUNT, RIVAL_DELAY_S_MAX, RivalSnapshot
 from bitebyte_simulation.snapshot_store import SnapshotArchive
 from bitebyte_simulation.snapshot_stream import SnapshotStream
 from bitebyte_simulation.trace import Durable, Sent, Stopped, Transition
@@ -398,7 +400,19 @@ class World:
             ),
         )
         peer.loop.call_soon(peer.node.traffic.receiver.start, link[0], stream)
+        if self.plan.bounds.get(RIVAL_SNAPSHOTS):
+            self._send_rivals(self.members[link[0]], peer, begin.term)
         return stream
+
+    def _send_rivals(self, sender: Member, peer: Life, term: int) -> None:
+        def arrive() -> None:
+            assert peer.node is not None, "it has been sent a snapshot"
+            rival = RivalSnapshot(sender.disk, self._archive, term)
+            peer.node.traffic.receiver.start(sender.id, rival)
+
+        for _ in range(RIVAL_COUNT):
+            peer.loop.call_later(self._random.random() * RIVAL_DELAY_S_MAX, arrive)
+        peer.session.once_staged = lambda: peer.loop.call_soon(arrive)
 
     def _after_step(self, loop: SimulatedLoop) -> None:
         self.verdict.step_count = self.scheduler.step_count

@@ -43,6 +43,7 @@ from bitebyte.raft.messages import (
     MsgHeartbeat,
     MsgHeartbeatResp,
     MsgProp,
+    MsgSnap,
     PeerMessage,
     StorageAppend,
     StorageApplyResp,
@@ -200,6 +201,7 @@ class NodeLoop:
                 index, timeout_s=timeout_s
             ),
             deliver=self._deliver,
+            has_undelivered=self._has_snapshot_in_inbox,
             on_installing=self._apply_queue.clear,
             on_installed=self._on_installed,
         )
@@ -456,6 +458,9 @@ class NodeLoop:
     def _deliver(self, message: PeerMessage | LocalMessage) -> None:
         self._inbox.append(message)
         self.schedule_turn()
+
+    def _has_snapshot_in_inbox(self) -> bool:
+        return any(isinstance(message, MsgSnap) for message in self._inbox)
 
     async def _install(self, snapshot: Snapshot, hard_state: HardState) -> None:
         await self.traffic.install(snapshot, hard_state)

@@ -21,7 +21,8 @@ log = structlog.get_logger()
 
 class SnapshotTraffic:
     """For the node's event loop. `on_installing()` is called before the state is replaced and
-    `on_installed(meta)` when it was, before anything else is applied."""
+    `on_installed(meta)` when it was, before anything else is applied. `has_undelivered()` says
+    whether a MsgSnap that was given to `deliver` has not reached the core yet."""
 
     def __init__(
         self,
@@ -33,6 +34,7 @@ class SnapshotTraffic:
         load_seen_keys: Callable[[], Awaitable[SeenKeys]] | None,
         wait_flushed: Callable[[int, float], Awaitable[None]],
         deliver: Callable[[PeerMessage | LocalMessage], None],
+        has_undelivered: Callable[[], bool],
         on_installing: Callable[[], None],
         on_installed: Callable[[SnapshotMeta], None],
         meter: NodeMeter,
@@ -56,7 +58,7 @@ class SnapshotTraffic:
             own_id=raw.id,
             commit_index=lambda: raw.commit_index,
             leader=lambda: (raw.leader_id, raw.term),
-            is_waiting=lambda: raw.core.waiting_snapshot is not None,
+            is_waiting=lambda: has_undelivered() or raw.core.waiting_snapshot is not None,
             deliver=deliver,
             meter=meter,
         )

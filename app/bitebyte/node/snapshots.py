@@ -26,6 +26,21 @@ RETRY_DELAY_S = 1.0
 FLUSH_WAIT_S = 30.0
 """How long a snapshot waits for the state that it has to reach to be flushed."""
 
+STOPPING = "this member is stopping"
+
+
+def begin_of(meta: SnapshotMeta, term: int) -> SnapshotBegin:
+    """The first frame of that snapshot, from the leader of `term`."""
+    return SnapshotBegin(
+        term=term,
+        index=meta.index,
+        entry_term=meta.term,
+        conf_state=meta.conf_state,
+        state_hash=meta.state_hash,
+        log_time_ms=meta.log_time_ms,
+        format_version=meta.format_version,
+    )
+
 
 class Outgoing:
     """One snapshot on its way out."""
@@ -129,17 +144,8 @@ class SnapshotSender:
         try:
             meta = reader.meta
             outgoing.index = meta.index
-            begin = SnapshotBegin(
-                term=request.term,
-                index=meta.index,
-                entry_term=meta.term,
-                conf_state=meta.conf_state,
-                state_hash=meta.state_hash,
-                log_time_ms=meta.log_time_ms,
-                format_version=meta.format_version,
-            )
             log.info("snapshot.sending", peer=f"{request.peer_id:x}", index=meta.index)
-            sink = await links.open_snapshot(request.peer_id, begin)
+            sink = await links.open_snapshot(request.peer_id, begin_of(meta, request.term))
             try:
                 digest = hashlib.sha256()
                 async for chunk in reader.chunks():
@@ -158,7 +164,7 @@ class SnapshotSender:
 class SnapshotReceiver:
     """Stages what arrives, one at a time. `deliver(message)` steps the core when it is complete;
     what the core then wants installed is asked for with `take_staged`. `leader()` is (id, term);
-    `is_waiting()` says whether the core still has a snapshot to hand out."""
+    `is_waiting()` says whether one that was delivered has yet to be handed out or dropped."""
 
     def __init__(
         self,
@@ -180,13 +186,16 @@ class SnapshotReceiver:
         self._is_waiting = is_waiting
         self._deliver = deliver
         self._staged: SnapshotMeta | None = None
-        self._is_installing = False
+        self._is_installing = self._is_stopped = False
         self._task: asyncio.Task[None] | None = None
         self.incoming: tuple[int, int, int] | None = None
         """(sender, index, bytes so far) of the one that is arriving."""
 
     def start(self, sender_id: int, intake: SnapshotIntake) -> None:
         """A peer wants to send one."""
+        if self._is_stopped:  # the links outlive the node, and the database is about to close
+            intake.refuse(STOPPING)
+            return
         if self._task is not None or self._is_installing or self._is_waiting():
             intake.refuse("another snapshot is arriving, or waits to be installed")
             return
@@ -209,7 +218,8 @@ class SnapshotReceiver:
         self._is_installing = False
 
     async def stop(self) -> None:
-        """Gives up what is arriving."""
+        """Gives up what is arriving, and takes nothing more."""
+        self._is_stopped = True
         if self._task is not None:
             self._task.cancel()
             await asyncio.gather(self._task, return_exceptions=True)
@@ -218,6 +228,9 @@ class SnapshotReceiver:
         reason = ""
         try:
             await self._take(sender_id, intake)
+        except asyncio.CancelledError:
+            reason = STOPPING
+            raise
         except Exception as error:  # noqa: BLE001  whatever went wrong, the leader sends another
             reason = str(error) or type(error).__name__
             log.warning("snapshot.not_taken", sender=f"{sender_id:x}", reason=reason)

@@ -257,3 +257,9 @@ def joint_halves_apart(plan: Plan) -> Plan:
         raft={**plan.raft, "election_ticks": 6, "heartbeat_ticks": 1},
         network=network,
     )
+
+
+def overlapping_snapshots(plan: Plan) -> Plan:
+    """Many snapshots on slow disks, each overlapped by others."""
+    plan = many_slow_snapshots(plan)
+    return msgspec.structs.replace(plan, bounds={**plan.bounds, "RIVAL_SNAPSHOTS": 1})

@@ -1,11 +1,12 @@
 """Bugs in snapshots, compaction and what the driver keeps beside the rows."""
 
-from focus import many_elections, many_slow_snapshots, many_snapshots
+from focus import many_elections, many_slow_snapshots, many_snapshots, overlapping_snapshots
 
 from bitebyte.node.applier import Applier
 from bitebyte.node.log_keeper import LogKeeper
+from bitebyte.node.loop import NodeLoop
 from bitebyte.node.snapshot_traffic import SnapshotTraffic
-from bitebyte.node.snapshots import SnapshotReceiver, SnapshotSender
+from bitebyte.node.snapshots import SnapshotReceiver, begin_of
 from bitebyte.raft import snapshots
 from bitebyte.raft.log import RaftLog
 from bitebyte.raft.progress import Inflights, Progress
@@ -114,8 +115,32 @@ MUTANTS = (
     mutant(
         "a snapshot claims the commit index and not its own",
         "raft.md trap 19; etcd #13766",
-        Edit(SnapshotSender._stream, "index=meta.index,\n", "index=meta.index + 1,\n"),
+        Edit(begin_of, "index=meta.index,", "index=meta.index + 1,"),
         focus=many_snapshots,
+    ),
+    mutant(
+        "a snapshot is staged while another is arriving",
+        "one stage: node/snapshots.py",
+        Edit(SnapshotReceiver.start, "self._task is not None or ", ""),
+        focus=overlapping_snapshots,
+    ),
+    mutant(
+        "a snapshot is staged while another is being installed",
+        "one stage: node/snapshots.py",
+        Edit(SnapshotReceiver.start, "self._is_installing or ", ""),
+        focus=overlapping_snapshots,
+    ),
+    mutant(
+        "a snapshot is staged while another is on its way to the core",
+        "one stage: node/snapshots.py",
+        Edit(NodeLoop._has_snapshot_in_inbox, "isinstance(message, MsgSnap)", "False"),
+        focus=overlapping_snapshots,
+    ),
+    mutant(
+        "no snapshot is taken after the first",
+        "one stage: node/snapshots.py",
+        Edit(SnapshotReceiver.note_installed, "self._is_installing = False", "pass"),
+        focus=overlapping_snapshots,
     ),
     mutant(
         "events of applied entries are lost",
