@@ -34,7 +34,7 @@ import asyncpg
 
 from bitebyte.repository.aside import run_script
 from bitebyte.repository.errors import DataDirInUse, EmbeddedPostgresError
-from bitebyte.repository.postgres_access import find_access_problem
+from bitebyte.repository.postgres_access import find_access_problem, is_about_access
 from bitebyte.repository.postgres_launch import Launch, find_launch
 from bitebyte.repository.postgres_settings import (
     CONNECTIONS_MAX,
@@ -109,24 +109,19 @@ class EmbeddedPostgres:
         """
         try:
             return await cls._start(data_dir, takeover_timeout_s, ready_timeout_s, connections_max)
-        except DataDirInUse:
-            raise
-        except (
-            EmbeddedPostgresError,
-            PermissionError,
-            asyncpg.InsufficientPrivilegeError,
-        ) as error:
+        except (EmbeddedPostgresError, OSError, asyncpg.PostgresError) as error:
+            if not is_about_access(error):
+                raise
             # Whichever step met it first, its own words would send people the wrong way.
             if (problem := find_access_problem(data_dir / "postgres")) is not None:
-                raise EmbeddedPostgresError(
-                    f"this node takes no orders, because its database cannot start: "
-                    f"{problem.cause}. Run `{problem.command}`, then start it again"
-                ) from error
-            if isinstance(error, EmbeddedPostgresError):
+                told = f"{problem.cause}. Run `{problem.command}`"
+            elif isinstance(error, EmbeddedPostgresError):
                 raise
+            else:
+                told = f"{error}. Give this account access to {data_dir} and all in it"
             raise EmbeddedPostgresError(
-                f"this node takes no orders, because its database cannot start: {error}. "
-                f"Give this account access to {data_dir} and all in it, then start it again"
+                f"this node takes no orders, because its database cannot start: {told}, then start"
+                " it again"
             ) from error
 
     @classmethod

@@ -18,6 +18,12 @@ class AccessProblem(NamedTuple):
     command: str
 
 
+def is_about_access(error: Exception) -> bool:
+    """By the words of the system, and of PostgreSQL (miscinit.c)."""
+    words = ("Permission denied", "not permitted", "invalid permissions", "wrong ownership")
+    return any(one in str(error) for one in words)
+
+
 def find_access_problem(pg_data: Path) -> AccessProblem | None:
     """The first one in a cluster's folder; None if there is none, or no folder. Blocks."""
     pg_data = pg_data.absolute()
