@@ -79,8 +79,9 @@ class Ordering:
             case "no_quorum":
                 # A node that is cut off sees the same, and a recovery would then split the bar.
                 return (
-                    f"{start}: machines that run and form a majority elsewhere still take orders. "
-                    f"Only if they are permanently lost, {recover}. That may lose recent orders"
+                    f"{start}. Machines that are only cut off from this one may still be taking "
+                    f"orders. Only if they are permanently lost, {recover}. Recovery may lose "
+                    "recent orders"
                 )
             case "volumes_full":
                 return "Run `bitebyte doctor` on each machine, and free space where it is short"

@@ -196,7 +196,11 @@ class EmbeddedPostgres:
                 )
             try:
                 connection = await asyncpg.connect(self.dsn, timeout=5)
-            except (OSError, asyncpg.CannotConnectNowError, TimeoutError) as error:
+            except (
+                OSError,
+                asyncpg.CannotConnectNowError,
+                asyncpg.ConnectionDoesNotExistError,  # it is ending, and the next round says why
+            ) as error:
                 if time.monotonic() > deadline:
                     raise EmbeddedPostgresError(
                         f"PostgreSQL does not answer after {timeout_s:.0f} s ({error}):"
