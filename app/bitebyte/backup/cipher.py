@@ -13,11 +13,11 @@ from pyrage import (
     DecryptError,
     decrypt,
     encrypt,
-    passphrase,  # pyright: ignore[reportMissingModuleSource]  inside of a compiled module
-    x25519,  # pyright: ignore[reportMissingModuleSource]  the same
+    x25519,  # pyright: ignore[reportMissingModuleSource]  inside of a compiled module
 )
 
-from bitebyte.backup.errors import BackupDamaged, WrongPassword
+from bitebyte.backup.errors import BackupDamaged
+from bitebyte.backup.locked_key import lock, unlock
 
 CONTENT_BYTES_MAX: Final = 64 * 1024 * 1024
 """Of one object, unpacked: what a small machine has room for. Ours are a quarter of it."""
@@ -41,15 +41,8 @@ class Cipher:
 
     @classmethod
     def unlock(cls, locked_key: str, password: str) -> Self:
-        """The one whose key `lock` gave. Takes a second, on purpose. Raises WrongPassword."""
-        try:
-            key = passphrase.decrypt(locked_key.encode(), password)
-        except DecryptError:
-            raise WrongPassword(
-                "wrong password for these backups. Use the password that was set with the first "
-                "backup"
-            ) from None
-        return cls.of_key(key.decode())
+        """The one whose key `lock` gave. Slow on purpose. Raises WrongPassword, BackupDamaged."""
+        return cls.of_key(unlock(locked_key, password))
 
     @classmethod
     def of_key(cls, key: str) -> Self:
@@ -63,7 +56,7 @@ class Cipher:
 
     def lock(self, password: str) -> str:
         """The key as text, sealed with the password."""
-        return passphrase.encrypt(self.key.encode(), password, armored=True).decode()
+        return lock(self.key, password)
 
     def seal(self, content: bytes) -> bytes:
         """What may lie anywhere."""

@@ -10,7 +10,7 @@ import sys
 import msgspec
 
 from bitebyte.backup.cipher import Cipher
-from bitebyte.backup.errors import BackupError, WrongPassword
+from bitebyte.backup.errors import BackupDamaged, BackupError, WrongPassword
 
 
 class Asked(msgspec.Struct, frozen=True):
@@ -43,6 +43,7 @@ async def _ask(asked: Asked) -> str:
     if said:
         raise WrongPassword(said.decode())
     told = error.decode(errors="replace").strip().rpartition("\n")[2]
+    told = told or "the process was killed, probably for lack of memory"
     raise BackupError(f"cannot process the backup encryption key: {told}")
 
 
@@ -56,6 +57,9 @@ def main() -> int:
         sys.stdout.write(Cipher.unlock(asked.locked_key, asked.password).key)
     except WrongPassword as error:
         sys.stdout.write(str(error))
+        return 1
+    except BackupDamaged as error:
+        sys.stderr.write(str(error))
         return 1
     return 0
 
