@@ -44,7 +44,7 @@ test-parts: .venv/.installed ## List the parts of a tier (TIER=quick, integratio
 	@$(BIN)/python -m bitebyte_tiers --list $(or $(TIER),full)
 
 .PHONY: test-tools
-test-tools: $(BIN)/actionlint $(BIN)/geckodriver ## Install the programs for the integration and full tiers (root, Debian, micromamba)
+test-tools: $(BIN)/actionlint $(BIN)/geckodriver $(BIN)/weed ## Install the programs for the integration and full tiers (root, Debian, micromamba)
 	@.ci/install-packages
 	@$(BIN)/python -m bitebyte_cluster install > /dev/null
 
@@ -299,7 +299,8 @@ $(BIN)/actionlint: PACKAGE := actionlint=1.7.12
 $(BIN)/docker-compose: PACKAGE := docker-compose=5.5.1
 $(BIN)/geckodriver: PACKAGE := geckodriver=0.37.1
 $(BIN)/osv-scanner: PACKAGE := osv-scanner=2.2.2
-$(BIN)/actionlint $(BIN)/docker-compose $(BIN)/geckodriver $(BIN)/osv-scanner: | .venv/.installed
+$(BIN)/weed: PACKAGE := seaweedfs=4.18
+$(BIN)/actionlint $(BIN)/docker-compose $(BIN)/geckodriver $(BIN)/osv-scanner $(BIN)/weed: | .venv/.installed
 	@if command -v micromamba > /dev/null; then \
 		micromamba create --quiet --yes --prefix "$(CURDIR)/.venv/tools/$(@F)" --override-channels --channel conda-forge $(PACKAGE) > /dev/null; \
 		ln -sf ../tools/$(@F)/bin/$(@F) $@; \

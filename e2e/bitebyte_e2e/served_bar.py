@@ -32,17 +32,19 @@ class ServedBar:
         """What it has printed since it was started last."""
         return self.output_path.read_text(errors="replace")
 
-    def start(self, *options: str, password: str = "") -> None:
-        """Starts it and waits until it says that the bar is open."""
+    def start(self, *options: str, password: str = "", stdin: int = subprocess.DEVNULL) -> None:
+        """Starts it and waits until it says that the bar is open. `stdin` may be a terminal."""
         http, peer, admin = self._ports
         ports = [f"--listen=127.0.0.1:{http}", f"--peer-port={peer}", f"--admin-port={admin}"]
         with self.output_path.open("wb") as out:
             self._process = subprocess.Popen(
                 [self._program, "serve", "--data=bar", *ports, *options],
                 cwd=self._folder,
-                stdin=subprocess.DEVNULL,
+                stdin=stdin,
                 stdout=out,
                 stderr=subprocess.STDOUT,
+                # Else password prompts would go to the terminal in which the tests run.
+                start_new_session=stdin != subprocess.DEVNULL,
                 env={"PATH": os.environ["PATH"], "BITEBYTE_PASSWORD": password},
             )
         wait_until(self._is_open, what="the bar is open", timeout_s=OPEN_TIMEOUT_S)

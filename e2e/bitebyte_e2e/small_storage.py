@@ -7,6 +7,7 @@ import contextlib
 import http.server
 import threading
 from collections.abc import Generator
+from typing import Literal
 from urllib.parse import parse_qsl, unquote, urlsplit
 from xml.etree import ElementTree
 
@@ -21,6 +22,8 @@ class SmallStorage(http.server.ThreadingHTTPServer):
         self.access_key = f"key-{self.server_port}"
         self.refuses = ""
         """Objects whose names end so cannot be written."""
+        self.conditions: Literal["enforced", "ignored", "rejected"] = "enforced"
+        """What becomes of a conditional PUT. Providers differ."""
 
     def secret(self, name: str, namespace: str) -> dict[str, object]:
         """The Secret of a bar that keeps its backups here."""
@@ -94,7 +97,9 @@ class _Handler(http.server.BaseHTTPRequestHandler):
             return (200, storage.objects[key]) if key in storage.objects else (404, b"")
         if storage.refuses and key.endswith(storage.refuses):
             return 403, b""
-        if "If-None-Match" in self.headers:
+        if "If-None-Match" in self.headers and storage.conditions == "rejected":
+            return 501, b""
+        if "If-None-Match" in self.headers and storage.conditions == "enforced":
             return 200 if storage.objects.setdefault(key, sent) is sent else 412, b""
         storage.objects[key] = sent
         return 200, b""

@@ -2,7 +2,6 @@
 
 import asyncio
 import hashlib
-from collections.abc import Callable
 from typing import Final
 
 from bitebyte.backup.errors import BackupNameTaken
@@ -11,9 +10,11 @@ from bitebyte.backup.formats import (
     REQUEST_PREFIX,
     BackupName,
     Manifest,
+    Origin,
     Part,
     encode,
     join_pieces,
+    origin_path,
 )
 from bitebyte.backup.store import BackupStore
 from bitebyte.repository.backup_source import BackupSource
@@ -35,7 +36,27 @@ async def create_backup(
 
     Raises StoreUnavailable or RepositoryError; then no backup is there, only parts of one.
     """
+    try:
+        return await _create(source, store, now_ms, program_version, request_key)
+    except BackupNameTaken:
+        await asyncio.sleep(1)  # names count whole seconds
+    return await _create(source, store, now_ms + 1000, program_version, request_key)
+
+
+async def record_origin(source: BackupSource, store: BackupStore, cluster_id: int) -> None:
+    """Tells the store which cluster this one was restored or recovered from. Only its first member
+    knows. Raises StoreUnavailable or RepositoryError."""
+    parent = await source.parent_of(cluster_id)
+    if parent is not None:
+        origin = Origin(parent_id=parent.cluster_id, index=parent.index, at_ms=parent.at_ms)
+        await store.write(origin_path(cluster_id), encode(origin))
+
+
+async def _create(
+    source: BackupSource, store: BackupStore, now_ms: int, program_version: str, request_key: str
+) -> BackupName:
     identity = await source.identity()
+    await record_origin(source, store, identity.cluster_id)
     reader = await source.open_snapshot()
     try:
         meta = reader.meta
@@ -70,18 +91,6 @@ async def create_backup(
         await store.write(f"{name.path}/{REQUEST_PREFIX}{request_key}", b"")
     await store.write(name.manifest_path, encode(manifest))
     return name
-
-
-async def create_manual_backup(
-    source: BackupSource, store: BackupStore, *, clock: Callable[[], int], program_version: str
-) -> BackupName:
-    """Like `create_backup`, but if a scheduled backup has just taken the name, it tries once more
-    a second later. `clock` gives milliseconds."""
-    try:
-        return await create_backup(source, store, now_ms=clock(), program_version=program_version)
-    except BackupNameTaken:
-        await asyncio.sleep(1)
-    return await create_backup(source, store, now_ms=clock(), program_version=program_version)
 
 
 class _Parts:

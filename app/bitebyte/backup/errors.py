@@ -2,19 +2,31 @@
 
 BackupError
 ├── StoreUnavailable   the folder or the storage does not answer, or refuses
+│   └── StoreReplaced  it now holds another store, with another key
 ├── WrongPassword      it opens the store's key not
 ├── BackupNotFound     there is none, or none as old as was asked for
 ├── BackupDamaged      what lies there is not what was written
+│   └── LogGap         the full backup may be intact, but later changes are lost
+├── AmbiguousLineage   the store holds several histories, and a person must choose
 └── BackupTooNew       a newer program wrote it
 """
+
+from collections.abc import Mapping
 
 
 class BackupError(Exception):
     """Anything that stands between a person and a backup."""
 
+    details: Mapping[str, object] = {}
+    """Further fields for `--json`."""
+
 
 class StoreUnavailable(BackupError):
     """Nothing is known of what lies there. Trying again may help."""
+
+
+class StoreReplaced(StoreUnavailable):
+    """The location holds another store than the one that was opened, such as a second disk."""
 
 
 class WrongPassword(BackupError):
@@ -27,6 +39,14 @@ class BackupNotFound(BackupError):
 
 class BackupDamaged(BackupError):
     """An object is missing, cut, changed or of somebody else."""
+
+
+class LogGap(BackupDamaged):
+    """The archived log is missing or damaged from some point on. What precedes it is intact."""
+
+
+class AmbiguousLineage(BackupError):
+    """Whichever lineage is restored, changes that only another one holds are left out."""
 
 
 class BackupTooNew(BackupError):

@@ -4,12 +4,16 @@
     CLUSTER/backups/TIME-INDEX/00001 …         the pieces of a snapshot, each after its length
                               /manifest        a Manifest; without it there is no backup
                               /verified        a Verification
+                              /failed          a Failure: its last verification found damage
                               /request-KEY     empty: who asked for it calls it KEY
     CLUSTER/log/FIRST-LAST                     a LogSegment
+    CLUSTER/head                               a Head: how far the log was archived
+    CLUSTER/origin                             an Origin, if it was restored or recovered
 
 CLUSTER is the cluster's id in 16 hex digits, TIME that of the backup in UTC, the rest places in the
 log. Everything but the header is compressed and sealed (`cipher`). A new version of the format gets
 a new number, and is written when the newest program that reads it has been released.
+`failed`, `head` and `origin` are optional: older programs neither write nor read them.
 """
 
 import re
@@ -93,6 +97,32 @@ class Verification(msgspec.Struct, frozen=True, kw_only=True):
     """How far the log that follows it was read and found whole."""
 
 
+class Failure(msgspec.Struct, frozen=True, kw_only=True):
+    """That a verification found a backup, or the log after it, damaged."""
+
+    format_version: int = FORMAT_VERSION
+    at_ms: int
+    reason: str
+
+
+class Head(msgspec.Struct, frozen=True, kw_only=True):
+    """The log was archived at least this far. It reveals the loss of the newest segments."""
+
+    format_version: int = FORMAT_VERSION
+    index: int
+    at_ms: int
+
+
+class Origin(msgspec.Struct, frozen=True, kw_only=True):
+    """Where a cluster branched off another one's history, like a PostgreSQL timeline history."""
+
+    format_version: int = FORMAT_VERSION
+    parent_id: int
+    index: int
+    """The last entry that it shares with its parent."""
+    at_ms: int
+
+
 class LogSegment(msgspec.Struct, frozen=True, array_like=True):
     """Entries of the log without a gap. Two segments may overlap, and then say the same."""
 
@@ -144,6 +174,11 @@ class BackupName(msgspec.Struct, frozen=True, order=True):
         """What lies there once it was restored."""
         return f"{self.path}/verified"
 
+    @property
+    def failed_path(self) -> str:
+        """What lies there while its last verification has failed."""
+        return f"{self.path}/failed"
+
 
 class FoundBackup(msgspec.Struct, frozen=True):
     """What a listing says of a backup."""
@@ -155,6 +190,8 @@ class FoundBackup(msgspec.Struct, frozen=True):
     is_verified: bool
     request_key: str = ""
     """Empty if nobody asked for it."""
+    has_failed: bool = False
+    """Its last verification found damage: in the log after it, if it still `is_verified`."""
 
 
 class SegmentName(msgspec.Struct, frozen=True, order=True):
@@ -176,7 +213,27 @@ class SegmentName(msgspec.Struct, frozen=True, order=True):
         return f"{self.cluster_id:016x}/log/{self.first_index:016}-{self.last_index:016}"
 
 
-def encode(value: StoreHeader | Manifest | Verification) -> bytes:
+def lineage_id(cluster_id: int) -> str:
+    """What people call a cluster's history in a store, and the name of its folder."""
+    return f"{cluster_id:016x}"
+
+
+def parse_lineage_id(text: str) -> int | None:
+    """The inverse; None if it is none."""
+    return int(text, 16) if re.fullmatch(r"[0-9a-f]{16}", text) else None
+
+
+def head_path(cluster_id: int) -> str:
+    """Where its Head lies."""
+    return f"{lineage_id(cluster_id)}/head"
+
+
+def origin_path(cluster_id: int) -> str:
+    """Where its Origin lies."""
+    return f"{lineage_id(cluster_id)}/origin"
+
+
+def encode(value: StoreHeader | Manifest | Verification | Failure | Head | Origin) -> bytes:
     """As JSON, so that people can read it."""
     return msgspec.json.format(msgspec.json.encode(value), indent=2)
 

@@ -1,10 +1,11 @@
 """Every confirmed entry of the log, copied some seconds after it was confirmed."""
 
+import time
 from typing import Final
 
 import msgspec
 
-from bitebyte.backup.formats import SegmentName, encode_segment
+from bitebyte.backup.formats import Head, SegmentName, encode, encode_segment, head_path
 from bitebyte.backup.store import SEGMENT_ENTRIES_MAX, BackupStore
 from bitebyte.repository.backup_source import BackupSource
 
@@ -45,6 +46,8 @@ class LogArchive:
             if entries:
                 name = SegmentName(self._cluster_id, entries[0].index, entries[-1].index)
                 await self._store.write(name.path, encode_segment(self._cluster_id, entries))
+                head = Head(index=name.last_index, at_ms=time.time_ns() // 1_000_000)
+                await self._store.write(head_path(self._cluster_id), encode(head))
                 self._index = index = name.last_index
             elif index < found.applied_index and index + 1 < found.first_index:
                 if await self.look() > index:  # another member had the turn meanwhile

@@ -1,7 +1,8 @@
 """What was written to a store, read back and checked."""
 
+import contextlib
 import tempfile
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Iterator, Sequence
 from pathlib import Path
 from typing import Self
 
@@ -16,6 +17,7 @@ from bitebyte.backup.formats import (
     decode_segment,
     split_pieces,
 )
+from bitebyte.backup.lineages import unbroken
 from bitebyte.backup.store import BackupStore
 from bitebyte.domain.codec import UnknownCommand
 from bitebyte.node.envelope import UnknownEntry, open_envelope
@@ -96,22 +98,41 @@ class ArchivedLog:
     def __exit__(self, *_: object) -> None:
         self._folder.cleanup()
 
-    async def fetch(self, cluster_id: int, until: Until) -> None:
-        """As much as there is without a gap, and counts. Raises StoreUnavailable, BackupDamaged or
-        BackupTooNew."""
-        wanted: list[SegmentName] = []
-        reached = self._after_index
-        for name in await self._store.segments(cluster_id, reached):
-            if name.first_index > reached + 1:
-                break  # nobody could copy the log then: a backup was made after it
-            if name.last_index > reached:
-                wanted.append(name)
-                reached = name.last_index
+    async def fetch(self, cluster_id: int, until: Until, *, known_index: int = 0) -> None:
+        """Everything that counts. The log is known to reach at least `known_index`.
+
+        Raises BackupDamaged at a gap or a damaged segment; what precedes it has been fetched then.
+        Raises StoreUnavailable or BackupTooNew.
+        """
+        names = list(await self._store.segments(cluster_id, self._after_index))
+        known_index = max((known_index, *(name.last_index for name in names)))
+        if until.index is not None:
+            known_index = min(known_index, until.index)
+        damage: dict[SegmentName, BackupDamaged] = {}
+        while self.last_index < known_index and (wanted := unbroken(names, self.last_index)):
+            try:
+                if not await self._take_each(wanted, until):
+                    return
+            except BackupDamaged as error:  # another member may have copied the same entries
+                broken = next(name for name in wanted if name.last_index > self.last_index)
+                names.remove(broken)
+                damage[broken] = error
+        if self.last_index >= known_index:
+            return
+        for name, error in damage.items():
+            if name.last_index > self.last_index:
+                raise error
+        raise BackupDamaged(missing_entries(names, self.last_index, known_index))
+
+    async def _take_each(self, wanted: Sequence[SegmentName], until: Until) -> bool:
         by_path = {name.path: name for name in wanted}
-        async for path, sealed in self._store.read_each([(path, None) for path in by_path]):
-            name = by_path[path]
-            if not self._take(name, self._read(name, sealed), until):
-                return
+        reading = self._store.read_each([(path, None) for path in by_path])
+        async with contextlib.aclosing(reading):
+            async for path, sealed in reading:
+                name = by_path[path]
+                if not self._take(name, self._read(name, sealed), until):
+                    return False
+        return True
 
     def _take(self, name: SegmentName, entries: tuple[Entry, ...], until: Until) -> bool:
         """Whether what follows may count, too."""
@@ -143,6 +164,20 @@ class ArchivedLog:
 
     def _path(self, name: SegmentName) -> Path:
         return Path(self._folder.name, name.path.replace("/", "-"))
+
+
+def missing_entries(segments: Sequence[SegmentName], reached: int, known_index: int) -> str:
+    """Names the gap that follows entry `reached`."""
+    later = (name.first_index - 1 for name in segments if name.first_index > reached + 1)
+    last = min((known_index, *later))
+    if last == reached + 1:
+        return f"entry {last:,} is missing from the archived log"
+    return f"entries {reached + 1:,} to {last:,} are missing from the archived log"
+
+
+def newest_time_ms(entries: Sequence[Entry], name: SegmentName) -> int:
+    """Of the last command in a segment; 0 if it has none. Raises BackupTooNew."""
+    return next(filter(None, (_time_ms(entry, name) for entry in reversed(entries))), 0)
 
 
 def _time_ms(entry: Entry, name: SegmentName) -> int:

@@ -1,11 +1,16 @@
 """A bar as it was at a moment, as the first member of a new cluster."""
 
+from collections.abc import Sequence
+
 import msgspec
 
-from bitebyte.backup.errors import BackupNotFound
+from bitebyte.backup.errors import AmbiguousLineage, BackupDamaged, BackupNotFound, LogGap
 from bitebyte.backup.formats import BackupName
+from bitebyte.backup.intact_log import fetch_intact, gap_error
+from bitebyte.backup.lineages import Lineage, current
 from bitebyte.backup.reading import ArchivedLog, Until, read_manifest, stored_snapshot
 from bitebyte.backup.store import BackupStore
+from bitebyte.backup.survey import Gap, read_lineages, summarize
 from bitebyte.backup.verification import compare
 from bitebyte.repository.database import Database
 from bitebyte.repository.restoring import begin_again, require_empty
@@ -20,38 +25,136 @@ class Restored(msgspec.Struct, frozen=True):
     """The last entry of the old log that counts."""
     time_ms: int
     """Of the newest command that counts."""
+    lost: Gap | None = None
+    """What a partial restore has left out."""
+    skipped: tuple[str, ...] = ()
+    """Why newer backups could not be used."""
 
 
 async def choose_backup(store: BackupStore, backup_id: str | None, until: Until) -> BackupName:
-    """The one of that id, or the newest from which `until` can be reached. Raises BackupNotFound,
-    which names those that there are."""
-    whole = [found.name for found in await store.backups() if found.is_whole]
+    """The first of `choose_backups`."""
+    return (await choose_backups(store, backup_id, until))[0]
+
+
+async def choose_backups(
+    store: BackupStore, backup_id: str | None, until: Until, lineage_id: str | None = None
+) -> tuple[BackupName, ...]:
+    """The one of that id, or all of one lineage from which `until` can be reached, newest first.
+
+    Raises BackupNotFound or AmbiguousLineage, which name what there is.
+    """
+    lineages = await read_lineages(store)
+    if lineage_id is not None:
+        lineages = (await find_lineage(store, lineages, lineage_id),)
+
+    def fitting(lineage: Lineage) -> list[BackupName]:
+        if backup_id is not None:
+            return [name for name in lineage.whole if name.id == backup_id]
+        return [name for name in lineage.whole if until.allows(name.index, name.made_at_s * 1000)]
+
+    def had_begun(lineage: Lineage) -> bool:
+        """Even without a backup of that time, its log may hold orders that the others lack."""
+        origin = lineage.origin
+        return origin is not None and until.allows(origin.index + 1, origin.at_ms)
+
+    if not any(fitting(one) for one in lineages):
+        raise _not_found(store, lineages, backup_id)
     if backup_id is not None:
-        fitting = [name for name in whole if name.id == backup_id]
+        rivals = tuple(one for one in lineages if fitting(one))
     else:
-        fitting = [name for name in whole if until.allows(name.index, name.made_at_s * 1000)]
-    if fitting:
-        return fitting[-1]
-    if not whole:
-        raise BackupNotFound(f"{store.place} holds no complete backup yet")
-    what = f"no backup {backup_id}" if backup_id is not None else "no backup that old"
+        begun = [one for one in lineages if fitting(one) or had_begun(one)]
+        rivals = current(begun)
+        if not all(fitting(one) for one in rivals):
+            rivals = tuple(begun)
+    if len(rivals) > 1:
+        summaries = [await summarize(store, one) for one in rivals]
+        error = AmbiguousLineage(
+            f"{store.place} holds {len(rivals)} lineages with different changes, for example the "
+            "bar's own and that of a test restore:\n" + "\n".join(f"  {one}" for one in summaries)
+        )
+        error.details = {"lineages": [one.as_json() for one in summaries]}
+        raise error
+    return tuple(reversed(fitting(rivals[0])))
+
+
+async def find_lineage(store: BackupStore, lineages: Sequence[Lineage], lineage_id: str) -> Lineage:
+    """The one of that id. Raises BackupNotFound, which lists the others."""
+    for lineage in lineages:
+        if lineage.id == lineage_id:
+            return lineage
+    others = "".join([f"\n  {await summarize(store, one)}" for one in lineages])
     raise BackupNotFound(
+        f"{store.place} holds no lineage {lineage_id}. It holds:{others or ' nothing yet'}"
+    )
+
+
+def _not_found(
+    store: BackupStore, lineages: Sequence[Lineage], backup_id: str | None
+) -> BackupNotFound:
+    whole = sorted(name for lineage in lineages for name in lineage.whole)
+    if not whole:
+        return BackupNotFound(f"{store.place} holds no complete backup yet")
+    what = f"no backup {backup_id}" if backup_id is not None else "no backup that old"
+    return BackupNotFound(
         f"{store.place} holds {what}. The oldest is {whole[0].id}, the newest {whole[-1].id}"
     )
 
 
+async def restore_first_intact(
+    store: BackupStore,
+    names: Sequence[BackupName],
+    *,
+    until: Until,
+    dsn: str,
+    new: Identity,
+    allow_partial: bool,
+    is_named: bool,
+) -> Restored:
+    """As `restore`. A damaged backup is passed over: an older one and the log hold the same."""
+    skipped: list[str] = []
+    for name in names:
+        try:
+            restored = await restore(
+                store,
+                name,
+                until=until,
+                dsn=dsn,
+                new=new,
+                allow_partial=allow_partial,
+                is_named=is_named,
+            )
+        except LogGap as error:
+            error.args = ("; ".join((*skipped, str(error))),)
+            raise
+        except BackupDamaged as error:
+            skipped.append(str(error))
+        else:
+            return msgspec.structs.replace(restored, skipped=tuple(skipped))
+    raise BackupDamaged("; ".join(skipped))
+
+
 async def restore(
-    store: BackupStore, name: BackupName, *, until: Until, dsn: str, new: Identity
+    store: BackupStore,
+    name: BackupName,
+    *,
+    until: Until,
+    dsn: str,
+    new: Identity,
+    allow_partial: bool = False,
+    is_named: bool = True,
 ) -> Restored:
     """Makes the empty database that of `new`, the only member of a new cluster, as of `until`.
 
-    All of backup and log is read and checked before the database is touched. Raises BackupError, or
-    RepositoryError if the database is not empty, or refuses.
+    All of backup and log is read and checked before the database is touched. Raises LogGap if the
+    log is not intact, unless `allow_partial` accepts what precedes the gap (see `fetch_intact`).
+    Raises another BackupError, or RepositoryError if the database is not empty, or refuses.
     """
     manifest = await read_manifest(store, name)
     with ArchivedLog(store, manifest.index) as log:
-        await log.fetch(manifest.cluster_id, until)
-        if until.index is not None and log.last_index < until.index:
+        gap = await fetch_intact(store, log, manifest, until, is_named=is_named)
+        if gap is not None and not allow_partial:
+            raise gap_error(gap)
+        if gap is None and until.index is not None and log.last_index < until.index:
             raise BackupNotFound(
                 f"the log that follows backup {name.id} is archived up to entry {log.last_index},"
                 f" not {until.index}"
@@ -72,4 +175,4 @@ async def restore(
             )
         finally:
             await database.close()
-        return Restored(name, log.last_index, max(log.last_time_ms, manifest.log_time_ms))
+        return Restored(name, log.last_index, max(log.last_time_ms, manifest.log_time_ms), gap)

@@ -1,7 +1,10 @@
 """A backup counts when it was restored and is what it was."""
 
-from bitebyte.backup.errors import BackupDamaged
-from bitebyte.backup.formats import BackupName, Manifest, Verification, encode
+import contextlib
+
+from bitebyte.backup.errors import BackupDamaged, StoreUnavailable
+from bitebyte.backup.formats import BackupName, Failure, Manifest, Verification, encode
+from bitebyte.backup.intact_log import fetch_intact, gap_error
 from bitebyte.backup.reading import ArchivedLog, Until, read_manifest, stored_snapshot
 from bitebyte.backup.store import BackupStore
 from bitebyte.repository.database import Database
@@ -15,9 +18,31 @@ async def verify_backup(
     """Restores the backup into a database of its own on that server, compares every table with what
     the member held, reads the log that follows, and writes down that all of it is right.
 
-    Raises BackupDamaged, BackupTooNew, StoreUnavailable, or RepositoryError if the server refuses.
+    Raises BackupDamaged, and writes that down too; it is a LogGap if the backup itself is intact.
+    Raises BackupTooNew, StoreUnavailable, or RepositoryError if the server refuses.
     """
-    manifest = await read_manifest(store, name)
+    try:
+        manifest = await read_manifest(store, name)
+        await _restore_on_trial(store, name, manifest, server_dsn)
+    except BackupDamaged as error:
+        await _record(store, name, Failure(at_ms=now_ms, reason=str(error)), is_intact=False)
+        raise
+    with ArchivedLog(store, manifest.index) as log:
+        gap = await fetch_intact(store, log, manifest, Until(), is_named=True)
+        log_index = log.last_index
+    if gap is not None:
+        await _record(store, name, Failure(at_ms=now_ms, reason=str(gap)), is_intact=True)
+        raise gap_error(gap)
+    verification = Verification(at_ms=now_ms, program_version=program_version, log_index=log_index)
+    await store.write(name.verified_path, encode(verification))
+    if await store.read_optional(name.failed_path, Failure) is not None:
+        await store.delete([name.failed_path])
+    return verification
+
+
+async def _restore_on_trial(
+    store: BackupStore, name: BackupName, manifest: Manifest, server_dsn: str
+) -> None:
     async with scratch_database(server_dsn) as dsn:
         database = await Database.open(dsn)
         try:
@@ -25,12 +50,16 @@ async def verify_backup(
             await compare(database, name, manifest)
         finally:
             await database.close()
-    with ArchivedLog(store, manifest.index) as log:
-        await log.fetch(manifest.cluster_id, Until())
-        log_index = log.last_index
-    verification = Verification(at_ms=now_ms, program_version=program_version, log_index=log_index)
-    await store.write(name.verified_path, encode(verification))
-    return verification
+
+
+async def _record(
+    store: BackupStore, name: BackupName, failure: Failure, *, is_intact: bool
+) -> None:
+    """In the store, where every member finds it, also after a restart."""
+    with contextlib.suppress(StoreUnavailable):  # it may be read-only; the damage matters more
+        await store.write(name.failed_path, encode(failure))
+        if not is_intact:
+            await store.delete([name.verified_path])
 
 
 async def compare(database: Database, name: BackupName, manifest: Manifest) -> None:

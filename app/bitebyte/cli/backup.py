@@ -1,18 +1,19 @@
 """`bitebyte backup`: copies of a bar that outlive all its machines."""
 
 import os
-from datetime import UTC, datetime
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated
 
 import typer
 
 from bitebyte import __version__
 from bitebyte.cli.admin_client import AsJson
+from bitebyte.cli.backup_list import described, list_, size_text, state_text
 from bitebyte.cli.backup_places import (
     BackupId,
     DatabaseDsnFile,
     DataDir,
+    LineageId,
     PasswordFile,
     Store,
     finishing,
@@ -27,7 +28,8 @@ from bitebyte.cli.outcome import tell_json
 from bitebyte.home.backups import read_backups, remember_backups
 
 if TYPE_CHECKING:
-    from bitebyte.backup.formats import FoundBackup
+    from bitebyte.backup.formats import BackupName
+    from bitebyte.backup.store import BackupStore
 
 
 def register(app: typer.Typer) -> None:
@@ -41,6 +43,7 @@ def register(app: typer.Typer) -> None:
     group.command("list")(list_)
     group.command("verify")(verify)
     group.command("restore")(restore)
+    group.command("delete-lineage")(delete_lineage)
     app.add_typer(group, name="backup")
 
 
@@ -69,7 +72,7 @@ def create(
     database = given_database(data, data_dir, database_dsn_file)
 
     async def run() -> None:
-        from bitebyte.backup.creation import create_manual_backup
+        from bitebyte.backup.creation import create_backup
         from bitebyte.backup.verification import verify_backup
         from bitebyte.repository.backup_source import BackupSource
 
@@ -77,8 +80,8 @@ def create(
             place, password = await open_store(
                 store, password_file, home=database.home, may_begin=True
             )
-            name = await create_manual_backup(
-                BackupSource(dsn), place, clock=now_ms, program_version=__version__
+            name = await create_backup(
+                BackupSource(dsn), place, now_ms=now_ms(), program_version=__version__
             )
             if with_trial:
                 await verify_backup(
@@ -87,9 +90,9 @@ def create(
         is_news = database.home is not None and _remember(database.home, place.place, password)
         found = next(one for one in await place.backups() if one.name == name)
         if as_json:
-            tell_json({"outcome": "done", **_described(found)})
+            tell_json({"outcome": "done", **described(found)})
             return
-        typer.echo(f"Backup {name.id}: {_size(found.bytes)}, {_state(found)}.")
+        typer.echo(f"Backup {name.id}: {size_text(found.bytes)}, {state_text(found)}.")
         if is_news:
             typer.echo(
                 "Backups are now automatic: new orders within seconds, and a full backup every "
@@ -106,45 +109,6 @@ def _remember(home: Path, store: str, password: str) -> bool:
     return remember_backups(home, store, password, os.environ) != before
 
 
-def list_(
-    store: Store = None,
-    password_file: PasswordFile = None,
-    data: Data = None,
-    as_json: AsJson = False,
-) -> None:
-    """List backups, oldest first, and show how far the log is archived.
-
-    Exit codes: 0 listed; 1 wrong location or password; 2 usage error.
-    """
-
-    async def run() -> None:
-        place, _ = await open_store(store, password_file, home=data_folder(data))
-        found = await place.backups()
-        clusters = sorted({backup.name.cluster_id for backup in found})
-        reached = {
-            cluster: max((one.last_index for one in await place.segments(cluster)), default=0)
-            for cluster in clusters
-        }
-        if as_json:
-            tell_json(
-                {
-                    "backups": [_described(one) for one in found],
-                    "log": [{"cluster_id": str(one), "index": reached[one]} for one in clusters],
-                }
-            )
-            return
-        for backup in found:
-            name = backup.name
-            made_at = f"{datetime.fromtimestamp(name.made_at_s).astimezone():%Y-%m-%d %H:%M}"
-            typer.echo(f"{name.id:<30} {made_at}  {_size(backup.bytes):>9}  {_state(backup)}")
-        if found:
-            typer.echo(f"The log is archived up to entry {reached[found[-1].name.cluster_id]:,}.")
-        else:
-            typer.echo("There is no backup yet: `bitebyte backup create` makes one.")
-
-    finishing(run, as_json=as_json)
-
-
 def verify(
     backup: BackupId = None,
     store: Store = None,
@@ -153,60 +117,91 @@ def verify(
     data_dir: DataDir = None,
     database_dsn_file: DatabaseDsnFile = None,
     as_json: AsJson = False,
+    lineage: LineageId = None,
 ) -> None:
     """Verify a backup by restoring it into a temporary database.
 
-    Every table is checked against the original. This needs space for a second copy of the data:
-    next to a node's database if you give one, otherwise in the temporary folder. Live data is not
-    touched.
+    Every table is checked against the original, and the log after the backup for gaps and damage.
+    By default the newest backup of each lineage is verified. This needs space for a second copy of
+    the data: next to a node's database if you give one, otherwise in the temporary folder. Live
+    data is not touched.
 
     Exit codes: 0 verified; 1 verification failed; 2 usage error.
     """
 
     async def run() -> None:
-        from bitebyte.backup.reading import Until
-        from bitebyte.backup.restoration import choose_backup
+        from bitebyte.backup.formats import lineage_id
         from bitebyte.backup.verification import verify_backup
 
         place, _ = await open_store(store, password_file, home=data_folder(data))
-        name = await choose_backup(place, backup, Until())
+        names = await _to_verify(place, backup, lineage)
+        done: list[dict[str, object]] = []
         async with scratch_server(given_database(data, data_dir, database_dsn_file)) as dsn:
-            verified = await verify_backup(
-                place, name, server_dsn=dsn, now_ms=now_ms(), program_version=__version__
-            )
+            for name in names:
+                if len(names) > 1 and not as_json:
+                    typer.echo(f"Lineage {lineage_id(name.cluster_id)}:")
+                verified = await verify_backup(
+                    place, name, server_dsn=dsn, now_ms=now_ms(), program_version=__version__
+                )
+                done.append({"id": name.id, "log_index": verified.log_index})
+                if not as_json:
+                    typer.echo(
+                        f"Backup {name.id} is verified: every restored table matches. The "
+                        f"archived log is complete up to entry {verified.log_index:,}."
+                    )
         if as_json:
-            tell_json({"outcome": "done", "id": name.id, "log_index": verified.log_index})
-            return
-        typer.echo(
-            f"Backup {name.id} is verified: every restored table matches. The archived log is "
-            f"complete up to entry {verified.log_index:,}."
-        )
+            tell_json({"outcome": "done", **done[-1], "verified": done})
 
     finishing(run, as_json=as_json)
 
 
-def _described(backup: "FoundBackup") -> dict[str, Any]:
-    name = backup.name
-    return {
-        "id": name.id,
-        "cluster_id": str(name.cluster_id),
-        "made_at": datetime.fromtimestamp(name.made_at_s, UTC).isoformat(),
-        "index": name.index,
-        "bytes": backup.bytes,
-        "is_whole": backup.is_whole,
-        "is_verified": backup.is_verified,
-    }
+async def _to_verify(
+    store: "BackupStore", backup: str | None, lineage: str | None
+) -> "list[BackupName]":
+    """Oldest first. Raises BackupError."""
+    from bitebyte.backup.lineages import current
+    from bitebyte.backup.reading import Until
+    from bitebyte.backup.restoration import choose_backups
+    from bitebyte.backup.survey import read_lineages
+
+    if backup is None and lineage is None:
+        backed_up = [one for one in await read_lineages(store) if one.finished]
+        if backed_up:
+            return sorted(one.finished[-1].name for one in current(backed_up))
+    return [(await choose_backups(store, backup, Until(), lineage))[0]]
 
 
-def _state(backup: "FoundBackup") -> str:
-    if not backup.is_whole:
-        return "incomplete: interrupted, or still being written"
-    return (
-        "verified by a test restore"
-        if backup.is_verified
-        else "not verified: run `bitebyte backup verify`"
-    )
+def delete_lineage(
+    lineage: Annotated[
+        str, typer.Argument(metavar="ID", help="Lineage, as shown by `bitebyte backup list`.")
+    ],
+    store: Store = None,
+    password_file: PasswordFile = None,
+    data: Data = None,
+    is_sure: Annotated[bool, typer.Option("--yes", help="Do not ask for confirmation.")] = False,
+) -> None:
+    """Delete all backups and the log of one lineage, such as that of a test restore.
 
+    Stop the bar that writes to it first. The last lineage with a backup cannot be deleted.
 
-def _size(count: int) -> str:
-    return f"{count / 1e6:,.1f} MB" if count >= 1e5 else f"{count / 1e3:,.1f} kB"
+    Exit codes: 0 deleted; 1 refused or not confirmed; 2 usage error.
+    """
+
+    async def run() -> None:
+        from bitebyte.backup import retention
+        from bitebyte.backup.errors import BackupError
+        from bitebyte.backup.restoration import find_lineage
+        from bitebyte.backup.survey import read_lineages, summarize
+
+        place, _ = await open_store(store, password_file, home=data_folder(data))
+        lineages = await read_lineages(place)
+        found = await find_lineage(place, lineages, lineage)
+        if not any(one.whole for one in lineages if one is not found):
+            raise BackupError(f"{place.place} would have no backup left, so nothing was deleted")
+        typer.echo(f"Lineage {await summarize(place, found)}")
+        if not is_sure:
+            typer.confirm("Delete it permanently?", abort=True)
+        await retention.delete_lineage(place, found)
+        typer.echo(f"Deleted lineage {found.id}.")
+
+    finishing(run, as_json=False)

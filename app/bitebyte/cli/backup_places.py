@@ -58,6 +58,14 @@ BackupId = Annotated[
         help="Backup name, as shown by `bitebyte backup list`.  [default: newest]",
     ),
 ]
+LineageId = Annotated[
+    str | None,
+    typer.Option(
+        "--lineage",
+        metavar="ID",
+        help="Lineage to use if the store holds several, as shown by `bitebyte backup list`.",
+    ),
+]
 
 
 @dataclass(frozen=True)
@@ -167,7 +175,7 @@ def finishing(work: Callable[[], Awaitable[None]], *, as_json: bool) -> None:
 
     import structlog
 
-    from bitebyte.backup.errors import BackupError
+    from bitebyte.backup.errors import AmbiguousLineage, BackupError, LogGap
     from bitebyte.node.types import NodeError
     from bitebyte.repository.errors import RepositoryError
 
@@ -182,5 +190,15 @@ def finishing(work: Callable[[], Awaitable[None]], *, as_json: bool) -> None:
         asyncio.run(run())
     except (BackupError, RepositoryError, NodeError, FolderError, OSError) as error:
         if as_json:
-            tell_json({"outcome": "refused", "code": type(error).__name__, "detail": str(error)})
-        fail(str(error))
+            told = {"outcome": "refused", "code": type(error).__name__, "detail": str(error)}
+            tell_json({**told, **(error.details if isinstance(error, BackupError) else {})})
+        remedy = ""
+        if isinstance(error, AmbiguousLineage):
+            remedy = "\nChoose one with --lineage ID."
+        elif isinstance(error, LogGap):
+            remedy = (
+                ".\nIf the bar still runs, take a new backup with `bitebyte backup create`. "
+                "Otherwise `bitebyte backup restore --allow-partial` restores everything before "
+                "that time."
+            )
+        fail(f"{error}{remedy}")

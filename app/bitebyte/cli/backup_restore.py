@@ -4,6 +4,7 @@ import contextlib
 import os
 import shutil
 import socket
+import sys
 import tempfile
 from collections.abc import AsyncGenerator, Generator
 from datetime import UTC, datetime
@@ -18,6 +19,7 @@ from bitebyte.cli.backup_places import (
     DatabaseDsnFile,
     DataDir,
     GivenDatabase,
+    LineageId,
     PasswordFile,
     Store,
     finishing,
@@ -34,7 +36,10 @@ from bitebyte.home.folder import database_dir, read_identity, write_identity
 from bitebyte.home.names import machine_name
 
 if TYPE_CHECKING:
+    from bitebyte.backup.formats import BackupName
+    from bitebyte.backup.reading import Until
     from bitebyte.backup.restoration import Restored
+    from bitebyte.backup.store import BackupStore
     from bitebyte.main.settling import Settled
     from bitebyte.repository.types import Identity
 
@@ -53,6 +58,19 @@ ThroughIndex = Annotated[
 Name = Annotated[
     str | None, typer.Option(help="Name of the new member.  [default: this machine's name]")
 ]
+AllowPartial = Annotated[
+    bool,
+    typer.Option(
+        "--allow-partial",
+        help="If the archived log has a gap or is damaged, restore what precedes it.",
+    ),
+]
+NoBackups = Annotated[
+    bool,
+    typer.Option(
+        "--no-backups", help="Do not back the restored bar up to the store. For test restores."
+    ),
+]
 
 
 def restore(
@@ -66,12 +84,18 @@ def restore(
     database_dsn_file: DatabaseDsnFile = None,
     name: Name = None,
     as_json: AsJson = False,
+    lineage: LineageId = None,
+    allow_partial: AllowPartial = False,
+    no_backups: NoBackups = False,
 ) -> None:
     """Restore a backup into an EMPTY folder or database.
 
     Use `--until` for point-in-time recovery. The restored node is the first member of a new cluster
     and rejects members of the old one. Everyone must sign in again. Past webhook events are not
     delivered again.
+
+    If the store holds several lineages, such as that of a test restore, you are asked to choose. If
+    changes are missing from the archive, nothing is restored without `--allow-partial`.
 
     Exit codes: 0 restored; 1 failed, nothing changed; 2 usage error.
     """
@@ -81,8 +105,7 @@ def restore(
 
     async def run() -> None:
         from bitebyte.backup.reading import Until
-        from bitebyte.backup.restoration import choose_backup
-        from bitebyte.backup.restoration import restore as restore_backup
+        from bitebyte.backup.restoration import restore_first_intact
         from bitebyte.main.settling import settle
         from bitebyte.repository.database import new_random_id
         from bitebyte.repository.types import Identity
@@ -91,17 +114,43 @@ def restore(
             check_no_bar(database.home)
         place, password = await open_store(store, password_file, home=database.home)
         moment = Until(until_ms, through_index)
-        chosen = await choose_backup(place, backup, moment)
+        chosen = await _choose(place, backup, moment, lineage, may_ask=not as_json)
         new = Identity(new_random_id(), new_random_id(), own_name)
         async with empty_database(database) as dsn:
-            restored = await restore_backup(place, chosen, until=moment, dsn=dsn, new=new)
+            restored = await restore_first_intact(
+                place,
+                chosen,
+                until=moment,
+                dsn=dsn,
+                new=new,
+                allow_partial=allow_partial,
+                is_named=backup is not None,
+            )
             settled = await settle(dsn)
         if database.home is not None:
             move_in_restored(database.home, new)
-            remember_backups(database.home, place.place, password, os.environ)
+            if not no_backups:
+                remember_backups(database.home, place.place, password, os.environ)
         _tell(restored, settled, new, as_json=as_json, is_home=database.home is not None)
 
     finishing(run, as_json=as_json)
+
+
+async def _choose(
+    store: "BackupStore", backup: str | None, until: "Until", lineage: str | None, *, may_ask: bool
+) -> "tuple[BackupName, ...]":
+    """As `choose_backups`; whoever sits at a terminal is asked for the lineage."""
+    from bitebyte.backup.errors import AmbiguousLineage
+    from bitebyte.backup.restoration import choose_backups
+
+    try:
+        return await choose_backups(store, backup, until, lineage)
+    except AmbiguousLineage as error:
+        if not (may_ask and sys.stdin.isatty()):
+            raise
+        typer.echo(str(error), err=True)
+    lineage = str(typer.prompt("ID of the lineage to restore", err=True)).strip()
+    return await choose_backups(store, backup, until, lineage)
 
 
 @contextlib.asynccontextmanager
@@ -173,6 +222,8 @@ def _tell(
     as_json: bool,
     is_home: bool,
 ) -> None:
+    from bitebyte.backup.formats import lineage_id
+
     at = datetime.fromtimestamp(restored.time_ms / 1000, UTC)
     ids = {"cluster_id": str(new.cluster_id), "id": str(new.member_id), "name": new.name}
     if as_json:
@@ -182,11 +233,18 @@ def _tell(
                 "backup": restored.backup.id,
                 "index": restored.index,
                 "newest_command_at": at.isoformat(),
+                "lineage": lineage_id(restored.backup.cluster_id),
+                "lost": None if restored.lost is None else restored.lost.as_json(),
+                "skipped": list(restored.skipped),
                 **ids,
                 "sessions_ended": settled.sessions_ended,
             }
         )
         return
+    for reason in restored.skipped:
+        typer.echo(f"Skipped a damaged backup: {reason}.")
+    if restored.lost is not None:
+        typer.echo(f"This is a PARTIAL restore: {restored.lost}.")
     moment = f"at {at.astimezone():%Y-%m-%d %H:%M:%S}" if restored.time_ms else "before it opened"
     typer.echo(
         f"Restored the bar as it was {moment}, from backup {restored.backup.id} and the log up to "

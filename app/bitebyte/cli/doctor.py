@@ -18,7 +18,9 @@ from bitebyte.cli.node import node_parameters
 from bitebyte.cli.status import EVERYWHERE
 from bitebyte.config import Address, ConfigProblems, NodeConfig, load_node_config
 from bitebyte.doctor.findings import Finding, Level, problem
+from bitebyte.doctor.readings import Backups
 from bitebyte.home.addresses import own_addresses
+from bitebyte.home.backups import backup_options, read_backups
 from bitebyte.home.folder import FolderError, database_dir, read_or_draw_identity
 from bitebyte.home.opening import machine_timezone
 from bitebyte.transport import PeerTls, SiteTls
@@ -47,6 +49,9 @@ class Patient:
     peers: tuple[tuple[str, Address], ...] = ()
     certificates: tuple[tuple[str, PeerTls | SiteTls], ...] = ()
     timezone: str | None = None
+    backups: tuple[str, Path] | None = None
+    """The store, and the file with its password."""
+    how_to_back_up: str = "Set --backup-store and --backup-password-file"
 
 
 def register(app: typer.Typer) -> None:
@@ -126,10 +131,20 @@ def _patient(
             ("--admin-port", Address(host="127.0.0.1", port=admin_port)),
         ),
         timezone=machine_timezone() if is_new else None,
+        backups=None if is_new else _backups_at_home(folder),
+        how_to_back_up="Run `bitebyte backup create --store FOLDER` with a folder on another disk",
     )
 
 
+def _backups_at_home(folder: Path) -> tuple[str, Path] | None:
+    options = backup_options(folder, read_backups(folder))
+    if not options:
+        return None
+    return str(options["backup_store"]), Path(str(options["backup_password_file"]))
+
+
 def _node(config: NodeConfig) -> Patient:
+    store, password_file = config.backup_store, config.backup_password_file
     listens = {
         "--http-listen": config.http_listen,
         "--peer-listen": config.peer_listen,
@@ -145,6 +160,7 @@ def _node(config: NodeConfig) -> Patient:
         listens=tuple((flag, address) for flag, address in listens.items() if address is not None),
         peers=tuple((one.name, one.address) for one in config.member if one.name != config.name),
         certificates=tuple(_certificates(config)),
+        backups=None if store is None or password_file is None else (store, password_file),
     )
 
 
@@ -194,8 +210,19 @@ def _examine(patient: Patient, urls: list[str]) -> tuple[Finding, ...]:
             ),
             peers=tuple(one.result() for one in reaching),
             others=tuple(others),
+            backups=_backups(patient, None if own is None else own.state.index),
         )
     )
+
+
+def _backups(patient: Patient, applied_index: int | None) -> Backups | None:
+    if patient.cluster_id is None:
+        return None
+    if patient.backups is None:
+        return Backups(None, patient.how_to_back_up)
+    from bitebyte.doctor.backup_store import read_backup_store
+
+    return read_backup_store(*patient.backups, int(patient.cluster_id), applied_index)
 
 
 def _urls(patient: Patient, *, local: bool) -> tuple[str, ...]:

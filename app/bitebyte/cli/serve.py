@@ -8,6 +8,7 @@ from typing import Annotated, Final
 
 import typer
 
+from bitebyte.cli.backup_offer import BACKUPS_OFF, offer_backups
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_names import name_of
 from bitebyte.cli.home_node import HomeNode
@@ -24,6 +25,7 @@ from bitebyte.cli.home_place import (
 from bitebyte.cli.passwords import PASSWORD_VARIABLE, read_password
 from bitebyte.config import Address
 from bitebyte.demo.public_api import PublicApi, Unreachable
+from bitebyte.home.backups import read_backups
 from bitebyte.home.folder import FolderError, HasLeft, hold, read_or_draw_identity
 from bitebyte.home.names import machine_name
 from bitebyte.home.opening import Opening, machine_timezone
@@ -62,7 +64,8 @@ def serve(
     """Run a bar on this machine and serve it to the local network.
 
     On first start, create the bar and its owner with the options, at the prompts, or by registering
-    as a merchant on the site. Data is kept between starts. Add machines with `bitebyte invite`.
+    as a merchant on the site. The prompts also offer backups. Data is kept between starts. Add
+    machines with `bitebyte invite`.
 
     Exit codes: 0 stopped on request; 1 the folder cannot be used; 2 usage error; 3, 4 and 5 as for
     `bitebyte node`.
@@ -73,14 +76,25 @@ def serve(
         with hold(folder):
             identity = read_or_draw_identity(folder, machine_name(socket.gethostname()))
             opening = None
-            if bar or email or not (identity.has_served or identity.member_id is None):
+            is_new = not (identity.has_served or identity.member_id is None)
+            if bar or email or is_new:
                 opening = _ask(bar, currency, email, password_file)
+            if is_new:
+                # A script that gives every answer as an option must not wait for another one.
+                _see_to_backups(folder, may_ask=sys.stdin.isatty() and not (bar and email))
             greeter = Greeter(folder, place, opening)
             raise typer.Exit(HomeNode(folder, identity, place, greet=greeter.greet).run())
     except HasLeft as error:
         fail(str(error), exit_code=EXIT_REMOVED)
     except FolderError as error:
         fail(str(error))
+
+
+def _see_to_backups(folder: Path, *, may_ask: bool) -> None:
+    if may_ask and read_backups(folder) is None:
+        offer_backups(folder)
+    if read_backups(folder) is None:
+        typer.echo(BACKUPS_OFF)
 
 
 def _ask(

@@ -159,6 +159,12 @@ class NodeConfig(BaseSettings):
     restore_until: AwareDatetime | None = None
     """Point in time to restore to, such as 2026-12-23T21:30:00+01:00. Requires --restore-backup."""
 
+    restore_lineage: Annotated[str, Field(pattern="^[0-9a-f]{16}$")] | None = None
+    """Lineage to restore if the store holds several, as `bitebyte backup list` shows it."""
+
+    restore_allow_partial: bool = False
+    """If the archived log has a gap or is damaged, restore what precedes it instead of failing."""
+
     restore_store: str | None = None
     """Location to restore from (read-only), if different from --backup-store."""
 
@@ -400,8 +406,11 @@ class NodeConfig(BaseSettings):
             problems.append(
                 "restore_store, restore_secret_dir and restore_backup must be set together"
             )
-        if self.restore_until is not None and self.restore_backup is None:
-            problems.append("restore_until requires restore_backup")
+        problems.extend(
+            f"{option} requires restore_backup"
+            for option in ("restore_until", "restore_lineage", "restore_allow_partial")
+            if getattr(self, option) and self.restore_backup is None
+        )
         files = (self.peer_ca_file, self.peer_certificate_file, self.peer_key_file)
         if any(files) and not all(files):
             problems.append(

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from bitebyte.demo.cluster_view import ClusterReport, merge
+from bitebyte.doctor.backup_checks import judge_backups
 from bitebyte.doctor.findings import Finding, ok, problem, warning
 from bitebyte.doctor.log_time import log_time_findings
 from bitebyte.doctor.ordering import Ordering
@@ -68,6 +69,8 @@ def _findings(readings: Readings) -> Iterator[Finding]:
         yield from _ordering(readings.own)
     for port in readings.ports if readings.own is None else ():
         yield _port(port)
+    if readings.backups is not None:
+        yield judge_backups(readings.backups, is_running=readings.own is not None)
     for certificate in readings.certificates:
         yield _certificate(certificate)
     for peer in readings.peers:

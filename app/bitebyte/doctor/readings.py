@@ -85,6 +85,23 @@ class Other:
 
 
 @dataclass(frozen=True)
+class Backups:
+    """What the store holds of this bar."""
+
+    place: str | None
+    """None: backups are off."""
+    how_to_enable: str = ""
+    error: str | None = None
+    """Why the store cannot be opened."""
+    age_s: int | None = None
+    """Of the newest verified backup; None if there is none."""
+    is_late: bool = False
+    is_log_behind: bool = False
+    damaged: str | None = None
+    """The newest backup, if it or the log after it is damaged."""
+
+
+@dataclass(frozen=True)
 class Readings:
     """All of one look."""
 
@@ -106,3 +123,5 @@ class Readings:
     certificates: tuple[Certificate, ...]
     peers: tuple[Peer, ...]
     others: tuple[Other, ...]
+    backups: Backups | None = None
+    """None if there is no bar yet."""

@@ -33,6 +33,8 @@ def remember_backups(
     """From now on the bar of this folder is backed up there, with the keys of `environment`. Raises
     FolderError."""
     variables = {name: text for name, text in environment.items() if name.startswith(KEYS_BEGIN)}
+    if "://" not in store:  # the bar may be started from any working directory
+        store = str(Path(store).expanduser().absolute())
     place = BackupPlace(store=store, variables=variables)
     try:
         replace_durably(folder / "backup-password", f"{password}\n".encode(), mode=PRIVATE)

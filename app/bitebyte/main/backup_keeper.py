@@ -13,6 +13,8 @@ from typing import Final, TypeVar
 
 import structlog
 
+from bitebyte.backup.creation import record_origin
+from bitebyte.backup.errors import StoreReplaced, StoreUnavailable
 from bitebyte.backup.formats import BackupName
 from bitebyte.backup.log_archive import LogArchive
 from bitebyte.backup.requests import BackupRequests
@@ -22,6 +24,7 @@ from bitebyte.backup.schedule import (
     turn_of,
 )
 from bitebyte.backup.store import BackupStore
+from bitebyte.backup.survey import read_health
 from bitebyte.main.backup_maker import BackupMaker, BackupNews, BackupPlan
 from bitebyte.node.node import Node
 from bitebyte.repository.backup_source import BackupSource
@@ -31,6 +34,8 @@ LOG_EVERY_S: Final = 5.0
 """What is lost if all machines burn, and twice that at most: a copy may take as long."""
 LIST_EVERY_S: Final = 300.0
 """Between two looks at which backups there are. Storage has every listing paid for."""
+CHECK_EVERY_S: Final = 20.0
+"""Between two checks that the store is still there: an idle bar writes nothing that could fail."""
 SUBSTITUTE_LOG_AFTER_S: Final = 60.0
 """How old the log is that nobody has copied before the next member does."""
 STAND_IN_S: Final = 3600.0
@@ -74,21 +79,52 @@ class BackupKeeper:
         self._node = node
         self._maker = maker
         self._trouble: dict[str, str] = {}
+        self._cut_off: set[str] = set()
+        """The kinds of work whose last attempt could not use the store."""
 
     async def run(self) -> None:
         """Until it is cancelled. What goes wrong is told once, and tried again."""
         await asyncio.sleep(LOG_EVERY_S)  # until the others are heard, whose turn it may be
-        store: BackupStore | None = None
-        while store is None:
-            store = await self._try("open", self._maker.store())
+        while True:
+            store = await self._try("open", self._open())
             if store is None:
                 await asyncio.sleep(REOPEN_AFTER_S)
-        copies = LogCopies(store, self._dsn, self._node, self._maker.news)
-        backups = DailyBackups(store, self._node, self._maker, self._plan, copies)
-        await asyncio.gather(
-            self._repeat("log", copies.look, LOG_EVERY_S),
-            self._repeat("state", backups.look, LOG_EVERY_S),
-        )
+                continue
+            copies = LogCopies(store, self._dsn, self._node, self._maker.news)
+            backups = DailyBackups(store, self._node, self._maker, self._plan, copies)
+            async with asyncio.TaskGroup() as group:
+                tasks = (
+                    group.create_task(self._repeat("log", copies.look, LOG_EVERY_S)),
+                    group.create_task(self._repeat("state", backups.look, LOG_EVERY_S)),
+                )
+                await self._until_replaced(store)
+                for task in tasks:
+                    task.cancel()
+            self._maker.forget_store()
+
+    async def _open(self) -> BackupStore:
+        store = await self._maker.store()
+        try:
+            await record_origin(BackupSource(self._dsn), store, self._node.identity.cluster_id)
+        except StoreReplaced:
+            self._maker.forget_store()
+            raise
+        return store
+
+    async def _until_replaced(self, store: BackupStore) -> None:
+        """Returns when the location holds another store: its owner has swapped disks."""
+
+        async def is_replaced() -> bool:
+            try:
+                await store.check()
+            except StoreReplaced:
+                return True
+            return False
+
+        while True:
+            if await self._try("open", is_replaced()):
+                return
+            await asyncio.sleep(CHECK_EVERY_S)
 
     async def _repeat(
         self, what: str, look: Callable[[int], Awaitable[None]], every_s: float
@@ -112,10 +148,17 @@ class BackupKeeper:
             if self._trouble.get(what) != reason:
                 log.warning("backup.not_made", what=what, reason=reason)
             self._trouble[what] = reason
+            is_cut_off = what == "open" or (what == "log" and isinstance(error, StoreUnavailable))
+            self._note_reach(what, is_cut_off=is_cut_off)
             return None
+        self._note_reach(what, is_cut_off=False)
         if self._trouble.pop(what, ""):
             log.info("backup.goes_on", what=what)
         return done
+
+    def _note_reach(self, what: str, *, is_cut_off: bool) -> None:
+        self._cut_off = self._cut_off | {what} if is_cut_off else self._cut_off - {what}
+        self._maker.news.note_reach(is_unreachable=bool(self._cut_off))
 
 
 class LogCopies:
@@ -130,9 +173,13 @@ class LogCopies:
         self.has_gap = False
         """Entries were gone before they were copied: only a new backup makes up for that."""
 
+    def is_on_duty(self, turn: int) -> bool:
+        """Whether this member is the one that copies."""
+        return turn == 0 or time.monotonic() < self._stands_in_until_s
+
     async def look(self, turn: int) -> None:
         """Copies if it is this member's turn, or if whoever has it does not reach the store."""
-        if turn == 0 or time.monotonic() < self._stands_in_until_s:
+        if self.is_on_duty(turn):
             await self._copy()
         elif time.monotonic() >= self._next_look_s:
             self._next_look_s = time.monotonic() + SUBSTITUTE_LOG_AFTER_S
@@ -166,6 +213,7 @@ class DailyBackups:
         self._plan = plan
         self._copies = copies
         self._newest: BackupName | None = None
+        self._is_damaged = False
         self._began_s = time.monotonic()
         self._next_list_s = self._next_backup_s = 0.0
 
@@ -173,23 +221,25 @@ class DailyBackups:
         """Backs up if it is time, and this member's turn."""
         now_s = time.monotonic()
         if now_s >= self._next_list_s:
-            self._next_list_s = now_s + LIST_EVERY_S
-            self._newest = await self._find_newest()
-            self._maker.news.note_made(self._newest.made_at_s if self._newest else 0)
+            await self._read_store()
+            self._next_list_s = now_s + (CHECK_EVERY_S if self._is_damaged else LIST_EVERY_S)
         if now_s >= self._next_backup_s and self._is_due(turn):
             self._next_backup_s = now_s + FAILED_PAUSE_S
             self._copies.has_gap = False
-            await self._maker.make()
             self._next_list_s = 0.0
+            await self._maker.make()
 
-    async def _find_newest(self) -> BackupName | None:
-        """Of this cluster, and of those that count."""
+    async def _read_store(self) -> None:
         cluster_id = self._node.identity.cluster_id
-        names = (found.name for found in await self._store.backups() if found.is_verified)
-        return max((name for name in names if name.cluster_id == cluster_id), default=None)
+        health = await read_health(self._store, cluster_id, now_s=int(time.time()))
+        self._newest, self._is_damaged = health.newest, health.damaged is not None
+        self._maker.news.note_made(health.newest.made_at_s if health.newest else 0)
+        self._maker.news.note_damaged(health.damaged.made_at_s if health.damaged else 0)
 
     def _is_due(self, turn: int) -> bool:
         newest = self._newest
+        if self._is_damaged and self._copies.is_on_duty(turn):
+            return True
         if newest is None:
             return time.monotonic() >= self._began_s + (turn * SUBSTITUTE_AFTER).total_seconds()
         if turn == 0 and (

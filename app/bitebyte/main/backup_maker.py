@@ -12,7 +12,7 @@ from bitebyte import __version__
 from bitebyte.backup.creation import create_backup
 from bitebyte.backup.errors import BackupDamaged, BackupNotFound
 from bitebyte.backup.formats import BackupName, FoundBackup
-from bitebyte.backup.schedule import outdated, outdated_log
+from bitebyte.backup.retention import apply_retention
 from bitebyte.backup.store import BackupStore, is_folder
 from bitebyte.backup.verification import verify_backup
 from bitebyte.node.node import Node
@@ -54,6 +54,18 @@ class BackupNews:
         self._metrics.log_archived.set(at_s)
         self._tell(msgspec.structs.replace(self._known, log_copied_at_s=int(at_s)))
 
+    def note_reach(self, *, is_unreachable: bool) -> None:
+        """Whether this member can use the store."""
+        self._tell(msgspec.structs.replace(self._known, is_unreachable=is_unreachable))
+
+    def note_failed(self, at_s: int) -> None:
+        """This member's last attempt failed then; 0: it succeeded."""
+        self._tell(msgspec.structs.replace(self._known, failed_at_s=at_s))
+
+    def note_damaged(self, made_at_s: int) -> None:
+        """The newest backup, made then, or the log after it is damaged; 0: neither is."""
+        self._tell(msgspec.structs.replace(self._known, damaged_at_s=made_at_s))
+
     def _tell(self, known: BackupReport) -> None:
         self._known = self._node.keeper.own_backups = known
 
@@ -83,6 +95,10 @@ class BackupMaker:
                 place, self._plan.password_file, may_begin=not is_folder(place)
             )
             return self._store
+
+    def forget_store(self) -> None:
+        """The next call of `store` opens it again."""
+        self._store = None
 
     async def make_once(self, request_key: str) -> FoundBackup:
         """The verified backup for that key, with all that was confirmed before it was first asked
@@ -128,27 +144,17 @@ class BackupMaker:
                 )
             except BaseException:
                 self._metrics.attempts.at("failed").inc()
+                self.news.note_failed(int(time.time()))
                 raise
             self._metrics.attempts.at("done").inc()
             self.news.note_made(name.made_at_s)
+            self.news.note_failed(0)
+            self.news.note_damaged(0)
             log.info("backup.done", backup=name.id, duration_s=round(time.time() - began_s, 1))
-            await self._clear_away(store)
-            # Names count whole seconds, and the next backup needs another one.
-            await asyncio.sleep(min(1.0, name.made_at_s + 1 - time.time()))
+            kept_s = self._plan.kept_days * 24 * 3600
+            await apply_retention(store, now_s=int(time.time()), kept_s=kept_s)
 
     async def _find(self, request_key: str) -> FoundBackup | None:
         listed = await (await self.store()).backups()
         whole = (one for one in listed if one.is_whole and one.request_key == request_key)
         return max(whole, key=lambda one: one.is_verified, default=None)
-
-    async def _clear_away(self, store: BackupStore) -> None:
-        found = await store.backups()
-        kept_s = self._plan.kept_days * 24 * 3600
-        gone = outdated(found, now_s=int(time.time()), kept_s=kept_s)
-        for name in gone:
-            await store.delete_backup(name)
-        kept = [one.name for one in found if one.name not in gone]
-        for cluster_id in {name.cluster_id for name in kept}:
-            needed_by = [name for name in kept if name.cluster_id == cluster_id]
-            unneeded = outdated_log(await store.segments(cluster_id), needed_by)
-            await store.delete([segment.path for segment in unneeded])

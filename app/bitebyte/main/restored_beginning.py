@@ -2,10 +2,10 @@
 
 import structlog
 
-from bitebyte.backup.errors import BackupError
+from bitebyte.backup.errors import AmbiguousLineage, BackupError, LogGap
 from bitebyte.backup.foreign_store import open_foreign_store
 from bitebyte.backup.reading import Until
-from bitebyte.backup.restoration import choose_backup, restore
+from bitebyte.backup.restoration import choose_backups, restore_first_intact
 from bitebyte.backup.store import BackupStore
 from bitebyte.config import NodeConfig
 from bitebyte.main.settling import settle
@@ -28,14 +28,29 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
     new = await BackupSource(dsn).identity()
     try:
         store = await _open_store(config)
-        name = await choose_backup(store, wanted, moment)
+        names = await choose_backups(store, wanted, moment, config.restore_lineage)
+        name = names[0]
         if config.restore_store and not moment.allows(name.index, name.made_at_s * 1000):
             raise BackupError(
                 f"backup {name.id} was made after {until}: name an older one, or none"
             )
-        restored = await restore(store, name, until=moment, dsn=dsn, new=new)
+        restored = await restore_first_intact(
+            store,
+            names,
+            until=moment,
+            dsn=dsn,
+            new=new,
+            allow_partial=config.restore_allow_partial,
+            is_named=wanted is not None,
+        )
     except (BackupError, OSError) as error:
-        raise RepositoryError(f"cannot bootstrap the cluster from the backup: {error}") from error
+        raise RepositoryError(
+            f"cannot bootstrap the cluster from the backup: {error}{_remedy(config, error)}"
+        ) from error
+    for reason in restored.skipped:
+        log.warning("backup.skipped", reason=reason)
+    if restored.lost is not None:
+        log.warning("node.restored_partially", reason=str(restored.lost))
     settled = await settle(dsn)
     log.info(
         "node.restored",
@@ -43,6 +58,18 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
         index=restored.index,
         sessions_ended=settled.sessions_ended,
     )
+
+
+def _remedy(config: NodeConfig, error: Exception) -> str:
+    """Names the BarCluster field first: the operator is who starts a node this way."""
+    is_recovery = config.restore_store is not None
+    if isinstance(error, AmbiguousLineage):
+        field = "bootstrap.recovery.lineage" if is_recovery else "backup.restoreLineage"
+        return f"\nChoose one with spec.{field} (--restore-lineage)"
+    if isinstance(error, LogGap):
+        field = "bootstrap.recovery.allowPartial" if is_recovery else "backup.restoreAllowPartial"
+        return f". To restore everything before that, set spec.{field} (--restore-allow-partial)"
+    return ""
 
 
 async def _open_store(config: NodeConfig) -> BackupStore:

@@ -2,7 +2,7 @@
 under way and, while it leads, the duties."""
 
 import asyncio
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
 from bitebyte.domain.cluster.membership import ChangeMembers
 from bitebyte.domain.cluster.roster import CLUSTER_KEY, Cluster
@@ -241,16 +241,22 @@ class ClusterKeeper:
         }
         return {peer_id: report for peer_id, report in found.items() if report is not None}
 
-    def backups(self) -> BackupReport | None:
+    def backups(self, healthy_ids: Collection[int] | None = None) -> BackupReport | None:
         """The newest that any member has said of the bar's backups, since they take turns; None if
-        nobody keeps any."""
-        told = [self.own_backups, *self._membership.backups_told()]
-        known = [one for one in told if one is not None]
+        nobody keeps any. Only members in `healthy_ids` can still say what is wrong, or reach the
+        store: one of them is enough, since often only one machine has the disk."""
+        others = self._membership.backups_told()
+        known = [one for one in (self.own_backups, *others.values()) if one is not None]
         if not known:
             return None
+        heard = (one for id_, one in others.items() if healthy_ids is None or id_ in healthy_ids)
+        live = [one for one in (self.own_backups, *heard) if one is not None]
         return BackupReport(
             made_at_s=max(one.made_at_s for one in known),
             log_copied_at_s=max(one.log_copied_at_s for one in known),
+            is_unreachable=all(one.is_unreachable for one in live),
+            failed_at_s=max((one.failed_at_s for one in live), default=0),
+            damaged_at_s=max((one.damaged_at_s for one in live), default=0),
         )
 
     def commit_index_of(self, member_id: int) -> int | None:

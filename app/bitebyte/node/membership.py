@@ -103,9 +103,9 @@ class MembershipView:
         known = self._known.get(member_id)
         return known.report if known is not None else None
 
-    def backups_told(self) -> list[BackupReport | None]:
+    def backups_told(self) -> dict[int, BackupReport | None]:
         """What each of the others last said of backups."""
-        return [known.report.backups for known in self._known.values()]
+        return {peer_id: known.report.backups for peer_id, known in self._known.items()}
 
     # Who is who -----------------------------------------------------------------------------
 

@@ -13,6 +13,19 @@ from bitebyte.repository.types import Identity
 
 _POSITIONS = "SELECT applied_index, compacted_index FROM applied_state, raft_log_start"
 _HAS_TABLES = "SELECT to_regclass('applied_state') IS NOT NULL"
+_PARENT = """
+SELECT old_cluster_id, last_index, (extract(epoch FROM recovered_at) * 1000)::bigint
+FROM recovery_history WHERE new_cluster_id = $1
+"""
+
+
+class Parent(msgspec.Struct, frozen=True):
+    """The cluster that another one was restored or recovered from."""
+
+    cluster_id: int
+    index: int
+    """The last entry that both share."""
+    at_ms: int
 
 
 class CommittedEntries(msgspec.Struct, frozen=True):
@@ -45,6 +58,16 @@ class BackupSource:
                 "the database belongs to no member yet: there is nothing to back up"
             )
         return identity
+
+    async def parent_of(self, cluster_id: int) -> Parent | None:
+        """None unless that cluster began in this database. Raises DatabaseUnavailable."""
+        with reaching_the_database():
+            connection = await connect_view(self._dsn, "bitebyte backup")
+            try:
+                row = await connection.fetchrow(_PARENT, cluster_id)
+            finally:
+                await connection.close()
+        return None if row is None else Parent(*row)
 
     async def open_snapshot(self) -> PostgresSnapshotReader:
         """A view of the state as of now. Close it soon: it keeps the server from clearing away old

@@ -72,5 +72,5 @@ class Cluster:
                 machine_of(member, is_own=member.id == own_id, now_ms=now_ms)
                 for member in status.members
             ),
-            backups=backups_of(self._node.keeper.backups(), now_ms=now_ms),
+            backups=backups_of(self._node.keeper.backups(self._node.healthy_ids()), now_ms=now_ms),
         )

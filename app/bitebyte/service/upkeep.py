@@ -1,7 +1,7 @@
 """How the machines and the backups are, for owners who have never heard of a cluster."""
 
 from collections.abc import Collection
-from typing import Final
+from typing import Final, Literal
 
 import msgspec
 
@@ -15,6 +15,8 @@ BACKUP_LATE_S: Final = 36 * 3600
 
 LOG_BEHIND_S: Final = 300
 """The log is copied every few seconds; as the alert BackupLogBehind."""
+
+BackupProblem = Literal["unreachable", "damaged", "failed"]
 
 
 class Machine(msgspec.Struct, frozen=True):
@@ -34,6 +36,7 @@ class Backups(msgspec.Struct, frozen=True):
     is_late: bool
     log_behind_since_ms: int | None
     """What was ordered after that is on the machines only; None: it is copied as it should be."""
+    problem: BackupProblem | None = None
 
 
 class Upkeep(msgspec.Struct, frozen=True):
@@ -74,4 +77,14 @@ def backups_of(told: BackupReport | None, *, now_ms: int) -> Backups | None:
         made_at_ms=told.made_at_s * 1000 or None,
         is_late=0 < told.made_at_s < now_s - BACKUP_LATE_S,
         log_behind_since_ms=copied_at_s * 1000 if is_behind else None,
+        problem=_problem_of(told),
     )
+
+
+def _problem_of(told: BackupReport) -> BackupProblem | None:
+    """A later verified backup, by any member, ends a failure."""
+    if told.is_unreachable:
+        return "unreachable"
+    if told.damaged_at_s and told.damaged_at_s >= told.made_at_s:
+        return "damaged"
+    return "failed" if told.failed_at_s > told.made_at_s else None

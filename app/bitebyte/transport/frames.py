@@ -70,6 +70,12 @@ class BackupReport(msgspec.Struct, frozen=True):
     """When the newest one was made that was restored on trial."""
     log_copied_at_s: int = 0
     """Everything that was confirmed until then is copied."""
+    is_unreachable: bool = False
+    """This member cannot open the store, or cannot write to it."""
+    failed_at_s: int = 0
+    """When its last attempt at a full backup failed."""
+    damaged_at_s: int = 0
+    """When the backup was made that has failed verification, or whose log has a gap."""
 
 
 class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):

@@ -1,6 +1,7 @@
 """The members back the bar up by themselves, whichever of them dies."""
 
 import contextlib
+import time
 from pathlib import Path
 
 import pytest
@@ -16,6 +17,7 @@ from bitebyte.main.backup_keeper import keeping_backups
 from bitebyte.main.backup_maker import BackupPlan
 from bitebyte.node.node import Node
 from bitebyte.repository.embedded import server_of
+from bitebyte.service.upkeep import backups_of
 from bitebyte.telemetry.metrics import Metrics
 
 PASSWORD = "four horses in a barn"
@@ -89,6 +91,54 @@ async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
         await cluster.stop(maker)
         applied = await cluster.leader.propose(register("ada@example.org"), timeout_s=10)
         await until(lambda: _copied_index(plan.place) >= applied.index, "another one to copy")
+
+
+@pytest.mark.anyio
+async def test_the_owner_is_told_of_a_lost_disk_and_of_damage_also_after_a_restart(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    for pause in ("LOG_EVERY_S", "CHECK_EVERY_S", "LIST_EVERY_S", "REOPEN_AFTER_S"):
+        monkeypatch.setattr(backup_keeper, pause, 0.1)
+    (tmp_path / "password").write_text(f"{PASSWORD}\n")
+    disk, drawer = tmp_path / "store", tmp_path / "drawer"
+    plan = BackupPlan(str(disk), tmp_path / "password", hour=5, kept_days=30)
+    await BackupStore.open(plan.place, PASSWORD, may_begin=True)
+    cluster = Cluster(tmp_path, 1)
+    await cluster.start_all()
+    node, kept = cluster.leader, _Kept(cluster, cluster.number_of_leader(), plan)
+
+    def problem() -> str | None:
+        told = backups_of(node.keeper.backups(), now_ms=int(time.time() * 1000))
+        assert told is not None
+        return told.problem
+
+    try:
+        await kept.start()
+        await until(lambda: kept.made == 1, "a backup")
+        disk.rename(drawer)
+        await until(lambda: problem() == "unreachable", "an idle bar to miss its disk")
+        await kept.stop()
+        await kept.start()
+        await until(lambda: problem() == "unreachable", "the same after a restart")
+        drawer.rename(disk)
+        await until(lambda: kept.made == 1 and problem() is None, "the disk to be back")
+
+        # Another disk, with its own key: the bar must not write to it with the old one.
+        await BackupStore.open(str(tmp_path / "second"), PASSWORD, may_begin=True)
+        disk.rename(drawer)
+        (tmp_path / "second").rename(disk)
+        await until(lambda: kept.made == 2, "a backup on the second disk")
+        applied = await node.propose(register("ada@example.org"), timeout_s=10)
+        await until(lambda: _copied_index(plan.place) >= applied.index, "the log to be copied")
+        max(disk.glob("*/log/0*")).unlink()
+        await until(lambda: problem() == "damaged", "the gap to be found")
+        await kept.stop()
+        await kept.start()
+        await until(lambda: _copied_index(plan.place) >= applied.index, "it to be copied again")
+        await until(lambda: problem() is None, "the warning to end")
+    finally:
+        await kept.stop()
+        await cluster.stop_all()
 
 
 def _knows(node: Node, made_at_s: int) -> bool:

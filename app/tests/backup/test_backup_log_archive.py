@@ -6,7 +6,7 @@ from typing import cast
 
 import pytest
 
-from bitebyte.backup.creation import create_backup, create_manual_backup
+from bitebyte.backup.creation import create_backup
 from bitebyte.backup.errors import BackupError
 from bitebyte.backup.formats import SegmentName
 from bitebyte.backup.log_archive import LogArchive
@@ -84,13 +84,13 @@ async def test_two_members_never_mix_their_backups(store: BackupStore) -> None:
     assert await store.read("one") == b"of the first"
 
 
-async def test_a_manual_backup_in_the_second_of_a_scheduled_one_takes_the_next(
+async def test_a_backup_in_the_second_of_another_one_takes_the_next(
     store: BackupStore, postgres_dsn: str
 ) -> None:
     database = await Database.open(postgres_dsn)
     await database.bootstrap(Identity(CLUSTER_ID, 1, "node-1"), ConfState(voters=(1,)))
     await database.close()
-    source, clock = BackupSource(postgres_dsn), iter((5_400, 6_400)).__next__
+    source = BackupSource(postgres_dsn)
     scheduled = await create_backup(source, store, now_ms=5_000, program_version="1")
-    manual = await create_manual_backup(source, store, clock=clock, program_version="1")
+    manual = await create_backup(source, store, now_ms=5_400, program_version="1")
     assert sorted(one.name for one in await store.backups()) == [scheduled, manual]

@@ -193,8 +193,6 @@ def _flip(path: Path) -> None:
         (what, damage)
         for what in ("backups/*/00001", "backups/*/manifest", "log/*")
         for damage in (_cut, _flip, Path.unlink)
-        # Without the log the bar comes back as the backup has it, and says so.
-        if (what, damage) != ("log/*", Path.unlink)
     ],
 )
 async def test_what_is_damaged_is_refused_before_the_database_is_touched(
@@ -206,7 +204,8 @@ async def test_what_is_damaged_is_refused_before_the_database_is_touched(
 ) -> None:
     path = _object(store, what)
     damage(path)
-    with pytest.raises(BackupDamaged, match=path.name):
+    is_gap = (what, damage) == ("log/*", Path.unlink)
+    with pytest.raises(BackupDamaged, match="missing from the archived" if is_gap else path.name):
         await restore(store, evening.backup, until=Until(), dsn=postgres_dsn, new=NEW)
     database = await Database.open(postgres_dsn)
     try:

@@ -9,6 +9,7 @@ from bitebyte.demo.cluster_view import ClusterReport, parse_report
 from bitebyte.doctor.checks import examine
 from bitebyte.doctor.findings import Level
 from bitebyte.doctor.readings import (
+    Backups,
     Certificate,
     Database,
     Other,
@@ -155,3 +156,26 @@ def test_what_is_wrong_is_said_with_what_to_do(
 def test_a_bar_that_runs_is_not_blamed_for_its_own_ports() -> None:
     taken = replace(WELL, own=cluster(), ports=(Port("--listen", "0.0.0.0:8080", 98),))
     assert not [one for one in examine(taken) if one.about.startswith("port")]
+
+
+@pytest.mark.parametrize(
+    ("backups", "is_running", "level", "words"),
+    [
+        (Backups("/b", age_s=7300), True, Level.OK, "2 hours old"),
+        (Backups(None, "Turn them on"), True, Level.WARNING, "off"),
+        (Backups("/b"), True, Level.WARNING, "no verified backup"),
+        (Backups("/b", error="there is no folder /b"), False, Level.PROBLEM, "unreachable"),
+        (Backups("/b", age_s=60, damaged="x"), False, Level.PROBLEM, "failed verification"),
+        (Backups("/b", age_s=300_000, is_late=True), True, Level.PROBLEM, "3 days old"),
+        (Backups("/b", age_s=300_000, is_late=True), False, Level.WARNING, "stale"),
+        (Backups("/b", age_s=60, is_log_behind=True), True, Level.PROBLEM, "latest orders"),
+    ],
+)
+def test_backups_that_would_not_bring_the_bar_back_are_named(
+    backups: Backups, is_running: bool, level: Level, words: str
+) -> None:
+    readings = replace(WELL, backups=backups, own=cluster() if is_running else None)
+    [finding] = (one for one in examine(readings) if one.about == "backups")
+    assert finding.level is level
+    assert words in finding.text
+    assert bool(finding.remedy) == (level is not Level.OK)

@@ -64,7 +64,10 @@ async def test_while_it_takes_a_backup_in_it_lives_and_is_not_ready(
 
     monkeypatch.setattr(process, "begin_with_backup", restore)
     (tmp_path / "password").touch()
-    backup = {"backup_store": "s3://b/c", "backup_password_file": tmp_path / "password"}
+    backup = {
+        "backup_store": str(tmp_path / "store"),
+        "backup_password_file": tmp_path / "password",
+    }
     options = joining(tmp_path, "node-1", postgres_dsn, restore_backup="newest", **backup)
     async with serving(**options) as node:
         ordered = asyncio.create_task(node.order(CLUSTER_ID, (await node.identity())["id"]))

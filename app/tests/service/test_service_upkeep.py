@@ -56,3 +56,21 @@ def test_a_backup_holds_the_log_before_it_and_what_nobody_knows_is_no_alarm() ->
     assert told(60, LOG_BEHIND_S + 1) == (60, False, None)
     assert told(None, None) == (None, False, None)
     assert backups_of(None, now_ms=NOW_S * 1000) is None
+
+
+@pytest.mark.parametrize(
+    ("report", "problem"),
+    [
+        (BackupReport(is_unreachable=True), "unreachable"),
+        (BackupReport(made_at_s=NOW_S, damaged_at_s=NOW_S), "damaged"),
+        (BackupReport(made_at_s=NOW_S - 9, failed_at_s=NOW_S), "failed"),
+        (BackupReport(made_at_s=NOW_S, damaged_at_s=NOW_S - 9, failed_at_s=NOW_S - 9), None),
+        (BackupReport(), None),
+    ],
+)
+def test_a_problem_is_told_until_a_later_backup_is_verified(
+    report: BackupReport, problem: str | None
+) -> None:
+    found = backups_of(report, now_ms=NOW_S * 1000)
+    assert found is not None
+    assert found.problem == problem

@@ -67,6 +67,8 @@ def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None
             "days": 60,
             "restore": "newest",
             "restoreUntil": "2026-12-23T21:30:00+01:00",
+            "restoreLineage": "0000000000001267",
+            "restoreAllowPartial": True,
         },
         "certificates": {"peerAuthoritySecretName": "a", "adminAuthoritySecretName": "b"},
         "bootstrap": {
@@ -76,6 +78,8 @@ def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None
                 "endpoint": "http://minio.storage:9000",
                 "backup": "20261223T050000Z-9",
                 "until": "2026-12-23T21:30:00+01:00",
+                "lineage": "0000000000001267",
+                "allowPartial": True,
             }
         },
         "ingress": {

@@ -33,7 +33,8 @@ def worries(findings: list[dict[str, Any]]) -> str:
 
 def test_a_node_that_runs_is_well_until_another_one_is_gone(cluster: Cluster) -> None:
     other = cluster.urls["node-3"]
-    assert worries(examine(cluster, "node-1", "--url", other)) == ""
+    [worry] = worries(examine(cluster, "node-1", "--url", other)).splitlines()
+    assert "without a backup" in worry
     cluster.kill("node-2")
     peer_port = cluster.nodes["node-2"].spec.peer_port
     assert f"unreachable at 127.0.0.1:{peer_port}" in worries(examine(cluster, "node-1"))

@@ -1,9 +1,12 @@
 """The machine of a bar at home is lost with its disk. Another one and the backups are left."""
 
+import json
 import os
+import pty
 import shutil
 import signal
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
@@ -30,10 +33,11 @@ def bar(tmp_path: Path) -> Iterator[ServedBar]:
     served.end()
 
 
-def _type(folder: Path, line: str) -> str:
+def _type(folder: Path, line: str, *, exit_code: int = 0) -> str:
     """In the folder of the machine, about the bar there."""
     return type_line(
         f"{line} --data bar",
+        exit_code=exit_code,
         folder=folder / "counter",
         PATH=f"{PROGRAMS}:{os.environ['PATH']}",
         BITEBYTE_BACKUP_PASSWORD=BACKUP_PASSWORD,
@@ -43,6 +47,7 @@ def _type(folder: Path, line: str) -> str:
 def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -> None:
     disk = tmp_path / "disk"
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
+    assert "Backups are off" in bar.output
     create = of_page(PAGE, "bitebyte backup create --store /media/backups/bar")
     assert "Backups are now automatic" in _type(
         tmp_path, create.replace("/media/backups/bar", str(disk))
@@ -71,5 +76,95 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
     assert "verified by a test restore" in _type(tmp_path, of_page(PAGE, "bitebyte backup list"))
 
 
+def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Path) -> None:
+    disk = tmp_path / "disk"
+    _start_at_a_terminal(bar, disk)
+    wait_until(lambda: any(disk.glob("*/backups/*/verified")), what="a backup", timeout_s=60)
+    [real] = (path.name for path in disk.iterdir() if path.is_dir())
+    assert _doctor(tmp_path, bar)["level"] == "ok"
+
+    (tmp_path / "practice" / "counter").mkdir(parents=True)
+    restore = f"bitebyte backup restore --store {disk}"
+    _type(tmp_path / "practice", restore)
+    copy = ServedBar(PROGRAMS / "bitebyte", tmp_path / "practice" / "counter")
+    try:
+        copy.start()
+        with Client(bar.url) as guest:
+            stocked = open_bar(guest, slug="stocked")
+            body = {"lines": [{"product_id": next(iter(stocked.products.values())), "quantity": 1}]}
+            index = guest.place_order(stocked.id, body, key="once").index
+        assert index is not None
+        wait_until(
+            lambda: (
+                len(list(disk.glob("*/backups/*/verified"))) == 2 and _copied_index(disk) >= index
+            ),
+            what="both to be backed up",
+            timeout_s=60,
+        )
+    finally:
+        copy.end()
+    bar.end(signal.SIGKILL)
+    disk.rename(tmp_path / "drawer")
+    assert _doctor(tmp_path, bar)["text"].startswith("unreachable")
+    (tmp_path / "drawer").rename(disk)
+    shutil.rmtree(tmp_path / "counter" / "bar")
+
+    refused = _type(tmp_path, restore, exit_code=1)
+    print(refused, _type(tmp_path, f"bitebyte backup list --store {disk}"))
+    assert f"{real}: last change" in refused
+    assert f"restored from {real}" in refused
+    assert json.loads(_type(tmp_path, f"{restore} --lineage {real} --json"))["index"] >= index
+    [practice] = (path.name for path in disk.iterdir() if path.is_dir() and path.name != real)
+    _type(tmp_path, f"bitebyte backup delete-lineage {practice} --yes")
+    assert not any(path.is_file() for path in (disk / practice).rglob("*"))
+    assert "no backup left" in _type(
+        tmp_path, f"bitebyte backup delete-lineage {real} --yes", exit_code=1
+    )
+
+
+def _start_at_a_terminal(bar: ServedBar, disk: Path) -> None:
+    """The owner answers the questions of the first start; the first password is too short."""
+    answers = (
+        ("called?", "Zur Eule"),
+        ("e-mail address", "olga@eule.example"),
+        *(
+            step
+            for password in ("short", BACKUP_PASSWORD)
+            for step in (("Back up to", disk), ("Backup password", password), ("Repeat", password))
+        ),
+    )
+    keyboard, terminal = pty.openpty()
+    bar.output_path.touch()
+
+    def answer() -> None:
+        """Each after its prompt: a password prompt discards what was typed ahead."""
+        position = 0
+        for prompt, text in answers:
+            wait_until(
+                lambda p=prompt, at=position: p in bar.output[at:], what=prompt, timeout_s=60
+            )
+            position = bar.output.index(prompt, position) + len(prompt)
+            os.write(keyboard, f"{text}\n".encode())
+
+    try:
+        with ThreadPoolExecutor(1) as pool:
+            typing = pool.submit(answer)
+            bar.start(password=PASSWORD, stdin=terminal)
+            typing.result()
+    finally:
+        os.close(keyboard)
+        os.close(terminal)
+    assert "at least 12 characters" in bar.output
+    assert "Backups are on" in bar.output
+
+
+def _doctor(folder: Path, bar: ServedBar) -> dict[str, str]:
+    """Its exit code also depends on this machine's disk."""
+    line = f"bitebyte doctor --data bar --listen {bar.url.removeprefix('http://')} --json || true"
+    path = f"{PROGRAMS}:{os.environ['PATH']}"
+    told = json.loads(type_line(line, folder=folder / "counter", PATH=path))
+    return next(one for one in told["findings"] if one["about"] == "backups")
+
+
 def _copied_index(disk: Path) -> int:
-    return max((int(path.name.partition("-")[2]) for path in disk.glob("*/log/*")), default=0)
+    return max((int(path.name.partition("-")[2]) for path in disk.glob("*/log/0*")), default=0)

@@ -16,7 +16,7 @@ from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.cluster import ClusterView
 from bitebyte.service.kernel.reading import At
 from bitebyte.service.services import Services
-from bitebyte.service.upkeep import Upkeep
+from bitebyte.service.upkeep import BackupProblem, Upkeep
 
 router = Routes("cluster")
 
@@ -67,11 +67,13 @@ class MachineAnswer(TypedDict):
 class BackupsAnswer(TypedDict):
     """`last_at`: time of the newest verified backup, or null if none is known. `is_late`: a nightly
     backup was missed. `log_behind_since`: orders after this time are not archived yet; null if
-    archiving is up to date."""
+    archiving is up to date. `problem`: no machine can use the store (`unreachable`), the newest
+    backup or the log after it failed verification (`damaged`), or the last attempt `failed`."""
 
     last_at: str | None
     is_late: bool
     log_behind_since: str | None
+    problem: BackupProblem | None
 
 
 class UpkeepAnswer(TypedDict):
@@ -174,6 +176,7 @@ def _upkeep_answer(upkeep: Upkeep) -> UpkeepAnswer:
             "last_at": _time(backups.made_at_ms),
             "is_late": backups.is_late,
             "log_behind_since": _time(backups.log_behind_since_ms),
+            "problem": backups.problem,
         },
     }
 

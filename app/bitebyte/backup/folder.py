@@ -1,0 +1,59 @@
+"""The files of a store in a folder: written durably, and without hard links, which FAT lacks.
+
+obstore's folder client never calls fsync, so it only lists and deletes. These functions block.
+"""
+
+import errno
+import os
+import secrets
+from pathlib import Path
+
+from bitebyte.backup.errors import BackupDamaged
+
+
+def write_file(path: Path, content: bytes) -> None:
+    """After a power cut the file has all of `content`, or what it had before. Raises OSError."""
+    make_folder(path.parent)
+    # A name of its own: several machines may write the same object to a network share.
+    partial = path.with_name(f".partial-{secrets.token_hex(8)}")
+    try:
+        with partial.open("wb") as file:
+            file.write(content)
+            file.flush()
+            os.fsync(file.fileno())
+        partial.replace(path)
+    finally:
+        partial.unlink(missing_ok=True)
+    _sync_folder(path.parent)
+
+
+def read_file(path: Path) -> bytes | None:
+    """None if it is missing. Raises BackupDamaged for a bad sector, or else OSError."""
+    try:
+        return path.read_bytes()
+    except FileNotFoundError:
+        return None
+    except OSError as error:
+        if error.errno == errno.EIO:
+            raise BackupDamaged(f"{path} cannot be read: {error.strerror}") from None
+        raise
+
+
+def make_folder(folder: Path) -> None:
+    """Creates it and its parents, durably. Raises OSError."""
+    if not folder.is_dir():
+        make_folder(folder.parent)
+        folder.mkdir(exist_ok=True)
+        _sync_folder(folder.parent)
+
+
+def _sync_folder(folder: Path) -> None:
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    except OSError as error:
+        # Some network file systems cannot sync a folder; their server commits the rename.
+        if error.errno not in (errno.EINVAL, errno.ENOTSUP):
+            raise
+    finally:
+        os.close(descriptor)

@@ -1,0 +1,35 @@
+"""Fetches the log that follows a backup, and says which time is lost if it is not intact."""
+
+from bitebyte.backup.errors import BackupDamaged, LogGap
+from bitebyte.backup.formats import Manifest
+from bitebyte.backup.reading import ArchivedLog, Until
+from bitebyte.backup.store import BackupStore
+from bitebyte.backup.survey import Gap, last_change_ms, read_lineage
+
+
+async def fetch_intact(
+    store: BackupStore, log: ArchivedLog, manifest: Manifest, until: Until, *, is_named: bool
+) -> Gap | None:
+    """Fetches `log` up to `until` or its first gap, which it returns.
+
+    A later backup proves that there were later changes. They count as lost unless this backup
+    `is_named` without a target time: a store may hold only full backups.
+    """
+    lineage = await read_lineage(store, manifest.cluster_id)
+    known_index = lineage.log_index if is_named and until == Until() else lineage.last_index
+    try:
+        await log.fetch(manifest.cluster_id, until, known_index=known_index)
+    except BackupDamaged as error:
+        from_ms = max(log.last_time_ms, manifest.log_time_ms) or manifest.made_at_ms
+        to_ms = await last_change_ms(store, lineage)
+        if until.time_ms is not None:
+            to_ms = min(to_ms, until.time_ms)
+        return Gap(str(error), from_ms, max(from_ms, to_ms))
+    return None
+
+
+def gap_error(gap: Gap) -> LogGap:
+    """To be raised."""
+    error = LogGap(str(gap))
+    error.details = {"code": BackupDamaged.__name__, "lost": gap.as_json()}
+    return error

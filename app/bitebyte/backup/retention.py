@@ -1,0 +1,29 @@
+"""Deletes what is too old. Each lineage keeps its newest backups, whatever another one does."""
+
+from bitebyte.backup.lineages import Lineage, families
+from bitebyte.backup.schedule import outdated, outdated_log
+from bitebyte.backup.store import BackupStore
+from bitebyte.backup.survey import read_lineages
+
+
+async def apply_retention(store: BackupStore, *, now_s: int, kept_s: int) -> None:
+    """Raises StoreUnavailable."""
+    for family in families(await read_lineages(store)):
+        found = [backup for lineage in reversed(family) for backup in lineage.backups]
+        gone = outdated(found, now_s=now_s, kept_s=kept_s)
+        for name in gone:
+            await store.delete_backup(name)
+        for lineage in family:
+            kept = [one.name for one in lineage.backups if one.name not in gone]
+            if not kept and lineage is not family[0] and family[0].whole:
+                await store.delete_folder(lineage.id)
+                continue
+            unneeded = outdated_log(await store.segments(lineage.cluster_id), kept)
+            await store.delete([segment.path for segment in unneeded])
+
+
+async def delete_lineage(store: BackupStore, lineage: Lineage) -> None:
+    """All its backups and its log. Raises StoreUnavailable."""
+    for backup in lineage.backups:
+        await store.delete_backup(backup.name)
+    await store.delete_folder(lineage.id)

@@ -1,0 +1,212 @@
+"""What a store holds and lacks, from its listings and a few small objects. It writes nothing."""
+
+import contextlib
+import itertools
+from collections.abc import Sequence
+from datetime import UTC, datetime
+from typing import Any
+
+import msgspec
+
+from bitebyte.backup.errors import BackupDamaged, BackupTooNew
+from bitebyte.backup.formats import (
+    BackupName,
+    FoundBackup,
+    Head,
+    Manifest,
+    Origin,
+    SegmentName,
+    Verification,
+    decode_segment,
+    head_path,
+    lineage_id,
+    origin_path,
+)
+from bitebyte.backup.lineages import Lineage, reach, unbroken
+from bitebyte.backup.reading import missing_entries, newest_time_ms
+from bitebyte.backup.store import BackupStore
+
+
+class Gap(msgspec.Struct, frozen=True):
+    """A time whose changes cannot be restored."""
+
+    reason: str
+    from_ms: int
+    """Everything up to then can be."""
+    to_ms: int
+
+    def __str__(self) -> str:
+        return (
+            f"{self.reason}. Changes from {local_time(self.from_ms)} to {local_time(self.to_ms)} "
+            "cannot be replayed"
+        )
+
+    def as_json(self) -> dict[str, Any]:
+        """For `--json`."""
+        return {"reason": self.reason, "from": _iso(self.from_ms), "to": _iso(self.to_ms)}
+
+
+class Summary(msgspec.Struct, frozen=True):
+    """What lets a person tell one lineage from another."""
+
+    lineage: Lineage
+    machine: str
+    """That made its newest backup; empty if unknown."""
+    last_change_ms: int
+
+    def __str__(self) -> str:
+        origin = self.lineage.origin
+        began = (
+            ""
+            if origin is None
+            else f"; restored from {lineage_id(origin.parent_id)} on {local_time(origin.at_ms)}"
+        )
+        made = f"backed up by {self.machine or 'an unknown machine'}"
+        return (
+            f"{self.lineage.id}: last change {local_time(self.last_change_ms)} (entry "
+            f"{self.lineage.last_index:,}); {made if self.lineage.whole else 'no backup'}{began}"
+        )
+
+    def as_json(self) -> dict[str, Any]:
+        """For `--json`."""
+        origin = self.lineage.origin
+        return {
+            "id": self.lineage.id,
+            "cluster_id": str(self.lineage.cluster_id),
+            "machine": self.machine,
+            "index": self.lineage.last_index,
+            "last_change_at": _iso(self.last_change_ms),
+            "parent": None if origin is None else lineage_id(origin.parent_id),
+            "restored_at": None if origin is None else _iso(origin.at_ms),
+        }
+
+
+class Health(msgspec.Struct, frozen=True):
+    """Of one cluster's backups."""
+
+    newest: BackupName | None
+    """Of the verified ones."""
+    damaged: BackupName | None
+    """The newest backup, if it has failed verification or the log after it has a gap."""
+    log_index: int
+
+
+async def read_lineages(store: BackupStore) -> tuple[Lineage, ...]:
+    """All of them, oldest first. Without a backup or an origin, a folder is a leftover."""
+    backups = await store.backups()
+    found = [await _lineage(store, one, backups) for one in await store.cluster_ids()]
+    return tuple(sorted((one for one in found if one.finished or one.origin), key=_began_s))
+
+
+async def read_lineage(store: BackupStore, cluster_id: int) -> Lineage:
+    """That of one cluster; empty if it has written nothing."""
+    return await _lineage(store, cluster_id, await store.backups())
+
+
+async def _lineage(store: BackupStore, cluster_id: int, backups: Sequence[FoundBackup]) -> Lineage:
+    own = (one for one in backups if one.name.cluster_id == cluster_id)
+    head = await store.read_optional(head_path(cluster_id), Head)
+    lineage = Lineage(
+        cluster_id=cluster_id,
+        backups=tuple(sorted(own, key=lambda one: (one.name.index, one.name.made_at_s))),
+        origin=await store.read_optional(origin_path(cluster_id), Origin),
+        head=head,
+        log_index=0 if head is None else head.index,
+    )
+    known = [lineage.log_index]
+    known += (one.last_index for one in await store.segments(cluster_id, lineage.last_index))
+    if lineage.whole:  # in a store without a head, the only trace of a lost last segment
+        verified = await store.read_optional(lineage.whole[-1].verified_path, Verification)
+        if verified is not None and verified.log_index > lineage.whole[-1].index:
+            known.append(verified.log_index)
+    return msgspec.structs.replace(lineage, log_index=max(known))
+
+
+async def read_health(store: BackupStore, cluster_id: int, *, now_s: int) -> Health:
+    """Backups that a wrong clock has dated days ahead are ignored: they would never become due."""
+    await store.check()
+    lineage = await read_lineage(store, cluster_id)
+    backups = [one for one in lineage.finished if one.name.made_at_s < now_s + 24 * 3600]
+    verified = [one.name for one in backups if one.is_verified and one.is_whole]
+    # One that is being verified does not yet make up for the damage before it.
+    judged = [one for one in backups if one.is_verified or one.has_failed]
+    damaged = None
+    if judged:
+        last = judged[-1]
+        reached = reach(await store.segments(cluster_id, last.name.index), last.name.index)
+        if last.has_failed or not last.is_whole or reached < lineage.log_index:
+            damaged = last.name
+    return Health(verified[-1] if verified else None, damaged, lineage.last_index)
+
+
+async def summarize(store: BackupStore, lineage: Lineage) -> Summary:
+    """Reads its newest manifest and segment, as far as they can be read."""
+    manifest = await _manifest(store, lineage.whole[-1]) if lineage.whole else None
+    machine = "" if manifest is None else manifest.member_name
+    return Summary(lineage, machine, await last_change_ms(store, lineage))
+
+
+async def last_change_ms(store: BackupStore, lineage: Lineage) -> int:
+    """The time of its newest command; where that is lost, the time at which it was stored."""
+    index = lineage.last_index
+    last = await store.segments(lineage.cluster_id, index - 1)
+    times = [0] + [await _segment_time_ms(store, name) for name in last]
+    if not any(times) and lineage.head is not None and lineage.head.index == index:
+        times.append(lineage.head.at_ms)
+    if not any(times) and lineage.finished:
+        name = lineage.finished[-1].name
+        manifest = await _manifest(store, name)
+        times.append((manifest and manifest.log_time_ms) or name.made_at_s * 1000)
+    return max(times)
+
+
+async def find_gaps(store: BackupStore, lineage: Lineage) -> tuple[tuple[Gap, ...], Gap | None]:
+    """Missing segments: those that a later backup makes up for, and the one after the newest."""
+    segments = await store.segments(lineage.cluster_id)
+    whole = lineage.whole
+    if not whole or not (segments or lineage.log_index):
+        return (), None  # only full backups were ever made
+
+    async def gap_after(backup: BackupName, until_index: int, to_ms: int) -> Gap | None:
+        reached = reach(segments, backup.index)
+        if reached >= until_index:
+            return None
+        manifest = await _manifest(store, backup)
+        times = [(manifest and manifest.log_time_ms) or backup.made_at_s * 1000]
+        times += [await _segment_time_ms(store, x) for x in unbroken(segments, backup.index)[-1:]]
+        reason = missing_entries(segments, reached, until_index)
+        return Gap(reason, max(times), max(*times, to_ms))
+
+    covered = [
+        await gap_after(backup, later.index, later.made_at_s * 1000)
+        for backup, later in itertools.pairwise(whole)
+    ]
+    last = await gap_after(whole[-1], lineage.last_index, await last_change_ms(store, lineage))
+    return tuple(one for one in covered if one is not None), last
+
+
+def local_time(at_ms: int) -> str:
+    """As `--until` takes it."""
+    return datetime.fromtimestamp(at_ms // 1000).astimezone().isoformat(" ")
+
+
+def _iso(at_ms: int) -> str:
+    return datetime.fromtimestamp(at_ms / 1000, UTC).isoformat()
+
+
+def _began_s(lineage: Lineage) -> int:
+    if lineage.origin is not None:
+        return lineage.origin.at_ms // 1000
+    return lineage.finished[0].name.made_at_s
+
+
+async def _manifest(store: BackupStore, name: BackupName) -> Manifest | None:
+    with contextlib.suppress(BackupTooNew):
+        return await store.read_optional(name.manifest_path, Manifest)
+    return None
+
+
+async def _segment_time_ms(store: BackupStore, name: SegmentName) -> int:
+    with contextlib.suppress(BackupDamaged, BackupTooNew):
+        return newest_time_ms(decode_segment(await store.read(name.path), name), name)
+    return 0

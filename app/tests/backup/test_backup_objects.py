@@ -1,0 +1,57 @@
+"""Objects survive a power cut, and one writer wins without hard links or conditional PUT."""
+
+import asyncio
+import os
+import time
+from pathlib import Path
+
+import pytest
+from obstore.store import LocalStore
+
+from bitebyte.backup.errors import BackupDamaged
+from bitebyte.backup.objects import CLAIM_AGE_MAX, Objects
+from bitebyte.backup.store import BackupStore
+
+pytestmark = pytest.mark.anyio
+
+
+@pytest.fixture
+def objects(tmp_path: Path) -> Objects:
+    return Objects(LocalStore(tmp_path), tmp_path)
+
+
+async def test_the_content_is_synced_before_its_name_and_every_new_folder_too(
+    objects: Objects, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    file, fsync = tmp_path / "a" / "b" / "object", os.fsync
+    synced: list[tuple[int, bool]] = []
+
+    def recording(descriptor: int) -> None:
+        synced.append((os.fstat(descriptor).st_ino, file.exists()))
+        fsync(descriptor)
+
+    monkeypatch.setattr(os, "fsync", recording)
+    await objects.put("a/b/object", b"content")
+    order = [(tmp_path, False), (tmp_path / "a", False), (file, False), (file.parent, True)]
+    assert synced == [(path.stat().st_ino, is_named) for path, is_named in order]
+
+
+async def test_of_writers_that_race_exactly_one_creates_the_object(objects: Objects) -> None:
+    won = await asyncio.gather(*(objects.create("a/one", b"%d" % n) for n in range(4)))
+    assert won.count(True) == 1
+    assert await objects.get("a/one") == b"%d" % won.index(True)
+
+
+async def test_the_claim_of_a_writer_that_crashed_expires(objects: Objects, tmp_path: Path) -> None:
+    await objects.put(".claim-one-crashed", b"")
+    then_s = time.time() - CLAIM_AGE_MAX.total_seconds() - 5
+    os.utime(tmp_path / ".claim-one-crashed", (then_s, then_s))
+    assert await objects.create("one", b"content")
+
+
+async def test_backups_whose_key_file_is_lost_get_no_new_key(
+    objects: Objects, tmp_path: Path
+) -> None:
+    await objects.put("0000000000001267/head", b"")
+    with pytest.raises(BackupDamaged, match="not their key file"):
+        await BackupStore.open(str(tmp_path), "four horses in a barn", may_begin=True)

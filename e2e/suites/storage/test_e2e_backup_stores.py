@@ -1,0 +1,117 @@
+"""Backups work on an exFAT stick and on S3 servers, with or without conditional PUT."""
+
+import asyncio
+import os
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Literal
+
+import pytest
+
+from bitebyte.backup.creation import create_backup
+from bitebyte.backup.errors import BackupNameTaken
+from bitebyte.backup.formats import BackupName
+from bitebyte.backup.log_archive import LogArchive
+from bitebyte.backup.reading import Until
+from bitebyte.backup.restoration import choose_backup, restore
+from bitebyte.backup.retention import apply_retention
+from bitebyte.backup.store import BackupStore
+from bitebyte.backup.verification import verify_backup
+from bitebyte.main.settling import settle
+from bitebyte.repository.backup_source import BackupSource
+from bitebyte.repository.embedded import EmbeddedPostgres
+from bitebyte.repository.scratch import scratch_database
+from bitebyte.repository.types import Identity
+from bitebyte_e2e.real_stores import BUCKET, exfat_stick, s3_variables, seaweed_s3
+from bitebyte_e2e.small_storage import small_storage
+from bitebyte_e2e.walkthrough import REPOSITORY
+
+PASSWORD = "four horses in a barn"
+BAR = Identity(cluster_id=815, member_id=1, name="node-1")
+
+
+@pytest.fixture(autouse=True)
+def no_cloud_account(monkeypatch: pytest.MonkeyPatch) -> None:
+    for name in list(os.environ):
+        if name.startswith("AWS_"):
+            monkeypatch.delenv(name)
+
+
+@pytest.fixture
+def folder(tmp_path: Path) -> Iterator[Path]:
+    """For a database, which is large and of no use afterwards."""
+    yield tmp_path / "database"
+    shutil.rmtree(tmp_path / "database", ignore_errors=True)
+
+
+async def _begin_together(place: str) -> BackupStore:
+    """Members start at once on an empty store. All must get one key, and one each name."""
+    opening = (BackupStore.open(place, PASSWORD, may_begin=True) for _ in range(2))
+    stores = await asyncio.gather(*opening)
+    writing = (store.write("race", b"%d" % n, is_first=True) for n, store in enumerate(stores))
+    outcomes = await asyncio.gather(*writing, return_exceptions=True)
+    [winner] = (n for n, one in enumerate(outcomes) if not isinstance(one, BackupNameTaken))
+    assert [await store.read("race") for store in stores] == [b"%d" % winner] * 2
+    return stores[0]
+
+
+async def _back_up_and_restore(place: str, folder: Path) -> tuple[BackupName, int]:
+    """The released sample becomes a bar, which is backed up, changed and restored."""
+    store = await _begin_together(place)
+    sample = await BackupStore.open(str(REPOSITORY / "app/tests/backup/format-1/store"), PASSWORD)
+    server = await EmbeddedPostgres.start(folder)
+    try:
+        dsn, source = server.dsn, BackupSource(server.dsn)
+        old = await choose_backup(sample, None, Until())
+        await restore(sample, old, until=Until(), dsn=dsn, new=BAR)
+        unverified = await create_backup(source, store, now_ms=0, program_version="test")
+        name = await create_backup(source, store, now_ms=0, program_version="test")
+        await verify_backup(store, name, server_dsn=dsn, now_ms=0, program_version="test")
+        await settle(dsn)
+        archived = await LogArchive(source, store, BAR.cluster_id).copy()
+        await apply_retention(store, now_s=100, kept_s=10)
+        assert [one.name for one in await store.backups()] == [name] != [unverified]
+        async with scratch_database(dsn) as empty:
+            new = Identity(816, 2, "node-1")
+            restored = await restore(store, name, until=Until(), dsn=empty, new=new)
+    finally:
+        await server.stop()
+    assert name.index < restored.index == archived.index
+    return name, archived.index
+
+
+def test_an_exfat_stick_keeps_backups(tmp_path: Path, folder: Path) -> None:
+    with exfat_stick(tmp_path) as stick:
+        (stick / "file").touch()
+        with pytest.raises(PermissionError):
+            (stick / "link").hardlink_to(stick / "file")
+        name, index = asyncio.run(_back_up_and_restore(str(stick / "bar"), folder))
+
+    async def read_again(place: str) -> None:
+        store = await BackupStore.open(place, PASSWORD)
+        assert await choose_backup(store, None, Until()) == name
+        assert (await store.segments(BAR.cluster_id))[-1].last_index == index
+
+    with exfat_stick(tmp_path) as stick:
+        asyncio.run(read_again(str(stick / "bar")))
+
+
+def test_a_real_s3_server_keeps_backups(
+    tmp_path: Path, folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with seaweed_s3(tmp_path) as variables:
+        for name, value in variables.items():
+            monkeypatch.setenv(name, value)
+        asyncio.run(_back_up_and_restore(f"s3://{BUCKET}/bar", folder))
+
+
+@pytest.mark.parametrize("conditions", ["ignored", "rejected"])
+def test_members_agree_on_one_key_without_conditional_put(
+    conditions: Literal["ignored", "rejected"], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    with small_storage() as storage:
+        storage.conditions = conditions
+        for name, value in s3_variables(storage.url, storage.access_key, "unchecked").items():
+            monkeypatch.setenv(name, value)
+        asyncio.run(_begin_together("s3://bucket/bar"))
