@@ -76,6 +76,8 @@ backup:
   days: 30
   restore: ""
   restoreUntil: ""
+  restoreLineage: ""
+  restoreAllowPartial: false
   schedule: ""
   scheduleTimeZone: UTC
 bootstrap:
@@ -85,6 +87,8 @@ bootstrap:
     endpoint: ""
     backup: ""
     until: ""
+    lineage: ""
+    allowPartial: false
 certificates:
   issuerName: ""
   issuerKind: "Issuer"

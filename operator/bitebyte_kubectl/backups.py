@@ -38,7 +38,15 @@ def back_up(bar: Bar, timeout_s: float) -> str:
     return follow(bar, look, timeout_s, f"The backup continues in the background: {see}")
 
 
-def restored_manifest(source: Bar, name: str, backup: str, until: str | None) -> Manifest:
+def restored_manifest(
+    source: Bar,
+    name: str,
+    backup: str,
+    until: str | None,
+    *,
+    lineage: str | None = None,
+    allow_partial: bool = False,
+) -> Manifest:
     """A bar like `source` that begins with one of its backups: a BarBackup, an id or `newest`."""
     recovery = _store_of(source) | {"backup": backup}
     if not re.fullmatch(BACKUP_ID, backup):
@@ -49,6 +57,10 @@ def restored_manifest(source: Bar, name: str, backup: str, until: str | None) ->
         until = until or status["madeAt"]
     if until:
         recovery["until"] = until
+    if lineage:
+        recovery["lineage"] = lineage
+    if allow_partial:
+        recovery["allowPartial"] = True
     spec = {key: one for key, one in source.manifest["spec"].items() if key not in NOT_INHERITED}
     return {
         "apiVersion": source.manifest["apiVersion"],

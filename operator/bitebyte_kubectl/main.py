@@ -94,7 +94,14 @@ def _recover(bar: Bar, asked: Asked) -> str:
 
 
 def _restore(bar: Bar, asked: Asked) -> str:
-    manifest = backups.restored_manifest(bar, asked.new, asked.backup, asked.until)
+    manifest = backups.restored_manifest(
+        bar,
+        asked.new,
+        asked.backup,
+        asked.until,
+        lineage=asked.lineage,
+        allow_partial=asked.allow_partial,
+    )
     if asked.dry_run:
         return _dumped(manifest, "yaml")
     return backups.restore(bar, manifest, asked.timeout)
@@ -215,6 +222,14 @@ def _add_restore_flags(parser: argparse.ArgumentParser) -> None:
         type=_moment,
         metavar="TIME",
         help="point-in-time recovery target, such as 2026-12-23T21:30:00+01:00",
+    )
+    parser.add_argument(
+        "--lineage", metavar="ID", help="lineage to restore if the store holds several"
+    )
+    parser.add_argument(
+        "--allow-partial",
+        action="store_true",
+        help="if the archived log has a gap or is damaged, restore what precedes it",
     )
     parser.add_argument(
         "--dry-run", action="store_true", help="print the BarCluster without creating it"

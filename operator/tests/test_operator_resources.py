@@ -340,6 +340,27 @@ def test_the_nodes_are_told_of_backups_in_their_own_words() -> None:
 
 
 @pytest.mark.parametrize(
+    "spec",
+    [
+        {
+            "backup": {
+                **BACKUP,
+                "restore": "newest",
+                "restoreLineage": "0" * 16,
+                "restoreAllowPartial": True,
+            }
+        },
+        {"bootstrap": {"recovery": {**BACKUP, "lineage": "0" * 16, "allowPartial": True}}},
+    ],
+)
+def test_a_restore_can_choose_its_lineage_and_accept_a_gap(spec: Manifest) -> None:
+    pod = objects_of({**SPEC, **spec})["StatefulSet bar"]["spec"]["template"]["spec"]
+    variables = {one["name"]: one.get("value") for one in pod["containers"][0]["env"]}
+    assert variables["BITEBYTE_RESTORE_LINEAGE"] == "0" * 16
+    assert variables["BITEBYTE_RESTORE_ALLOW_PARTIAL"] == "true"
+
+
+@pytest.mark.parametrize(
     ("endpoint", "port", "allows_http"),
     [
         (None, 443, None),

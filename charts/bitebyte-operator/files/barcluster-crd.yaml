@@ -427,6 +427,17 @@ spec:
                       description: >-
                         Point-in-time recovery target for `restore`, such as
                         2026-12-23T21:30:00+01:00.
+                    restoreLineage:
+                      type: string
+                      pattern: '^[0-9a-f]{16}$'
+                      description: >-
+                        Lineage to restore if the store holds several, as shown by `bitebyte backup
+                        list`.
+                    restoreAllowPartial:
+                      type: boolean
+                      description: >-
+                        If the archived log has a gap or is damaged, restore what precedes it
+                        instead of failing.
                 bootstrap:
                   type: object
                   description: >-
@@ -438,7 +449,7 @@ spec:
                       required: [store, secretName]
                       description: >-
                         Restores a backup of any cluster and replays its archived log. The source
-                        store is only read. Overrides spec.backup.restore and restoreUntil.
+                        store is only read. Overrides the restore fields of spec.backup.
                       properties:
                         store:
                           type: string
@@ -471,6 +482,17 @@ spec:
                             Point-in-time recovery target, such as 2026-12-23T21:30:00+01:00. If
                             unset, the whole archived log is replayed, including changes made after
                             the backup.
+                        lineage:
+                          type: string
+                          pattern: '^[0-9a-f]{16}$'
+                          description: >-
+                            Lineage to restore if the store holds several, as shown by `bitebyte
+                            backup list`.
+                        allowPartial:
+                          type: boolean
+                          description: >-
+                            If the archived log has a gap or is damaged, restore what precedes it
+                            instead of failing.
                 certificates:
                   type: object
                   required: [peerAuthoritySecretName, adminAuthoritySecretName]

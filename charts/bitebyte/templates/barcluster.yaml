@@ -108,18 +108,27 @@ spec:
     {{- with .restoreUntil }}
     restoreUntil: {{ . | quote }}
     {{- end }}
+    {{- with .restoreLineage }}
+    restoreLineage: {{ . | quote }}
+    {{- end }}
+    {{- if .restoreAllowPartial }}
+    restoreAllowPartial: true
+    {{- end }}
   {{- end }}
   {{- end }}
   {{- with (.Values.bootstrap).recovery }}
-  {{- if or .store .secretName .endpoint .backup .until }}
+  {{- if or .store .secretName .endpoint .backup .until .lineage .allowPartial }}
   bootstrap:
     recovery:
       store: {{ required "bootstrap.recovery needs bootstrap.recovery.store, such as s3://BUCKET/FOLDER" .store | quote }}
       secretName: {{ required "bootstrap.recovery needs bootstrap.recovery.secretName, a Secret with the key password" .secretName | quote }}
-      {{- range $key, $value := pick . "endpoint" "backup" "until" }}
+      {{- range $key, $value := pick . "endpoint" "backup" "until" "lineage" }}
       {{- if $value }}
       {{ $key }}: {{ $value | quote }}
       {{- end }}
+      {{- end }}
+      {{- if .allowPartial }}
+      allowPartial: true
       {{- end }}
   {{- end }}
   {{- end }}

@@ -66,6 +66,8 @@ class BackupSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """The backup that a new bar begins with, or `newest`. Without effect on one that has begun."""
     restore_until: str | None = None
     """The moment to go back to then."""
+    restore_lineage: str | None = None
+    restore_allow_partial: bool = False
 
 
 class RecoverySpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -76,6 +78,10 @@ class RecoverySpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     endpoint: str | None = None
     backup: str = "newest"
     until: str | None = None
+    lineage: str | None = None
+    """Needed if the store holds several with different changes."""
+    allow_partial: bool = False
+    """Accepts what precedes a gap in the archived log."""
 
 
 class BootstrapSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):

@@ -216,6 +216,10 @@ def _add_backup(pod: Manifest, backup: BackupSpec) -> None:
         values["BITEBYTE_RESTORE_BACKUP"] = backup.restore
     if backup.restore_until is not None:
         values["BITEBYTE_RESTORE_UNTIL"] = backup.restore_until
+    if backup.restore is not None and backup.restore_lineage is not None:
+        values["BITEBYTE_RESTORE_LINEAGE"] = backup.restore_lineage
+    if backup.restore is not None and backup.restore_allow_partial:
+        values["BITEBYTE_RESTORE_ALLOW_PARTIAL"] = "true"
     if backup.endpoint is not None:
         values["AWS_ENDPOINT_URL"] = backup.endpoint
         values["AWS_ALLOW_HTTP"] = str(backup.endpoint.startswith("http://")).lower()
@@ -245,6 +249,8 @@ def _add_restore(pod: Manifest, recovery: RecoverySpec) -> None:
         "BITEBYTE_RESTORE_ENDPOINT": recovery.endpoint,
         "BITEBYTE_RESTORE_BACKUP": recovery.backup,
         "BITEBYTE_RESTORE_UNTIL": recovery.until,
+        "BITEBYTE_RESTORE_LINEAGE": recovery.lineage,
+        "BITEBYTE_RESTORE_ALLOW_PARTIAL": "true" if recovery.allow_partial else None,
     }
     node["env"] = [one for one in node["env"] if one["name"] not in values]
     node["env"] += [{"name": name, "value": value} for name, value in values.items() if value]
