@@ -23,6 +23,11 @@ export function ClusterPanel() {
           {text}
         </Notice>
       ))}
+      {upkeep.data.backups === null && (
+        <p>
+          {t`To turn on backups, run this on the server:`} <code>bitebyte backup create --store FOLDER</code>
+        </p>
+      )}
       {upkeep.data.machines.length > 1 && (
         <ul className={styles.machines}>
           {upkeep.data.machines.map(({ name, answers }) => (
@@ -37,19 +42,23 @@ export function ClusterPanel() {
   );
 }
 
-/** One line where something is wrong with the machines, and nothing otherwise. */
+/** A line each for what is wrong with the machines and the backups, and nothing otherwise. */
 export function ClusterLine() {
   const upkeep = useUpkeep();
   const now = useNow(MINUTE_MS);
   if (upkeep.data === undefined || upkeep.data === null) return null;
   const machines = tellMachines(upkeep.data, now);
   const backups = tellBackups(upkeep.data, now);
-  const worst = machines.tone !== "good" ? machines : backups;
   // That no backups are kept is for the settings: it is no news on a busy evening.
-  if (worst.tone === "good" || (worst === backups && backups.tone !== "bad")) return null;
+  const told = [machines.tone !== "good" && machines, backups.tone === "bad" && backups].filter((one) => one !== false);
+  if (told.length === 0) return null;
   return (
     <div className={styles.line} data-testid="machines-line">
-      <Notice tone={worst.tone}>{worst.text}</Notice>
+      {told.map(({ tone, text }) => (
+        <Notice key={text} tone={tone}>
+          {text}
+        </Notice>
+      ))}
     </div>
   );
 }

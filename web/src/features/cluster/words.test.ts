@@ -43,10 +43,26 @@ it("does not wait for a dead server during a failover", () => {
 });
 
 it("tells a missed backup from one that was tried out", () => {
-  const backups = { last_at: new Date(NOW - 60_000).toISOString(), is_late: false, log_behind_since: null };
+  const backups = {
+    last_at: new Date(NOW - 60_000).toISOString(),
+    is_late: false,
+    log_behind_since: null,
+    problem: null,
+  };
   expect(tellBackups({ ...HEALTHY, backups }, NOW).tone).toBe("good");
   expect(tellBackups({ ...HEALTHY, backups: { ...backups, is_late: true } }, NOW).text).toContain(
     "A nightly backup was missed",
   );
   expect(tellBackups(HEALTHY, NOW).text).toContain("Backups are off");
+});
+
+it.each([
+  ["unreachable", "Backups have stopped"],
+  ["damaged", "failed verification"],
+  ["failed", "didn’t finish"],
+] as const)("warns of %s backups even if none is known, as after a restart", (problem, words) => {
+  const backups = { last_at: null, is_late: false, log_behind_since: null, problem };
+  const { tone, text } = tellBackups({ ...HEALTHY, backups }, NOW);
+  expect(tone).toBe("bad");
+  expect(text).toContain(words);
 });

@@ -69,13 +69,25 @@ export function tellMachines({ machines, may_fail: mayFail, outage }: Upkeep, no
 export function tellBackups({ backups }: Upkeep, nowMs: number): Told {
   if (backups === null)
     return { tone: "warn", text: t`Backups are off. If you lose all servers, you lose all your data.` };
-  const { last_at: lastAt, is_late: isLate, log_behind_since: behindSince } = backups;
+  const { last_at: lastAt, is_late: isLate, log_behind_since: behindSince, problem } = backups;
+  if (problem === "unreachable")
+    return { tone: "bad", text: t`Backups have stopped. Check that the backup drive is connected and isn’t full.` };
+  if (problem === "damaged")
+    return {
+      tone: "bad",
+      text: t`The latest backup failed verification. Check the backup drive and make a new backup.`,
+    };
+  if (problem === "failed")
+    return {
+      tone: "bad",
+      text: t`The last backup didn’t finish. Check the free space on the server and the backup drive.`,
+    };
   if (lastAt === null) return { tone: "warn", text: t`The first backup hasn’t run yet.` };
   const last = formatSince(lastAt, nowMs);
   if (isLate) return { tone: "bad", text: t`Last backup: ${last}. A nightly backup was missed.` };
   if (behindSince !== null) {
     const since = formatSince(behindSince, nowMs);
-    return { tone: "warn", text: t`Orders since ${since} haven’t been backed up yet.` };
+    return { tone: "bad", text: t`Orders since ${since} haven’t been backed up yet.` };
   }
   return { tone: "good", text: t`Last backup: ${last} (verified).` };
 }
