@@ -3,9 +3,12 @@
 from typing import Any
 
 from bitebyte.domain.audit import audited
+from bitebyte.domain.codec import check_encodable
 from bitebyte.domain.commands import HANDLINGS, AnyCommand
+from bitebyte.domain.kernel.changeset import refuse
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.storable import misfit_in
 from bitebyte.domain.kernel.view import NotLoaded, View
 
 
@@ -16,13 +19,22 @@ def apply(view: View, command: AnyCommand, index: int) -> Applied[Any]:
     nothing: the caller stores `changes` before it applies the next entry. Raises NotLoaded, with
     all keys that are known to be missing; every other trouble is a Refused result. It has to be
     caught even after `needs` came back empty if other commands were applied in between.
+
+    Every change passes through here, so this is where ranges are checked: a command whose rows,
+    events or refusal could not be hashed or stored is refused with `out_of_range`.
     """
     assert index > 0, "the log begins at 1"
     handling = HANDLINGS[type(command)]
     try:
-        return audited(view, command, handling, handling.apply(view, command))
+        applied = audited(view, command, handling, handling.apply(view, command))
+        if (misfit := misfit_in(applied.changes)) is None:
+            check_encodable(applied)
+            return applied
+    except OverflowError:  # also from a handler that encodes its result for a retry
+        misfit = "a total must fit in 64 bits"
     except NotLoaded as missing:
         raise NotLoaded(missing.keys | needs(view, command)) from None
+    return refuse("out_of_range", f"The result cannot be stored: {misfit}. Nothing was changed.")
 
 
 def needs(view: View, command: AnyCommand) -> frozenset[Key]:

@@ -20,6 +20,7 @@ EMPTY_STATE_HASH: Final = bytes(32)
 """The hash before the first entry."""
 
 _encoder = msgspec.msgpack.Encoder(order="deterministic")
+_unordered_encoder = msgspec.msgpack.Encoder()
 
 
 _decoder = msgspec.msgpack.Decoder[AnyCommand](reduce(or_, HANDLINGS))
@@ -79,6 +80,12 @@ def _tag_of(data: bytes) -> str | None:
 def encode_changes(changes: tuple[Entity, ...], events: tuple[Event, ...]) -> bytes:
     """Canonical bytes of what an entry did. Kinds go along because rows encode without theirs."""
     return _encoder.encode(([row.KIND for row in changes], changes, events))
+
+
+def check_encodable(applied: Applied[Any]) -> None:
+    """Raises OverflowError if `next_state_hash` would, for an integer of more than 64 bits."""
+    refusal = applied.result if isinstance(applied.result, Refused) else None
+    _unordered_encoder.encode((applied.changes, applied.events, refusal))
 
 
 def next_state_hash(previous: bytes, index: int, applied: Applied[Any]) -> bytes:

@@ -1,6 +1,6 @@
 """Bugs in the state machine: replicas that differ, and stock that does not add up."""
 
-from bitebyte.domain.kernel import idempotency
+from bitebyte.domain.kernel import idempotency, storable
 from bitebyte.domain.orders import moving as order_transitions
 from bitebyte.domain.orders import placing as ordering
 from bitebyte.node.applier import Applier
@@ -40,6 +40,7 @@ MUTANTS = (
             "available = ingredient.on_hand - ingredient.reserved",
             "available = ingredient.on_hand",
         ),
+        Edit(storable.misfit_in, "in ordered:", "in ():"),
     ),
     mutant(
         "a rejected order keeps its reservation",

@@ -90,6 +90,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "invalid_transition": (409, "Invalid order transition"),
     "last_owner": (409, "A bar needs an owner"),
     "favourite_limit_reached": (409, "Too many favourites"),
+    "entry_voided": (409, "Request was voided"),
     "guest_limit_reached": (409, "Guest's limit reached"),
     "open_orders_limit_reached": (409, "Too many open orders"),
     "name_taken": (409, "Name taken"),
@@ -131,6 +132,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "invalid_stocktake": (422, "Invalid stocktake"),
     "invalid_webhook": (422, "Invalid webhook"),
     "invalid_staff": (422, "Invalid staff role"),
+    "out_of_range": (422, "Value out of range"),
     "report_too_large": (422, "Report too large"),
     "unit_mismatch": (422, "Units do not match"),
     # Tabs and the till.
