@@ -296,7 +296,8 @@ class World:
             keep_few_rows(loop.applier.rows, bounds[ROWS_KEPT])
         life.node = life.process.node = node
         life.driver = loop
-        node.failed.add_done_callback(lambda f: self.on_failed(member, life, f.result()))
+        for end in (node.failed, node.halted):  # no entry of a sound program halts a member
+            end.add_done_callback(lambda f: self.on_failed(member, life, f.result()))
         peers = [other for other in self.members if other != member.id]
         node.start(
             SimulatedLinks(

@@ -53,6 +53,8 @@ def _reasons(node: Node) -> list[str]:
         return ["its database refuses connections"]
     if node.is_leaving:
         return ["stopping"]
+    if (halt := node.halting.own) is not None:
+        return [f"halted at log entry {halt.index}"]
     if node.has_lost_rows:
         return ["its database has lost rows"]
     if node.no_room is not None and node.keeper.is_full:

@@ -20,10 +20,11 @@ from bitebyte.cli.admin_client import (
     TimeoutS,
     open_client,
 )
+from bitebyte.cli.log_void import void
 from bitebyte.cli.outcome import tell_json, telling_outcome
 
 log = typer.Typer(
-    help="Inspect the replicated log.", no_args_is_help=True, rich_markup_mode="markdown"
+    help="Inspect and repair the replicated log.", no_args_is_help=True, rich_markup_mode="markdown"
 )
 
 LIMIT_MAX = 500
@@ -62,6 +63,7 @@ class LogPage(msgspec.Struct, frozen=True):
 def register(app: typer.Typer) -> None:
     """Adds the commands to the program."""
     app.add_typer(log, name="log")
+    log.command()(void)
 
 
 @log.callback()

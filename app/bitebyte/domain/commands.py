@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from bitebyte.domain import stored_secrets
 from bitebyte.domain.access import forgetting, revoking
-from bitebyte.domain.cluster import log_time, membership
+from bitebyte.domain.cluster import log_time, membership, voiding
 from bitebyte.domain.goods import alerts, ingredients, labelling, movements
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handling import Handling
@@ -52,7 +52,6 @@ _ROOMS: Final = (
     (accounts, attempts, sessions, second_factor, deletion, inbox),
     (push_subscriptions,),
     (revoking, forgetting),
-    (log_time,),
     (bars, day_begins, staff, tables, guests, sitting),
     (ingredients, labelling, movements, alerts, counting),
     (products, saving, arrangement, images, looks, translations, commit, favouring),
@@ -60,6 +59,7 @@ _ROOMS: Final = (
     (placing, moving, recalling, expiry, restoring),
     (setting_up, arranging, charging, paying, refunding, links, drawer),
     (webhooks, push_sender, membership, stored_secrets),
+    (log_time, voiding),
 )
 
 HANDLINGS: Final[Mapping[type[AnyCommand], Handling]] = {

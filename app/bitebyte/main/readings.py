@@ -79,6 +79,7 @@ class Readings:
         raft.is_leader.set(node.leading_term > 0)
         raft.role.replace({(role,): role == node.role for role in ROLES})
         raft.term.set(status.term)
+        raft.halted_index.set(0 if node.halting.own is None else node.halting.own.index)
         if node.has_leader:
             raft.leader_contact_age.set(status.leader_contact_age_s)
         else:

@@ -93,9 +93,14 @@ async def _move_webhooks_on(node: Node, bars: Sequence[Webhooks]) -> int:
 async def _or_failure(node: Node, work: Any) -> None:
     """Waits for the work, or raises why the member cannot go on."""
     task = asyncio.ensure_future(work)
-    await asyncio.wait({task, node.failed}, return_when=asyncio.FIRST_COMPLETED)
+    await asyncio.wait({task, node.failed, node.halted}, return_when=asyncio.FIRST_COMPLETED)
     if not task.done():
         task.cancel()
+        if (halt := node.halting.own) is not None:
+            raise NodeError(
+                f"log entry {halt.index} of the backup cannot be applied ({halt.reason}). Restore "
+                "to a point before it, or after it was voided, or with a fixed version"
+            )
         raise NodeError(f"the restored bar does not start: {node.failed.result()}")
     await task
 

@@ -23,6 +23,10 @@ class Agreement:
         self._ahead: dict[str, StatusReport] = {}
         """By member, one each."""
 
+    def forget(self) -> None:
+        """This member has halted: what was ahead of it may come out differently after a void."""
+        self._ahead.clear()
+
     def compare(self, name: str, report: StatusReport, *, applied_index: int) -> None:
         """A member has told how it is. What is ahead of this one is looked at when this one has
         come so far; what it says meanwhile is not needed."""

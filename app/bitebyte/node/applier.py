@@ -5,6 +5,8 @@ are already; otherwise one set-based read brings those of everything that is que
 domain applies it → whoever waits for it gets the answer → its rows, its events and the applied
 index reach the database together in the next flush. A crash before the flush loses nothing: the
 log, which is durable, is applied again from the flushed index on.
+
+An entry that cannot be applied or flushed *halts* the applier just before it, until it is voided.
 """
 
 import asyncio
@@ -12,21 +14,24 @@ from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from functools import partial
 from itertools import islice
-from typing import Any, Protocol
+from typing import Any, Final, Protocol
 
 import msgspec
+import structlog
 
 from bitebyte.domain.apply import apply
 from bitebyte.domain.cluster.log_time import ResetLogTime
 from bitebyte.domain.cluster.membership import Checkpoint
-from bitebyte.domain.codec import next_state_hash
+from bitebyte.domain.cluster.voiding import VoidEntry, voided
+from bitebyte.domain.codec import UnknownCommand, next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Accepted, Applied, Result
 from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.node.bulk_commands import Outcome, apply_in_thread, is_bulk
 from bitebyte.node.configuration import apply_conf_change
-from bitebyte.node.envelope import open_envelope
+from bitebyte.node.envelope import UnknownEntry, command_in, open_envelope
+from bitebyte.node.halts import reason_of
 from bitebyte.node.hash_history import HashHistory
 from bitebyte.node.identity_map import ROWS_PER_OTHER_KIND_MAX, IdentityMap
 from bitebyte.node.index_waiters import IndexWaiters
@@ -35,8 +40,14 @@ from bitebyte.node.pace import Pace
 from bitebyte.node.read_ahead import rows_to_read
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.types import NodeStopped, PositionedEvents
+from bitebyte.node.voids import AppliedVoidedEntry, Voids
+from bitebyte.raft.errors import ConfChangeUnreadable
 from bitebyte.raft.types import ConfState, Entry, EntryKind
+from bitebyte.repository.errors import RowsRefused
 from bitebyte.repository.types import AppliedEntry, FlushBatch, SnapshotMeta
+from bitebyte.transport.frames import HaltReport
+
+log = structlog.get_logger()
 
 FLUSH_INTERVAL_S = 0.1
 """Time between flushes when nobody asks for one: larger batches cost less CPU, and a crash only
@@ -77,6 +88,17 @@ NO_EFFECT = Applied(Accepted(None))
 NO_MEMBERS = ConfState(voters=())
 """The configuration of a member that was not told anything yet."""
 
+_ENDS_THE_MEMBER: Final = (UnknownEntry, UnknownCommand, ConfChangeUnreadable, MemoryError)
+"""Nothing is wrong with the entry: this program is too old for it, or this process too large."""
+
+
+def at_log_time(command: AnyCommand, log_time_ms: int) -> AnyCommand:
+    """Log time never runs backwards, whatever the clocks of the proposers say, unless an
+    administrator resets it."""
+    if command.at_ms < log_time_ms and type(command) is not ResetLogTime:
+        return msgspec.structs.replace(command, at_ms=log_time_ms)
+    return command
+
 
 class StateStorage(Protocol):
     """Where rows come from and go to."""
@@ -86,7 +108,7 @@ class StateStorage(Protocol):
         ...
 
     async def flush(self, batch: FlushBatch) -> None:
-        """Writes the batch in one transaction."""
+        """Writes the batch in one transaction. Raises RowsRefused if its content is at fault."""
         ...
 
     async def delete_expired(self, log_time_ms: int) -> None:
@@ -101,7 +123,8 @@ class Applier:
     order, right after it was applied; origin and sequence are 0 for a no-op. `on_progress()`
     is called when the applied index moved; `on_fatal(error)` when the member cannot go on.
     `on_checkpoint(index)` is awaited when the database shows exactly `index`, where a checkpoint
-    stands in the log; nothing is applied until it returns.
+    stands in the log; nothing is applied until it returns. `on_halt(error)` is called when
+    `halt` was set, and `on_rewind(index)` when what was applied after `index` has been undone.
     """
 
     def __init__(
@@ -121,6 +144,9 @@ class Applier:
         on_checkpoint: Callable[[int], Awaitable[None]] | None = None,
         meter: NodeMeter,
         cached_rows_max: int = ROWS_PER_OTHER_KIND_MAX,
+        voids: Voids | None = None,
+        on_halt: Callable[[BaseException], None] = lambda _: None,
+        on_rewind: Callable[[int], None] = lambda _: None,
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self._meter = meter
@@ -158,6 +184,16 @@ class Applier:
         self._flusher: asyncio.Task[None] | None = None
         self._is_stopping = False
         self._has_failed = False
+        self.halt: HaltReport | None = None
+        """The entry after `applied_index`, if it has failed."""
+        self._voids = voids
+        self._voided_index = 0
+        self._on_halt = on_halt
+        self._on_rewind = on_rewind
+        self._unflushed_entries: list[Entry] = []
+        self._flushed_state = (state_hash, log_time_ms)
+        self._isolates_through = 0
+        """Up to this index entries are flushed one by one, to find the one that fails."""
 
     def start(self) -> None:
         """Starts flushing."""
@@ -236,12 +272,15 @@ class Applier:
     def _read_ahead(self, wanted: frozenset[Key]) -> frozenset[Key]:
         """What is not in memory of `wanted`, and of what the entries in the queue will need."""
         ahead = map(self._decode, islice(self._queue, ENTRIES_READ_AHEAD_MAX))
-        commands = [decoded[3] for decoded in ahead if decoded and not is_bulk(decoded[3])]
-        return rows_to_read(self.rows, wanted, commands)
+        try:
+            commands = [decoded[3] for decoded in ahead if decoded and not is_bulk(decoded[3])]
+            return rows_to_read(self.rows, wanted, commands)
+        except Exception:  # noqa: BLE001  the entry at fault fails when its turn comes
+            return rows_to_read(self.rows, wanted, ())
 
     def _pump(self) -> None:
         """Applies from the queue until it is empty or something has to be waited for."""
-        if self._pump_waits or self._has_failed or self._is_quiesced:
+        if self._pump_waits or self._has_failed or self._is_quiesced or self.halt is not None:
             return
         events: list[PositionedEvents] = []
         wanted: frozenset[Key] = frozenset()
@@ -249,13 +288,17 @@ class Applier:
         self._pumped_s = self._meter.now_s()
         is_short = len(self._queue) <= SHORT_QUEUE_TURNS_MAX * ENTRIES_PER_TURN_MAX
         budget = len(self._queue) if is_short else ENTRIES_PER_TURN_MAX
+        is_stuck = False
         while self._queue and budget and self.rows.dirty_count < DIRTY_ROWS_MAX:
+            if self._isolates_through >= self.applied_index > self.flushed.index:
+                break
             try:
-                self._apply_one(events)
+                if is_stuck := not self._apply_one(events):
+                    break
             except NotLoaded as missing:
                 wanted = missing.keys
                 break
-            except Exception as error:  # noqa: BLE001  an entry that cannot be applied ends the member
+            except Exception as error:  # noqa: BLE001  an entry that is half applied ends the member
                 self._fail(error)
                 return
             budget = budget - 1 if self._loop.time() <= until_s else 0
@@ -273,7 +316,7 @@ class Applier:
         if self._is_at_checkpoint:
             self._pump_waits = True
             self._pump_task = self._loop.create_task(self._pause_at_checkpoint())
-        elif self._queue:
+        elif self._queue and not is_stuck:
             self._pump_waits = True
             if budget:
                 self._pump_task = self._loop.create_task(self._pump_after(wanted))
@@ -352,36 +395,125 @@ class Applier:
             self._has_failed = True
             self._on_fatal(error)
 
-    def _apply_one(self, events: list[PositionedEvents]) -> None:
-        """Applies the first of the queue. Raises NotLoaded."""
+    def _apply_one(self, events: list[PositionedEvents]) -> bool:
+        """Applies the first of the queue. False, with nothing changed, if it has failed or may yet
+        be voided. Raises NotLoaded."""
         entry = self._queue[0]
         assert entry.index == self.applied_index + 1, "entries are applied in order, once"
-        decoded = self._decode(entry)
+        verdict = "stands"
+        if self._voids is not None and self._voids.by_index:
+            verdict = self._voids.verdict_on(entry)
+            if verdict == "undecided":
+                return False
         origin = sequence = 0
-        applied = NO_EFFECT
-        if decoded is not None:
-            _, origin, sequence, command = decoded
-            # Log time never runs backwards, whatever the clocks of the proposers say.
-            if command.at_ms < self.log_time_ms and type(command) is not ResetLogTime:
-                command = msgspec.structs.replace(command, at_ms=self.log_time_ms)
-            applied = self._outcome_of(command, entry.index)
-            self.log_time_ms = command.at_ms
-            self.rows.put_changes(applied.changes)
-            self._decoded.pop(entry.index, None)
-            if type(command) is Checkpoint:
-                self._is_at_checkpoint = True
-        elif entry.kind == EntryKind.CONF_CHANGE:
-            changed = apply_conf_change(self.rows, self.conf_state, entry.data)
-            self.conf_state, origin, sequence, applied = changed
-            self.rows.put_changes(applied.changes)
-        self.state_hash = next_state_hash(self.state_hash, entry.index, applied)
-        self.applied_index = entry.index
+        applied, conf_state, at_ms, command = NO_EFFECT, self.conf_state, self.log_time_ms, None
+        try:
+            if verdict == "voided":
+                origin, sequence, applied = self._void(entry)
+            elif (decoded := self._decode(entry)) is not None:
+                _, origin, sequence, command = decoded
+                command = at_log_time(command, at_ms)
+                if type(command) is VoidEntry:
+                    self._check_voided(command)
+                applied = self._outcome_of(command, entry.index)
+                at_ms = command.at_ms
+            elif entry.kind == EntryKind.CONF_CHANGE:
+                changed = apply_conf_change(self.rows, conf_state, entry.data)
+                conf_state, origin, sequence, applied = changed
+            self.state_hash = next_state_hash(self.state_hash, entry.index, applied)
+        except NotLoaded:
+            raise
+        except _ENDS_THE_MEMBER:
+            raise
+        except Exception as error:  # noqa: BLE001  our own bug, which all members are likely to share
+            self._halt_at(entry, "apply", error)
+            return False
+        self.rows.put_changes(applied.changes)
+        self._decoded.pop(entry.index, None)
+        self._is_at_checkpoint = type(command) is Checkpoint
+        self.conf_state, self.log_time_ms, self.applied_index = conf_state, at_ms, entry.index
         self._hashes.extend((self.state_hash,))
-        at_ms = self.log_time_ms
         self._unflushed.append(AppliedEntry(entry.index, self.state_hash, applied.events, at_ms))
+        self._unflushed_entries.append(entry)
         if applied.events:
             events.append(PositionedEvents(entry.index, applied.events, self._pumped_s, at_ms))
         self._on_applied(self._queue.popleft(), origin, sequence, applied.result)
+        return True
+
+    # Halting --------------------------------------------------------------------------------
+
+    @property
+    def unapplied(self) -> tuple[Entry, ...]:
+        """The committed entries that wait here, in order."""
+        return tuple(self._queue)
+
+    def look_for_void(self) -> None:
+        """Goes on if the entry that holds everything up has been decided. Call it now and then."""
+        if self._voids is None or not self._voids.by_index or not self._queue:
+            return
+        entry = self._queue[0]
+        if entry.index != self._voided_index and self._voids.verdict_on(entry) == "voided":
+            self.halt = None
+        self._pump()
+
+    def _void(self, entry: Entry) -> tuple[int, int, Applied[Any]]:
+        """Origin, sequence and effect of a voided entry. Raises NotLoaded."""
+        self._voided_index = entry.index
+        if command_in(entry) is None:
+            origin, sequence, applied = 0, 0, voided(self.rows, None)
+        else:
+            envelope, command = open_envelope(entry.data)
+            origin, sequence = envelope.origin, envelope.sequence
+            applied = voided(self.rows, at_log_time(command, self.log_time_ms))
+        log.warning("entry.voided", index=entry.index)
+        return origin, sequence, applied
+
+    def _check_voided(self, void: VoidEntry) -> None:
+        if self.hash_at(void.index) not in (None, void.state_hash):
+            raise AppliedVoidedEntry(void.index)
+
+    def _halt_at(self, entry: Entry, stage: str, error: BaseException) -> None:
+        command = command_in(entry)
+        tag = "" if command is None else str(command.__struct_config__.tag)
+        reason = reason_of(error.__cause__ or error if stage == "flush" else error)
+        self.halt = HaltReport(entry.index, entry.term, stage, tag, reason, self.state_hash.hex())
+        self._on_halt(error)
+        log.critical(
+            "entry.failed",
+            index=entry.index,
+            stage=stage,
+            command=tag,
+            reason=reason,
+            remedy="see the runbook MemberHalted, and `bitebyte log void`",
+            exc_info=error,
+        )
+
+    def _rewind(self, error: RowsRefused) -> None:
+        """A flush has written nothing: memory goes back to what the database holds. The entries
+        since then are applied again and flushed one by one, until one fails by itself."""
+        if self._is_quiesced:
+            return  # a snapshot replaces all of it
+        index, undone = self.flushed.index, self._unflushed_entries
+        is_isolated = index < self._isolates_through
+        self._isolates_through = max(self._isolates_through, self.applied_index)
+        if self._pump_task is not None:
+            self._pump_task.cancel()
+        self._pump_waits = self._is_at_checkpoint = False
+        self._to_prepare = self._prepared = None
+        self._queue.extendleft(reversed(undone))
+        self._unflushed, self._unflushed_entries, self.halt = [], [], None
+        self.rows = self.rows.emptied()
+        self._hashes.rewind(index)
+        self.state_hash, self.log_time_ms = self._flushed_state
+        self.conf_state = self._flushed_conf_state
+        self.applied_index = self.applied.index = index
+        self._on_rewind(index)
+        if is_isolated:
+            self._halt_at(undone[0], "flush", error)
+        else:
+            log.error("flush.refused", after_index=index, reason=reason_of(error))
+            if not self._is_stopping:
+                self._pump()
 
     # Snapshots ------------------------------------------------------------------------------
 
@@ -402,6 +534,9 @@ class Applier:
         assert self._is_quiesced, "a snapshot replaces the state while nobody uses it"
         self.rows = self._new_rows(seen_keys=seen_keys)
         self._unflushed = []
+        self._unflushed_entries = []
+        self._flushed_state = (meta.state_hash, meta.log_time_ms)
+        self.halt = None
         self._hashes = HashHistory((), applied_index=meta.index)
         self.state_hash = meta.state_hash
         self.log_time_ms = meta.log_time_ms
@@ -435,6 +570,8 @@ class Applier:
                 try:
                     async with self._flush_lock:
                         await self._flush()
+                except RowsRefused as error:
+                    self._rewind(error)
                 except Exception as error:  # noqa: BLE001  a state that cannot be written ends the member
                     self._fail(error)
                     return
@@ -458,6 +595,8 @@ class Applier:
         await self._storage.flush(batch)
         self._meter.metrics.flush_duration.observe(self._meter.now_s() - began_s)
         self._flushed_conf_state = conf_state
+        self._flushed_state = (batch.state_hash, batch.log_time_ms)
+        del self._unflushed_entries[: len(applied)]
         self.rows.end_flush()
         self.rows.forget_expired_keys(self.log_time_ms)
         self.flushed.advance(batch.applied_index)

@@ -164,6 +164,7 @@ class ClusterKeeper:
             held_indexes=tuple(self.held_indexes.items()),
             wall_ms=0 if self.clocks.own_ms is None else self.clocks.own_ms(),
             site_origins=self.site_origins.told(),
+            halt=self._applier.halt,
         )
 
     # What others say ------------------------------------------------------------------------
@@ -230,6 +231,7 @@ class ClusterKeeper:
             conf_state=self._applier.conf_state,
             flushed_index=flushed_index,
             level_known=self._options.level_known,
+            halt=self._applier.halt,
         )
 
     def reports(self, conf_state: ConfState) -> dict[int, StatusReport]:
@@ -264,6 +266,10 @@ class ClusterKeeper:
         report = self._membership.last_report_of(member_id)
         return report.commit_index if report is not None else None
 
+    def last_report_of(self, member_id: int) -> StatusReport | None:
+        """What a member last said, however long ago."""
+        return self._membership.last_report_of(member_id)
+
     def name_of(self, member_id: int) -> str | None:
         """The name of a member; None for no member."""
         return self._membership.name_of(member_id)
@@ -276,7 +282,7 @@ class ClusterKeeper:
         self.changes.expire(now_s)
         self._weigh_clocks()
         raw = self._raw
-        if raw.role != Role.LEADER:
+        if raw.role != Role.LEADER or self._applier.halt is not None:
             self._duties.rest()
         elif applied_term == raw.term and self._load is None:
             self._duties.look(raw, self._applier.conf_state, now_s)

@@ -5,7 +5,7 @@ import struct
 
 import msgspec
 
-from bitebyte.domain.codec import decode_command, encode_command
+from bitebyte.domain.codec import CodecError, decode_command, encode_command
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.raft.types import Entry, EntryKind
 from bitebyte.telemetry.tracing import SpanContext
@@ -65,6 +65,16 @@ def open_envelope(data: bytes) -> tuple[Envelope, AnyCommand]:
             f"an entry of format {envelope.version}; this program knows {ENVELOPE_VERSION}"
         )
     return envelope, decode_command(envelope.command)
+
+
+def command_in(entry: Entry) -> AnyCommand | None:
+    """None for a no-op, a configuration change, and what this program cannot decode."""
+    if not entry.data or entry.kind != EntryKind.NORMAL:
+        return None
+    try:
+        return open_envelope(entry.data)[1]
+    except (UnknownEntry, CodecError):
+        return None
 
 
 def is_garbled(entry: Entry) -> bool:

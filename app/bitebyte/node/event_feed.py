@@ -55,6 +55,12 @@ class EventFeed:
         self._complete_after = self._lost_until = index
         self._wake_followers()
 
+    def rewind(self, index: int) -> None:
+        """What was applied after `index`, which is flushed, will be applied again."""
+        kept = bisect_right(self._indexes, index)
+        del self._ring[kept:]
+        del self._indexes[kept:]
+
     def publish(self, entries: Sequence[PositionedEvents], *, flushed_index: int) -> None:
         """Adds what was applied, in order. Up to `flushed_index` the archive has the events."""
         if not entries:

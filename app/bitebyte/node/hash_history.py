@@ -26,6 +26,12 @@ class HashHistory:
         self._hashes += hashes
         self._last_index += len(hashes)
 
+    def rewind(self, index: int) -> None:
+        """Forgets those after `index`."""
+        for _ in range(min(self._last_index - index, len(self._hashes))):
+            self._hashes.pop()
+        self._last_index = index
+
     def at(self, index: int) -> bytes | None:
         """The hash after `index`; None outside the history."""
         age = self._last_index - index

@@ -80,6 +80,15 @@ class IdentityMap:
         self._flushing: dict[Key, Entity] = {}
         self._loads: list[LoadTicket] = []
 
+    def emptied(self) -> "IdentityMap":
+        """A map of the same database, without any row. A key too many in `seen_keys` only costs a
+        look-up."""
+        return IdentityMap(
+            rows_per_kind_max=self._rows_per_kind_max,
+            rows_per_other_kind_max=self._rows_per_other_kind_max,
+            seen_keys=self._seen_keys,
+        )
+
     def get(self, key: Key) -> Entity | None:
         """The row, or None where it is known not to exist. Raises NotLoaded."""
         rows = self._rows[key.kind]

@@ -24,6 +24,7 @@ from bitebyte.node.ending import stop_in_turn
 from bitebyte.node.entry_traces import EntryTraces
 from bitebyte.node.event_feed import EventArchive, EventFeed
 from bitebyte.node.gathering import Gathering
+from bitebyte.node.halting import Halting
 from bitebyte.node.leadership import Leadership
 from bitebyte.node.link_events import NodeLinkEvents
 from bitebyte.node.log_fetches import LogFetches
@@ -37,6 +38,7 @@ from bitebyte.node.proposals import Proposals
 from bitebyte.node.seen_keys import SeenKeys
 from bitebyte.node.snapshot_traffic import SnapshotTraffic
 from bitebyte.node.types import NodeOptions, PositionedEvents
+from bitebyte.node.voids import Voids
 from bitebyte.raft.errors import ProposalDropped
 from bitebyte.raft.messages import (
     LocalMessage,
@@ -124,6 +126,8 @@ class NodeLoop:
         self.checkpoints = Checkpoints(digests, hash_at=self._hash_at)
         """What the database held at the newest checkpoints."""
         self._log_writer = self._build_log_writer(log_storage, stored)
+        self._voids = Voids(raw)
+        self._voids.note(stored.entries)
         self.applier = Applier(
             state_storage,
             applied_index=stored.applied_index,
@@ -139,6 +143,9 @@ class NodeLoop:
             on_checkpoint=self.checkpoints.begin,
             cached_rows_max=options.cached_rows_max,
             meter=meter,
+            voids=self._voids,
+            on_halt=self._on_halt,
+            on_rewind=self._on_rewind,
         )
         self._apply_queue = ApplyQueue(self.applier.submit, self.applier.pace)
         self._gathering = Gathering(self.proposals, self.applier.pace, self.schedule_turn)
@@ -148,6 +155,14 @@ class NodeLoop:
         )
         self.keeper = self._build_keeper(membership, random_base)
         """What this node keeps of its cluster."""
+        self.halting = Halting(
+            raw=raw,
+            applier=self.applier,
+            voids=self._voids,
+            keeper=self.keeper,
+            proposals=self.proposals,
+            schedule_turn=self.schedule_turn,
+        )
         self.traffic = self._build_traffic(log_storage, snapshot_store, load_seen_keys)
         """Snapshots on their way."""
         self.link_events = NodeLinkEvents(own_id, self.keeper, self.traffic, self._deliver)
@@ -160,6 +175,7 @@ class NodeLoop:
         self._ticker: asyncio.TimerHandle | None = None
         self._notice: asyncio.TimerHandle | None = None
         self.failed: asyncio.Future[BaseException] = self._loop.create_future()
+        self.halted: asyncio.Future[BaseException] = self._loop.create_future()
 
     def _build_log_writer(self, log_storage: Log, stored: StoredLog) -> LogWriter:
         return LogWriter(
@@ -249,6 +265,8 @@ class NodeLoop:
         self.keeper.note_report(sender_id, report)
         name = self.keeper.name_of(sender_id) or ""
         self._agreement.compare(name, report, applied_index=self.progress.applied_index)
+        if self.applier.halt is not None:
+            self._agreement.forget()
 
     # The loop -------------------------------------------------------------------------------
 
@@ -268,9 +286,11 @@ class NodeLoop:
         self._tick_count += 1
         now_s = loop.time()
         self.barriers.tick(now_s)
+        self.applier.look_for_void()
         if self._tick_count % self.options.housekeeping_ticks == 0:
             self.proposals.expire(now_s)
             self.keeper.keep(applied_term=self._applied_term)
+            self.halting.keep()
             self.traffic.keep_log_short(self.progress.flushed_index)
             if self._links is not None:
                 self._links.broadcast(self.keeper.own_report(self.checkpoints.newest))
@@ -361,6 +381,7 @@ class NodeLoop:
             if ready.append is not None:
                 if ready.append.snapshot is not None:
                     self.traffic.receiver.note_install_begins()
+                self._voids.note(ready.append.entries)
                 self.meter.note_logged(ready.append)
                 self._log_writer.submit(ready.append)
             for fetch in ready.fetches:
@@ -454,6 +475,14 @@ class NodeLoop:
         # Commands may have gathered behind these.
         if self.raw.commit_index > self.applier.applied_index or self.proposals.has_queued:
             self.schedule_turn()
+
+    def _on_halt(self, error: BaseException) -> None:
+        if not self.halted.done():
+            self.halted.set_result(error)
+
+    def _on_rewind(self, index: int) -> None:
+        self.feed.rewind(index)
+        self.keeper.reload()
 
     def _deliver(self, message: PeerMessage | LocalMessage) -> None:
         self._inbox.append(message)

@@ -12,7 +12,7 @@ from bitebyte.node.configuration import ids_of, is_voter
 from bitebyte.node.types import MemberStatus
 from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.types import NONE_ID, ConfState, Role
-from bitebyte.transport.frames import BackupReport, StatusReport
+from bitebyte.transport.frames import BackupReport, HaltReport, StatusReport
 from bitebyte.transport.links import PeerAddress, format_address, parse_address
 
 REPORT_AGE_S_MAX = 2.0
@@ -186,6 +186,7 @@ class MembershipView:
         conf_state: ConfState | None = None,
         flushed_index: int | None = None,
         level_known: int | None = None,
+        halt: HaltReport | None = None,
     ) -> tuple[MemberStatus, ...]:
         """All members in name order, and this one if it is none, as seen from here at `now_s`."""
         conf_state = raw.conf_state if conf_state is None else conf_state
@@ -200,6 +201,7 @@ class MembershipView:
             lag=max(0, raw.commit_index - applied_index),
             version=self.program_version,
             level_known=level_known,
+            halted_at=None if halt is None else halt.index,
             is_healthy=raw.leader_id != NONE_ID,
         )
         others = [
@@ -246,6 +248,7 @@ class MembershipView:
             lag=max(0, raw.commit_index - report.applied_index) if report else None,
             version=report.program_version if report else None,
             level_known=report.level_known if report else None,
+            halted_at=report.halt.index if is_fresh and report and report.halt else None,
             is_healthy=is_fresh,
             silent_s=None if is_fresh or known is None else now_s - known.at_s,
         )

@@ -10,6 +10,7 @@ from typing import Final
 from bitebyte.domain.commands import HANDLINGS, AnyCommand
 from bitebyte.domain.kernel.results import Accepted, Result
 from bitebyte.node.types import (
+    Halted,
     NodeStopped,
     NoLeader,
     NotYetSupported,
@@ -33,6 +34,7 @@ ROUND_TRIP_S_MAX: Final = 1.0
 
 _ERROR_OUTCOMES: Final[dict[type[BaseException], str]] = {
     NoLeader: "no_leader",
+    Halted: "stopped",
     Overloaded: "overloaded",
     VolumeFull: "volume_full",
     NotYetSupported: "unsupported",
@@ -41,6 +43,7 @@ _ERROR_OUTCOMES: Final[dict[type[BaseException], str]] = {
 
 _READ_OUTCOMES: Final[dict[type[BaseException], str]] = {
     NoLeader: "no_leader",
+    Halted: "behind",
     TooFarBehind: "behind",
     VolumeFull: "behind",
     NodeStopped: "stopped",

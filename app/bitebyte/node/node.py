@@ -69,6 +69,9 @@ class Node:
         self.receive_status = loop.receive_status
         self.failed = loop.failed
         """Done when the member cannot go on: the process must end then."""
+        self.halting = loop.halting
+        self.halted = loop.halted
+        """Done when the member first halts at a log entry. It stays up."""
         self.is_leaving = False
         """Whether it was told to stop, and still answers."""
         self.no_room: NoRoom | None = None
@@ -153,6 +156,7 @@ class Node:
 
     async def _admit(self, command: AnyCommand, *, timeout_s: float) -> float:
         """The deadline of a command that may be proposed here now."""
+        self.halting.refuse_writes()
         if self.no_room is not None:
             self._check_room(command, self.no_room)
         known = self.cluster.cluster_version
@@ -200,6 +204,7 @@ class Node:
         """Has the configuration changed, and the cluster's row with it, and returns what came of
         it: a refusal changed nothing. Raises as `propose`, and MembershipRefused when this is
         certainly not possible."""
+        self.halting.refuse_writes()
         deadline_s = self._loop.now_s() + timeout_s
         future = self.keeper.changes.add(parts, command, deadline_s=deadline_s)
         self._loop.schedule_turn()
@@ -240,6 +245,10 @@ class Node:
             index = await future
             if self.is_left_behind and index > self._loop.raw.last_index:
                 raise VolumeFull(NoRoom.SITS_OUT.value)
+            if self.halting.own is not None and index > self.applied_index:
+                if self.halting.has_all_confirmed:
+                    return self.applied_index
+                self.halting.refuse_writes()
             left_s = timeout_s - (self._loop.now_s() - started_s)
             await self.progress.wait_applied(index, timeout_s=left_s)
         return index
@@ -248,6 +257,8 @@ class Node:
         """Waits until `rows` reflects an index that a client has seen anywhere. Raises TooFarBehind
         or NodeStopped."""
         loop = self._loop
+        if self.halting.is_shared:
+            return  # no member has more, though a failed flush may have undone what was seen
         if index > loop.raw.commit_index and loop.applier.pace.is_rush:
             # Not for the answer: a leader tells at once whoever has asked
             # (docs/internals/performance.md).
@@ -394,11 +405,12 @@ class Node:
             and not self.is_leaving
             and not self.is_database_refusing
             and not self.keeper.is_removed
+            and not self.halting.is_left_behind
             and not (self.has_lost_rows and self._loop.raw.role != Role.LEADER)
             and self.leader_contact_age_s <= contact_s_max
             and self.conf_state != ConfState(voters=())
             and lag is not None
-            and lag < LAG_ENTRIES_MAX
+            and (lag < LAG_ENTRIES_MAX or self.halting.own is not None)
         )
 
     @property

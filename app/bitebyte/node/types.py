@@ -3,6 +3,7 @@
 NodeError
 ├── NoLeader         nothing was written, for certain
 │   ├── VolumeFull   because there is no room for it
+│   ├── Halted       because this member cannot get past a log entry
 │   └── CannotJudge  because this member has lost rows
 ├── OutcomeUnknown   it may or may not happen; safe to repeat with the same idempotency key
 ├── Overloaded       nothing was written; too many commands are waiting
@@ -31,6 +32,10 @@ class NoLeader(NodeError):
 
 class VolumeFull(NoLeader):
     """This member has no room, or no majority has; the text says which. Nothing was written."""
+
+
+class Halted(NoLeader):
+    """This member cannot apply or flush a log entry. Nothing was written."""
 
 
 class CannotJudge(NoLeader):
@@ -104,6 +109,8 @@ class MemberStatus(msgspec.Struct, frozen=True):
     """How the leader sends to it, `probe`, `replicate` or `snapshot`; the leader knows it."""
     silent_s: float | None = None
     """Seconds since this node last heard it, if it is not healthy and was heard at all."""
+    halted_at: int | None = None
+    """The log entry that it cannot get past."""
 
 
 class NodeStatus(msgspec.Struct, frozen=True):

@@ -9,6 +9,7 @@ RepositoryError
 ├── DamagedDatabase    its tables contradict each other: the node must not take part
 │   └── RowsLost       a table lacks rows, and PostgreSQL reads it without an error
 ├── WriteFailed        a write failed: what is on disk is unknown, the process must end
+│   └── RowsRefused    except for this one: the rows are at fault, and nothing was written
 ├── EmbeddedPostgresError  the embedded server did not start; the text says what to do
 │   └── DataDirInUse   it runs already, for another process
 ├── SnapshotDamaged    what arrived is not the snapshot that was sent, or is of an unknown format
@@ -56,6 +57,11 @@ class RowsLost(DamagedDatabase):
 class WriteFailed(RepositoryError):
     """A write failed, so nobody knows what is durable. The store refuses everything from then
     on; only a restart, which reads what is really there, makes it usable again."""
+
+
+class RowsRefused(WriteFailed):
+    """A flush failed because of what it held, as it would on every member. Nothing was written, and
+    the store stays usable."""
 
 
 class EmbeddedPostgresError(RepositoryError):

@@ -19,12 +19,12 @@ from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.people.sessions import Session
 from bitebyte.repository import applied_entries
 from bitebyte.repository.availability import reaching_the_database
-from bitebyte.repository.errors import DamagedDatabase
+from bitebyte.repository.errors import DamagedDatabase, WriteFailed
 from bitebyte.repository.state_digest import StateDigest
 from bitebyte.repository.stored_configuration import encode_conf_state
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import AppliedEntry, FlushBatch
-from bitebyte.repository.write_guard import WriteGuard
+from bitebyte.repository.write_guard import WriteGuard, blaming_the_rows
 
 APPLIED_ENTRIES_KEPT: Final = 100_000
 """Newest applied entries whose hash and events are kept: about a minute at full load and days
@@ -156,13 +156,15 @@ class StateStore:
 
         `batch.applied` must follow exactly on the last flush. Raises WriteFailed; after that,
         and after a cancellation, every later call raises too and the process must end.
+        RowsRefused is the exception: nothing was written, and the store goes on.
         """
         assert batch.applied, "a flush moves forward"
         for index, entry in enumerate(batch.applied, self._applied_index + 1):
             assert entry.index == index, "applied entries follow each other"
         assert batch.applied[-1].index == batch.applied_index, "the index is the last entry's"
         with self.guard:
-            await self._write(batch)
+            with blaming_the_rows():
+                await self._write(batch)
             self._applied_index = batch.applied_index
             await self._prune(batch.log_time_ms)
 
@@ -184,7 +186,8 @@ class StateStore:
             *(column for kind in kinds for column in TABLES[kind].to_columns(by_kind[kind])),
             *forgotten.values(),
         )
-        assert status == "UPDATE 1", "nobody else moves the applied index"
+        if status != "UPDATE 1":
+            raise WriteFailed("somebody else has moved the applied index")
 
     async def delete_expired(self, log_time_ms: int) -> None:
         """Deletes all rows that a member may delete at that log time. Not during a flush. Raises

@@ -1,9 +1,39 @@
 """What makes a writer refuse everything after its first failure."""
 
+import contextlib
+from collections.abc import Generator
+from typing import Final
+
 import asyncpg
 
 from bitebyte.repository.availability import CONNECTION_LOST
-from bitebyte.repository.errors import WriteFailed
+from bitebyte.repository.errors import RowsRefused, WriteFailed
+
+_FAULTS_OF_A_STATEMENT: Final = (
+    asyncpg.DataError,
+    asyncpg.IntegrityConstraintViolationError,
+    asyncpg.CardinalityViolationError,
+    asyncpg.ProgramLimitExceededError,
+    asyncpg.UndefinedColumnError,
+    asyncpg.DatatypeMismatchError,
+    asyncpg.PostgresSyntaxError,
+    asyncpg.RaiseError,
+)
+_NOT_OF_THE_ROWS: Final = (asyncpg.PostgresError, *CONNECTION_LOST, MemoryError, WriteFailed)
+
+
+@contextlib.contextmanager
+def blaming_the_rows() -> Generator[None]:
+    """Around building and running one statement: raises RowsRefused if our code fails, or if the
+    server rejects the statement for its content. Either way nothing was written."""
+    try:
+        yield
+    except Exception as error:
+        if isinstance(error, _FAULTS_OF_A_STATEMENT):
+            vars(error)["detail"] = None  # as below
+        elif isinstance(error, _NOT_OF_THE_ROWS):
+            raise
+        raise RowsRefused(f"{type(error).__name__}: {error}") from error
 
 
 class WriteGuard:
@@ -30,7 +60,7 @@ class WriteGuard:
 
     def __exit__(self, _kind: object, error: BaseException | None, _traceback: object) -> None:
         self._is_writing = False
-        if error is None:
+        if error is None or isinstance(error, RowsRefused):
             return
         self._failure = error
         if isinstance(error, asyncpg.PostgresError):

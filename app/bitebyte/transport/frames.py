@@ -78,6 +78,20 @@ class BackupReport(msgspec.Struct, frozen=True):
     """When the backup was made that has failed verification, or whose log has a gap."""
 
 
+class HaltReport(msgspec.Struct, frozen=True):
+    """The log entry that a member cannot get past."""
+
+    index: int
+    term: int
+    stage: str
+    """`apply` or `flush`."""
+    command: str
+    """Its tag; empty if the entry holds none that can be decoded."""
+    reason: str
+    state_hash: str
+    """Before the entry."""
+
+
 class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):
     """What a member tells the others about itself, for people who look at any one of them."""
 
@@ -104,6 +118,7 @@ class StatusReport(msgspec.Struct, frozen=True, tag="s", tag_field="f"):
     """The sender's clock, in milliseconds since 1970; 0: an older program, which does not say."""
     site_origins: tuple[tuple[int, tuple[str, ...]], ...] = ()
     """Members, the sender among them, each with the origins at which browsers find it."""
+    halt: HaltReport | None = None
 
 
 class SnapshotBegin(msgspec.Struct, frozen=True, tag="sb", tag_field="f"):

@@ -27,7 +27,7 @@ from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import ConfState, Entry
 from bitebyte.repository import applied_entries, state_store
 from bitebyte.repository.database import Database
-from bitebyte.repository.errors import WriteFailed
+from bitebyte.repository.errors import RowsRefused, WriteFailed
 from bitebyte.repository.tables import TABLES, check_tables
 from bitebyte.repository.types import AppliedEntry, FlushBatch
 
@@ -169,10 +169,23 @@ async def test_a_flush_is_all_or_nothing(database: Database, postgres_dsn: str) 
     await reopened.close()
 
 
+@pytest.mark.parametrize("wrong", [{"reserved": 2**62}, {"on_hand": 2**63}, {"name": None}])
+async def test_rows_that_are_at_fault_leave_the_store_usable(
+    database: Database, wrong: dict[str, object]
+) -> None:
+    bad = msgspec.structs.replace(build_ingredient(), **wrong)
+    with pytest.raises(RowsRefused):
+        await database.state.flush(batch_of([build_order(), bad], first=1, last=1))
+
+    await database.state.flush(batch_of([build_ingredient()], first=1, last=1))
+    assert [row async for row in database.state.all_rows()] == [build_ingredient()]
+
+
 async def test_after_a_failed_flush_the_store_refuses_everything(database: Database) -> None:
-    oversold = msgspec.structs.replace(build_ingredient(), on_hand=10, reserved=11)
-    with pytest.raises(WriteFailed):
-        await database.state.flush(batch_of([oversold], first=1, last=1))
+    await database.state._connection.execute("SET default_transaction_read_only = on")
+    with pytest.raises(WriteFailed, match="read-only"):
+        await database.state.flush(batch_of([build_ingredient()], first=1, last=1))
+    await database.state._connection.execute("RESET default_transaction_read_only")
 
     with pytest.raises(WriteFailed, match="failed before"):
         await database.state.flush(batch_of(first=1, last=1))

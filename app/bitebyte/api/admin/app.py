@@ -7,7 +7,7 @@ from typing import Final
 from fastapi import APIRouter, FastAPI
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from bitebyte.api.admin import identity, log_pages, members, snapshots, verification
+from bitebyte.api.admin import halts, identity, log_pages, members, snapshots, verification
 from bitebyte.api.admin.founding import Found, founding_router
 from bitebyte.api.admin.problems import add_admin_exception_handlers
 from bitebyte.api.admin.state import AdminState, StoredEntries
@@ -40,7 +40,7 @@ def create_admin_app(
     api = FastAPI(title="BiteByte admin API", openapi_url=None, docs_url=None, redoc_url=None)
     api.state.admin = AdminState(node, entries)
     add_admin_exception_handlers(api)
-    for part in (identity, members, log_pages, verification, snapshots):
+    for part in (identity, members, log_pages, halts, verification, snapshots):
         api.include_router(part.router, prefix=ADMIN_PATH)
     if found is not None:
         api.include_router(founding_router(found), prefix=ADMIN_PATH)

@@ -37,6 +37,7 @@ def identity_answer(node: Node) -> Response:
             "commit_index": status.commit_index,
             "applied_at_ms": node.applied_at_ms,
             "volume": node.keeper.own_volume,
+            "halt": node.halting.own,
         },
         index=status.applied_index,
     )

@@ -9,6 +9,7 @@ from bitebyte.api.http.answers import ProblemResponse
 from bitebyte.api.http.errors import Problem, problem
 from bitebyte.api.http.problems import add_exception_handlers, request_id_of
 from bitebyte.node.types import (
+    Halted,
     MembershipRefused,
     NodeError,
     NodeStopped,
@@ -27,6 +28,11 @@ _TEXTS: Final[dict[type[NodeError], tuple[str, str]]] = {
         "no_leader",
         "No leader was found in time, so nothing was changed. A majority of the voters is "
         "needed: check them with `bitebyte member list`.",
+    ),
+    Halted: (
+        "halted",
+        "This node has halted at a log entry that it cannot apply. Nothing was changed. Run "
+        "`bitebyte log void` to see which.",
     ),
     NodeStopped: ("no_leader", "This node is stopping. Nothing was changed. Try another node."),
     Overloaded: ("overloaded", "This node is overloaded. Nothing was changed. Try again."),

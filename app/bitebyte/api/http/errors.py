@@ -14,6 +14,7 @@ from bitebyte.api.schemas.faults import field_fault
 from bitebyte.api.schemas.shortages import shortage_answer
 from bitebyte.node.types import (
     CannotJudge,
+    Halted,
     NodeError,
     NodeStopped,
     NoLeader,
@@ -159,6 +160,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "export_not_possible": (422, "Export not possible"),
     # Nothing to do with the request.
     "internal_error": (500, "Internal error"),
+    "halted": (503, "Halted"),
     "no_leader": (503, "No leader"),
     "not_yet_supported": (503, "Upgrade in progress"),
     "node_starting": (503, "Node is starting"),
@@ -269,6 +271,12 @@ def problem_of_node_error(error: NodeError | Busy, request_id: str) -> Problem:
     if isinstance(error, VolumeFull):
         detail = f"{str(error).capitalize()}. Nothing was written."
         return problem("volume_full", detail, request_id=request_id, headers=retry)
+    if isinstance(error, Halted):
+        detail = (
+            "This node is read-only after an internal error, until an administrator intervenes. "
+            "Nothing was written."
+        )
+        return problem("halted", detail, request_id=request_id, headers=retry)
     if isinstance(error, CannotJudge):
         detail = "The database of this node is damaged. Nothing was written. Try another node."
         return problem("database_unavailable", detail, request_id=request_id, headers=retry)

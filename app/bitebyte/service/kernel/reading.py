@@ -79,7 +79,8 @@ class Reader:
     async def settle_flushed(self, intent: ReadIntent) -> int:
         """The same for queries to the database."""
         applied_index = await self.settle(intent)
-        wanted = intent.min_index if intent.consistency is Consistency.STALE else applied_index
+        is_stale = intent.consistency is Consistency.STALE
+        wanted = min(intent.min_index, applied_index) if is_stale else applied_index
         if wanted > self._node.progress.flushed_index:
             await self._node.progress.wait_flushed(wanted, timeout_s=CATCH_UP_TIMEOUT_S)
         return self._node.progress.flushed_index

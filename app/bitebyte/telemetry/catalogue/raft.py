@@ -242,6 +242,10 @@ class RaftMetrics:
             "State hash comparisons with peers at the same index, about two per second per peer.",
             Label("result", ("equal", "different")),
         )
+        self.halted_index = registry.gauge(
+            "bitebyte_raft_halted_index",
+            "Index of the log entry that this member cannot apply or flush. Must be 0.",
+        )
         self.state_diverged = registry.gauge(
             "bitebyte_raft_state_diverged",
             "1 while this member's state differs from the peer's. Must be 0.",

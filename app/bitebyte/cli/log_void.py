@@ -1,0 +1,142 @@
+"""`bitebyte log void`: the way past a log entry that no member can apply."""
+
+from pathlib import Path
+from typing import Annotated
+
+import msgspec
+import typer
+
+from bitebyte.cli.admin_client import (
+    AdminCa,
+    AdminCert,
+    AdminClient,
+    AdminKey,
+    AdminUrls,
+    AsJson,
+    Refused,
+    TimeoutS,
+    open_client,
+)
+from bitebyte.cli.errors import USAGE, fail
+from bitebyte.cli.home_place import Data, data_folder
+from bitebyte.cli.outcome import tell_json, telling_outcome
+from bitebyte.cli.running_bar import running_bar
+from bitebyte.home.folder import FolderError
+
+
+class Halt(msgspec.Struct, frozen=True):
+    """The entry that a member cannot get past."""
+
+    index: int
+    stage: str
+    command: str
+    reason: str
+
+
+class HaltedMember(msgspec.Struct, frozen=True):
+    """As the answering node sees it."""
+
+    name: str
+    reachable: bool
+    halt: Halt | None
+
+
+def void(
+    index: Annotated[
+        int | None,
+        typer.Argument(
+            min=1,
+            max=2**63 - 1,
+            metavar="[INDEX]",
+            help="The entry to void. Omit it to see where members have halted.",
+        ),
+    ] = None,
+    ignore_unreachable: Annotated[
+        bool,
+        typer.Option(
+            "--ignore-unreachable",
+            help="Proceed without members that are lost for good. Anything that only they "
+            "confirmed may be undone.",
+        ),
+    ] = False,
+    discard_orders: Annotated[
+        bool,
+        typer.Option(
+            "--discard-orders",
+            help="Proceed even if this undoes or changes the orders and payments that the refusal "
+            "listed.",
+        ),
+    ] = False,
+    data: Data = None,
+    admin: AdminUrls = None,
+    as_json: AsJson = False,
+    timeout_s: TimeoutS = 30.0,
+    ca: AdminCa = None,
+    cert: AdminCert = None,
+    key: AdminKey = None,
+) -> None:
+    """Void a log entry at which all members have halted, so that orders are taken again.
+
+    The entry then counts as a refused request, on every member and in backups. Refused if any
+    member could apply it, or if a confirmed order or payment could be lost. Without `--admin` it
+    uses the bar that runs on this machine, if there is one.
+
+    Exit codes: 0 voided or shown; 1 refused, or no node responds; 2 usage error; 3 outcome unknown.
+    """
+    if admin and data is not None:
+        fail("use either --admin or --data, not both", exit_code=USAGE)
+    client = open_client(admin or _home_urls(data), ca, cert, key, timeout_s=timeout_s)
+    with telling_outcome(as_json=as_json):
+        if index is None:
+            _show(client, as_json=as_json)
+            return
+        risks = {"ignore_unreachable": ignore_unreachable, "discard_orders": discard_orders}
+        answer = client.request("POST", f"/admin/v1/log/{index}/void", risks)
+        if as_json:
+            tell_json(answer.body)
+            return
+        typer.echo(f"Entry {index} is voided. Its request counts as refused.")
+        for discarded in msgspec.convert(answer.field("discarded"), type=list[str]):
+            typer.echo(f"Undone or changed: {discarded}")
+
+
+def _home_urls(data: Path | None) -> list[str] | None:
+    try:
+        return [running_bar(data_folder(data)).running.admin_url]
+    except FolderError as problem:
+        if data is not None:
+            fail(str(problem))
+        return None
+
+
+def _show(client: AdminClient, *, as_json: bool) -> None:
+    answer = client.request("GET", "/admin/v1/halts")
+    if as_json:
+        tell_json(answer.body)
+        return
+    try:
+        members = msgspec.convert(answer.field("members"), type=list[HaltedMember])
+    except msgspec.ValidationError as error:
+        raise Refused("not_a_node", f"not a BiteByte admin address: {error}") from None
+    for member in members:
+        typer.echo(f"{member.name}: {_state(member)}")
+    halts = [one.halt for one in members if one.reachable]
+    indexes = {None if halt is None else halt.index for halt in halts}
+    if indexes == {None}:
+        typer.echo("No reachable member has halted.")
+    elif len(indexes) == 1:
+        typer.echo(f"Nothing was changed. To void it, repeat this command with {indexes.pop()}.")
+    else:
+        typer.echo(
+            "An entry is only voided if it fails on every member. Restart the halted members, and "
+            "replace any that halt again."
+        )
+
+
+def _state(member: HaltedMember) -> str:
+    if not member.reachable:
+        return "unreachable"
+    if (halt := member.halt) is None:
+        return "not halted"
+    command = f" ({halt.command})" if halt.command else ""
+    return f"halted at entry {halt.index}{command}: {halt.stage} failed with {halt.reason}"

@@ -1,0 +1,59 @@
+"""Voiding: the way past a log entry that no member can apply.
+
+The decision is itself an entry, later in the log, so that every member and every backup has it.
+Whoever applies the log looks ahead for it (`node/voids.py`).
+"""
+
+from typing import Any, Final
+
+from bitebyte.domain.cluster.membership import cluster_of
+from bitebyte.domain.cluster.roster import CLUSTER_KEY, Cluster
+from bitebyte.domain.kernel.changeset import accept, refuse
+from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.handling import FOR_OPERATORS, Hops, handles
+from bitebyte.domain.kernel.idempotency import IdempotencyRecord, encode_answer
+from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.storable import misfit_in
+from bitebyte.domain.kernel.view import View, find
+
+
+class VoidEntry(Command[Cluster], frozen=True, gc=False, tag="void_entry", kw_only=True):
+    """→ Cluster. The earlier entry of that index and term counts as refused."""
+
+    index: int
+    term: int
+    state_hash: bytes
+    """After the voided entry: a member that has applied it instead finds out by this."""
+
+
+def voided(view: View, command: Command[Any] | None) -> Applied[Any]:
+    """What a voided entry does instead of its command, which is None if it cannot be decoded.
+
+    The refusal is kept under the command's idempotency key, so that its client's retry does not
+    halt the cluster again. Raises NotLoaded.
+    """
+    refused = refuse("entry_voided", "The server could not process this request and voided it.")
+    key = getattr(command, "idempotency_key", "")
+    if command is None or not key:
+        return refused
+    request_hash, answer = getattr(command, "request_hash", ""), encode_answer(refused.result)
+    kept = IdempotencyRecord(command.actor_id, key, request_hash, answer, command.at_ms)
+    if misfit_in((kept,)) or find(view, IdempotencyRecord, command.actor_id, key) is not None:
+        return refused
+    return Applied(refused.result, (kept,))
+
+
+def void_entry(view: View, command: VoidEntry) -> Applied[Cluster]:
+    """Changes nothing here: it took effect at the entry that it names."""
+    del command
+    return accept(cluster_of(view))
+
+
+def _reads(view: View, command: VoidEntry) -> Hops:
+    del view, command
+    yield [CLUSTER_KEY]
+
+
+HANDLINGS: Final = (
+    handles(VoidEntry, void_entry, reads=_reads, area="cluster", audit=FOR_OPERATORS, level=7),
+)

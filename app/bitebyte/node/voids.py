@@ -1,0 +1,62 @@
+"""Which entries are voided by later ones.
+
+Every member looks ahead, also one whose program could apply the entry: a fixed version must replay
+the log, and a backup, to the state that the cluster has.
+"""
+
+from collections.abc import Iterable
+from typing import Final, Literal
+
+from bitebyte.domain.cluster.voiding import VoidEntry
+from bitebyte.domain.codec import CodecError
+from bitebyte.node.envelope import UnknownEntry, open_envelope
+from bitebyte.raft.rawnode import RawNode
+from bitebyte.raft.types import Entry, EntryKind
+
+_TAG: Final = str(VoidEntry.__struct_config__.tag).encode()
+
+
+class AppliedVoidedEntry(Exception):
+    """This member has applied an entry before it heard that the others voided it."""
+
+    def __init__(self, index: int) -> None:
+        super().__init__(f"this member applied entry {index}, which the others voided: replace it")
+
+
+class Voids:
+    """The `VoidEntry` commands in this member's log whose targets are not flushed yet."""
+
+    def __init__(self, raw: RawNode) -> None:
+        self._raw = raw
+        self.by_index: dict[int, list[tuple[VoidEntry, Entry]]] = {}
+        """By the index that they name. Nearly always empty."""
+
+    def note(self, entries: Iterable[Entry]) -> None:
+        """These are in the log now. All but a few cost one search for a word."""
+        for entry in entries:
+            if _TAG in entry.data and entry.kind == EntryKind.NORMAL:
+                try:
+                    _, command = open_envelope(entry.data)
+                except (UnknownEntry, CodecError):
+                    continue  # whoever applies it will say so
+                if isinstance(command, VoidEntry):
+                    self.by_index.setdefault(command.index, []).append((command, entry))
+
+    def forget_through(self, flushed_index: int) -> None:
+        """What is flushed is never applied again."""
+        for index in [index for index in self.by_index if index <= flushed_index]:
+            del self.by_index[index]
+
+    def verdict_on(self, entry: Entry) -> Literal["voided", "undecided", "stands"]:
+        """`undecided`: a void is in the log, and will be either committed or overwritten."""
+        raw = self._raw
+        indexes = [
+            holder.index
+            for void, holder in self.by_index.get(entry.index, ())
+            if void.term == entry.term
+            and holder.index >= raw.first_index
+            and raw.core.log.has(holder.index, holder.term)
+        ]
+        if not indexes:
+            return "stands"
+        return "voided" if min(indexes) <= raw.commit_index else "undecided"
