@@ -316,6 +316,15 @@ PROMISES = (
         says="State has diverged between node-1 and node-2",
     ),
     Rehearsal(
+        alert="MemberHalted",
+        about="a member halts until the entry is voided",
+        series={'bitebyte_raft_halted_index{instance="node-1"}': level((0, 5), (4711, 5), (0, 5))},
+        quiet_at=(4,),
+        fires_at=(5,),
+        over_at=(10,),
+        says="node-1 has halted at log entry 4711",
+    ),
+    Rehearsal(
         alert="RaftTwoLeaders",
         about="first an old leader that has not noticed the next term, then two of one term",
         series={

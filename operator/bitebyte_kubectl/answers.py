@@ -12,7 +12,9 @@ class Answer(NamedTuple):
     outlook: str
     remedy: str = ""
     """Empty: nothing is needed."""
-    command: Literal["", "wake", "recover", "report", "unfence", "describe", "logs", "resume"] = ""
+    command: Literal[
+        "", "wake", "recover", "report", "void", "unfence", "describe", "logs", "resume"
+    ] = ""
 
 
 ALL_IS_WELL: Final = frozenset(
@@ -140,6 +142,16 @@ ANSWERS: Final[dict[str, Answer]] = {
         "The volume expands automatically up to spec.storage.growUpTo, if set. Once it is full, "
         "the member rejects writes.",
         "Unless the volume is already expanding, add space as described above.",
+    ),
+    "Halted": Answer(
+        "The cluster stays read-only until the entry is voided or a fixed image is deployed.",
+        "To see the error and how to void the entry (this changes nothing):",
+        "void",
+    ),
+    "MemberHalted": Answer(
+        "Nothing: a halted member stays as it is until it is restarted or replaced.",
+        "To see the error on each member (this changes nothing):",
+        "void",
     ),
     "VolumeFull": Answer(
         "The member accepts writes again as soon as space is available.",

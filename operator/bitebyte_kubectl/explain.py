@@ -138,7 +138,7 @@ def commands_of(answer: Answer, bar: Bar) -> list[str]:
     match answer.command:
         case "":
             return []
-        case "wake" | "recover" | "report":
+        case "wake" | "recover" | "report" | "void":
             return [line("bar", answer.command, bar.name)]
         case "unfence":
             return [line("bar", "unfence", fence.name) for fence in bar.status.fences]

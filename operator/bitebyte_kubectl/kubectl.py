@@ -77,4 +77,5 @@ class Kubectl(msgspec.Struct, frozen=True):
     def _command(self, words: tuple[str, ...]) -> tuple[str, ...]:
         # Flags last: kubectl takes none before the name of a plugin.
         where = ("--namespace", self.namespace) if self.namespace else ()
-        return ("kubectl", *words, *where, *self.flags)
+        own = words.index("--") if "--" in words else len(words)  # the rest is for a pod
+        return ("kubectl", *words[:own], *where, *self.flags, *words[own:])

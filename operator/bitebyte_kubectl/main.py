@@ -20,6 +20,7 @@ from bitebyte_kubectl.kubectl import CallFailed, Failure, Kubectl
 from bitebyte_kubectl.presence import Presence, find_operator
 from bitebyte_kubectl.report import write_report
 from bitebyte_kubectl.screens import members_screen, offer_screen, status_screen
+from bitebyte_kubectl.voiding import void
 from bitebyte_operator import __version__
 
 FAILED: Final = 1
@@ -90,6 +91,15 @@ def _recover(bar: Bar, asked: Asked) -> str:
         "Nothing was changed. No data is lost if you bring the other members back.\n"
         f"To abandon them permanently and rebuild the cluster from {offer.survivor}:\n"
         f"  {confirm}"
+    )
+
+
+def _void(bar: Bar, asked: Asked) -> str:
+    return void(
+        bar,
+        asked.entry,
+        ignore_unreachable=asked.ignore_unreachable,
+        discard_orders=asked.discard_orders,
     )
 
 
@@ -189,6 +199,7 @@ def _parser() -> argparse.ArgumentParser:
     add(
         "backup", lambda bar, asked: backups.back_up(bar, asked.timeout), "take a backup now", "30m"
     )
+    _add_void_flags(add("void", _void, "show or void a log entry at which members have halted"))
     _add_restore_flags(add("restore", _restore, "restore a backup into a new cluster", "30m"))
     one = add("report", _report, "collect a support bundle, without secrets")
     one.add_argument("-f", "--file", type=Path, help="file to create (default: NAME-TIME.zip)")
@@ -204,6 +215,28 @@ def _add_kubectl_flags(parser: argparse.ArgumentParser) -> None:
     group.add_argument("-n", "--namespace")
     for flag in HANDED_ON:
         group.add_argument(f"--{flag}", dest=flag, action="append")
+
+
+def _add_void_flags(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument(
+        "--entry", type=_index, metavar="INDEX", help="the entry to void; omit it to only show"
+    )
+    parser.add_argument(
+        "--ignore-unreachable",
+        action="store_true",
+        help="proceed without members that are lost for good",
+    )
+    parser.add_argument(
+        "--discard-orders",
+        action="store_true",
+        help="proceed even if this undoes or changes the orders that the refusal listed",
+    )
+
+
+def _index(text: str) -> int:
+    if not re.fullmatch(r"[1-9][0-9]{0,17}", text):
+        raise argparse.ArgumentTypeError("must be a log index such as 4711")
+    return int(text)
 
 
 def _add_restore_flags(parser: argparse.ArgumentParser) -> None:

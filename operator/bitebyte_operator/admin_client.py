@@ -14,6 +14,7 @@ import msgspec
 
 from bitebyte_operator.model import ConfirmedMembers, Identity, Member, VolumeUsage
 from bitebyte_operator.model.backups import BackupAnswer
+from bitebyte_operator.model.observed import Halt
 from bitebyte_operator.resources.naming import ADMIN_PORT
 from bitebyte_operator.timestamps import to_text
 
@@ -79,6 +80,7 @@ class _IdentityAnswer(msgspec.Struct):
     commit_index: int = 0
     applied_at_ms: int = 0
     volume: VolumeUsage | None = None
+    halt: Halt | None = None
 
 
 class _MemberAnswer(msgspec.Struct):
@@ -139,6 +141,7 @@ class AdminClient:
             commit_index=answer.commit_index,
             applied_at=to_text(answer.applied_at_ms // 1000) if answer.applied_at_ms else "",
             volume=answer.volume,
+            halt=answer.halt,
         )
 
     async def leader_seen_by(self, pod: PodAddress) -> str | None:

@@ -41,6 +41,16 @@ PROMISES_GROUP: Final = Group(
             board="bitebyte-raft",
         ),
         Alert(
+            name="MemberHalted",
+            severity=Severity.PAGE,
+            expr=f"max by ({CLUSTER}, instance) (bitebyte_raft_halted_index{{{_OWN}}}) > 0",
+            wait="0s",
+            summary='{{ $labels.instance }} has halted at log entry {{ $value | printf "%.0f" }}',
+            description="It cannot apply or store that entry. If all members have halted, no "
+            "orders are taken until the entry is voided.",
+            board="bitebyte-raft",
+        ),
+        Alert(
             name="RaftTwoLeaders",
             severity=Severity.PAGE,
             expr=f'count_values by ({CLUSTER}) ("term", bitebyte_raft_term{{{_OWN}}}'

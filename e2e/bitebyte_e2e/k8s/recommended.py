@@ -46,6 +46,7 @@ REMEDIES: Final[dict[Callable[..., str], str]] = {
     remedies.ask_for_size: "e2e/suites/apiserver/test_apiserver_repairs.py",
     remedies.wake: "e2e/suites/apiserver/test_apiserver_repairs.py",
     remedies.remove_member: "e2e/suites/kubernetes/test_k8s_told_to_type.py",
+    remedies.void_entry: "e2e/suites/kubernetes/test_k8s_halted.py",
 }
 """Where each is typed. The file names the function."""
 

@@ -6,7 +6,7 @@ diagnosis, capacity
                what is wrong
 gates          what must be true before a voter is taken away
 deletion, pause, objects, creation, quorum, repair, upgrade, scale_up, scale_down, rejoining,
-new_volume, storage, recovery, hibernation, fencing, transfer
+new_volume, storage, recovery, hibernation, fencing, transfer, halting
                the rules themselves
 operations     what is under way, and until when
 conditions, availability, remedies, report, announcements

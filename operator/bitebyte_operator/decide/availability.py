@@ -4,6 +4,7 @@ import msgspec
 
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS, is_expired, why_not_running
+from bitebyte_operator.decide.halting import halt_degradations, is_halted
 from bitebyte_operator.decide.recovery import recovery_offer
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import Degradation
@@ -42,6 +43,9 @@ def availability(
         )
         told = [one.message for one in wrong if one.reason == "VolumeFull"]
         return Finding("False", "VolumeFull", " ".join([text, *told]))
+    if is_halted(situation) and not situation.is_quorum_lost:
+        halts = list(halt_degradations(situation))
+        return Finding("False", halts[0].reason, "\n".join(one.message for one in halts))
     leader = situation.leader
     if leader is not None:
         healthy = sum(situation.is_healthy(voter) for voter in situation.voters)

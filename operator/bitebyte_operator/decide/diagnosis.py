@@ -5,6 +5,7 @@ from typing import Final
 
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.capacity import volume_degradations
+from bitebyte_operator.decide.halting import halt_degradations
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Degradation
 from bitebyte_operator.model import ConfirmedMembers, Member, Operation, Pod
@@ -52,6 +53,7 @@ def degradations(
     it is its turn to be away."""
     return (
         *_in_the_way(situation),
+        *halt_degradations(situation),
         *_of_members(situation),
         *_of_volumes(situation),
         *_of_the_rollout(situation, operation),

@@ -23,6 +23,11 @@ def remove_member(bar: BarCluster, member_id: str) -> str:
     return f"{_kubectl(bar)} exec statefulset/{bar.name} -- bitebyte member remove {member_id}"
 
 
+def void_entry(bar: BarCluster, index: int) -> str:
+    """The members refuse it unless it is safe."""
+    return f"{_kubectl(bar)} exec statefulset/{bar.name} -- bitebyte log void {index}"
+
+
 def give_a_new_volume(bar: BarCluster, ordinal: int) -> str:
     """The claim with its pod, which would hold it otherwise; both are made anew. By force, since
     nobody else ends a pod whose machine is gone; where it is not, its containers end all the

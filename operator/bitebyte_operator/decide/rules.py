@@ -24,6 +24,7 @@ from typing import Final
 from bitebyte_operator.decide.creation import begin_the_cluster_once, latch_the_cluster_id
 from bitebyte_operator.decide.deletion import delete_as_the_policy_says
 from bitebyte_operator.decide.fencing import fence_as_ordered, lift_fences
+from bitebyte_operator.decide.halting import change_no_members_while_halted, upgrade_halted_pods
 from bitebyte_operator.decide.hibernation import stop_all_pods_while_hibernated
 from bitebyte_operator.decide.new_volume import (
     await_pods_on_new_volumes,
@@ -78,7 +79,9 @@ RULES: Final[tuple[Rule, ...]] = (
     remake_pods_without_a_claim,
     begin_the_cluster_once,
     recover_as_acknowledged,
+    upgrade_halted_pods,
     touch_nothing_without_a_leader,
+    change_no_members_while_halted,
     finish_the_change_of_members,
     withdraw_unwanted_learners,
     replace_lost_members,

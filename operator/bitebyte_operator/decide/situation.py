@@ -197,8 +197,8 @@ class Situation:
     def is_fit(self, member: Member) -> bool:
         """Healthy, has what the others have, and is not about to stop."""
         pod, claim = self.pods_by_member_id.get(member.id), self.claim_of(member.name)
-        is_full = pod is not None and pod.is_full
-        if is_full or self.is_fenced(member.name) or (claim is not None and claim.is_released):
+        is_stuck = pod is not None and (pod.is_full or pod.halt is not None)
+        if is_stuck or self.is_fenced(member.name) or (claim is not None and claim.is_released):
             return False
         return self.has_caught_up(member)
 

@@ -44,6 +44,15 @@ class VolumeUsage(msgspec.Struct, frozen=True, kw_only=True):
     """The node has stopped taking writes."""
 
 
+class Halt(msgspec.Struct, frozen=True, kw_only=True):
+    """The log entry that a node cannot get past."""
+
+    index: int
+    stage: str
+    """`apply` or `flush`."""
+    command: str
+
+
 class Identity(msgspec.Struct, frozen=True, kw_only=True):
     """A node's own answer at `GET /admin/v1/identity`."""
 
@@ -61,6 +70,7 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     applied_at: str = ""
     """When the newest command that it has applied was given, for people."""
     volume: VolumeUsage | None = None
+    halt: Halt | None = None
 
 
 class Pod(msgspec.Struct, frozen=True, kw_only=True):
@@ -95,6 +105,10 @@ class Pod(msgspec.Struct, frozen=True, kw_only=True):
     def usage(self) -> VolumeUsage | None:
         """Of its volume, if its node has told."""
         return self.identity.volume if self.identity is not None else None
+
+    @property
+    def halt(self) -> Halt | None:
+        return self.identity.halt if self.identity is not None else None
 
     @property
     def is_full(self) -> bool:

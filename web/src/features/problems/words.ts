@@ -60,6 +60,9 @@ const WORDS: Readonly<Record<string, () => string>> = {
   too_many_requests: () => t`Too many attempts. Wait a moment and try again.`,
   unit_mismatch: () => t`These units aren’t compatible.`,
   validation_failed: () => t`Some details aren’t valid. Check them and try again.`,
+  halted: () => t`Ordering has stopped because of an internal error. Nothing was changed. Please tell the staff.`,
+  entry_voided: () => t`The system couldn’t process this and cancelled it. Please tell the staff.`,
+  out_of_range: () => t`A value is too large to be saved. Nothing was changed.`,
   volume_full: () => t`The system is out of storage space. Nothing was changed. Please tell the staff.`,
   webhook_limit_reached: () => t`You’ve reached the webhook limit. Remove one first.`,
   // Tabs and the till.

@@ -1,0 +1,115 @@
+"""A planted bug halts three machines at home, and the runbook reopens the bar. The machines are
+network namespaces, so this needs root."""
+
+import re
+import signal
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from bitebyte.domain.orders import placing
+from bitebyte_e2e.bar import PASSWORD, open_bar
+from bitebyte_e2e.client import Answer, Client
+from bitebyte_e2e.house import House, Machine, Typed, house
+from bitebyte_e2e.reader import of_page
+from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_simulation.mutation import Edit, mutated_copy
+
+RUNBOOK = REPOSITORY / "docs" / "runbooks" / "MemberHalted.md"
+OPEN = "The bar is open"
+SECRETS = {"BITEBYTE_PASSWORD": PASSWORD, "BITEBYTE_BACKUP_PASSWORD": "four horses in a barn"}
+PLANT = Edit(
+    placing,
+    "    at_ms = command.at_ms\n",
+    '    at_ms = command.at_ms // (command.idempotency_key != "poison")\n',
+)
+
+
+@pytest.fixture
+def home(tmp_path: Path) -> Iterator[House]:
+    with house(tmp_path) as made:
+        yield made
+
+
+def finish(typed: Typed) -> None:
+    assert typed.process.wait(120) == 0, typed.said
+
+
+@pytest.mark.timeout(600)
+def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
+    home: House, tmp_path: Path
+) -> None:
+    buggy = {"PYTHONPATH": str(mutated_copy([PLANT], tmp_path / "buggy") / "app"), **SECRETS}
+    counter, kitchen, attic = machines = [home.machine(n) for n in ("counter", "kitchen", "attic")]
+    store = tmp_path / "backups"
+    first = counter.start("bitebyte serve --bar=Eule --email=olga@eule.example", **buggy)
+    first.wait_said(OPEN)
+    finish(counter.start(f"bitebyte backup create --store {store}", **SECRETS))
+
+    def join(machine: Machine) -> Typed:
+        inviting = counter.start("bitebyte invite")
+        joining = machine.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"), **buggy)
+        finish(inviting)
+        joining.wait_said(OPEN)
+        return joining
+
+    serving = [first, join(kitchen), join(attic)]
+
+    def wait_halted() -> str:
+        def look() -> str | None:
+            said = kitchen.type(of_page(RUNBOOK, "bitebyte log void"))
+            return said if said.count("halted at entry") == 3 else None
+
+        return wait_until(look, what="all three have halted", timeout_s=60)
+
+    with Client(counter.url) as client:
+        bar = open_bar(client, slug="stocked")
+        body = {"lines": [{"product_id": next(iter(bar.products.values())), "quantity": 1}]}
+
+        def order(key: str, machine: Machine = counter) -> Answer:
+            return client.place_order(bar.id, body, key=key, base_url=machine.url)
+
+        before = order("before")
+        assert before.status == 201
+        assert order("poison").code == "outcome_unknown"
+        said = wait_halted()
+        print(said)
+        assert "(place_order): apply failed with ZeroDivisionError" in said
+        (index,) = set(re.findall(r"halted at entry (\d+)", said))
+
+        serving[2].end(signal.SIGKILL)
+        serving[2] = attic.start("bitebyte serve", **buggy)
+        wait_until(lambda: attic.is_ready, what="the restarted machine", timeout_s=60)
+        wait_halted()
+        for machine in machines:
+            path = f"/orders/{before.body['id']}"
+            assert client.expect(200, "GET", path, base_url=machine.url)["number"] == 1
+            assert order("meanwhile", machine).code == "halted"
+        assert f"log entry {index}" in attic.type("bitebyte machine list")
+        assert f"log entry {index}" in attic.type(f"bitebyte status --url {attic.url}", exit_code=1)
+
+        void = of_page(RUNBOOK, "bitebyte log void 4711").replace("4711", index)
+        assert f"Entry {index} is voided" in kitchen.type(void)
+        assert order("poison", kitchen).code == "entry_voided"
+        after = order("after", kitchen)
+        assert (after.status, after.body["number"]) == (201, 2)
+        assert "equal: 3 members" in attic.type(of_page(RUNBOOK, "bitebyte verify"))
+        assert all(one.process.poll() is None for one in serving)
+        wait_until(lambda: _archived(store) >= (after.index or 0), what="its copy", timeout_s=90)
+    for one in serving:
+        one.end(signal.SIGKILL)
+
+    # Without the bug, which must not bring the voided order back.
+    cellar = home.machine("cellar")
+    finish(cellar.start(f"bitebyte backup restore --store {store}", **SECRETS))
+    cellar.start("bitebyte serve").wait_said(OPEN)
+    with Client(cellar.url) as client:
+        client.sign_in(email=bar.merchant_email, password=PASSWORD)
+        again = [client.place_order(bar.id, body, key=key) for key in ("before", "poison", "after")]
+    assert [one.code or one.body for one in again] == [before.body, "entry_voided", after.body]
+
+
+def _archived(store: Path) -> int:
+    return max((int(path.name.partition("-")[2]) for path in store.glob("*/log/*")), default=0)

@@ -1,0 +1,70 @@
+"""Members that cannot get past a log entry. Only a person voids it; the operator reports it, and
+rolls out a fixed image."""
+
+from collections.abc import Iterator
+
+from bitebyte_operator.decide import remedies
+from bitebyte_operator.decide.situation import Situation
+from bitebyte_operator.decide.verdict import Degradation, Plan, Verdict
+from bitebyte_operator.model import DeletePod, Pod, Wait
+
+
+def _answering_voters(situation: Situation) -> list[Pod]:
+    names = set(situation.recorded_voters) - set(situation.voters_away)
+    return [pod for pod in situation.observed.pods if pod.name in names and pod.identity]
+
+
+def is_halted(situation: Situation) -> bool:
+    """Every voter that answers has halted, so nobody takes orders."""
+    pods = _answering_voters(situation)
+    return bool(pods) and all(pod.halt is not None for pod in pods)
+
+
+def halt_degradations(situation: Situation) -> Iterator[Degradation]:
+    """One for the cluster if all have halted at one entry, or else one for each member."""
+    halts = {pod.name: pod.halt for pod in situation.observed.pods if pod.halt is not None}
+    if is_halted(situation) and len({halt.index for halt in halts.values()}) == 1:
+        halt = halts[min(halts)]
+        yield Degradation(
+            reason="Halted",
+            message=f"All reachable members have halted at log entry {halt.index} "
+            f"({halt.command or 'no command'}): {halt.stage} failed. Menus are still served, but "
+            "orders are rejected. Deploy a fixed image, or void the entry: "
+            f"{remedies.void_entry(situation.desired, halt.index)}",
+        )
+        return
+    for name, halt in sorted(halts.items()):
+        yield Degradation(
+            reason="MemberHalted",
+            message=f"{name} has halted at log entry {halt.index}, unlike other members, so the "
+            "entry cannot be voided. Delete the pod, and replace the member if it halts again.",
+            member=name,
+        )
+
+
+def upgrade_halted_pods(situation: Situation) -> Verdict | None:
+    """A halted member never catches up, so the rolling upgrade would wait for ever. The new image
+    may be the fix: it goes to one at a time, while all the other pods run."""
+    pods = situation.observed.pods
+    voters = _answering_voters(situation)
+    if len(voters) < len(situation.recorded_voters) or any(pod.is_deleting for pod in pods):
+        return None
+    if len(voters) > 1 and not is_halted(situation) and situation.confirmed is None:
+        return None
+    for pod in situation.outdated_pods:
+        is_held = situation.loses_its_volume(pod) or situation.is_fenced(pod.name)
+        if pod.halt is not None and not is_held:
+            reason = "it has halted and its template is outdated"
+            message = f"Restarting {pod.name}, which has halted, with the new template."
+            return Verdict(
+                step=DeletePod(pod.name, pod.uid, pod.resource_version, reason),
+                plan=Plan(type="Upgrade", member=pod.name, message=message),
+            )
+    return None
+
+
+def change_no_members_while_halted(situation: Situation) -> Verdict | None:
+    """No change could be applied, and a new member would halt as well."""
+    if not is_halted(situation):
+        return None
+    return Verdict(step=Wait("all members have halted at a log entry"), keeps_operation=True)
