@@ -478,6 +478,18 @@ spec:
         dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
           . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
         runbook_url: docs/runbooks/StateDivergence.md
+    - alert: MemberHalted
+      expr: max by (namespace, barcluster, instance) (bitebyte_raft_halted_index{job="bitebyte"}) > 0
+      labels:
+        severity: page
+        team: operations
+      annotations:
+        summary: '{{ $labels.instance }} has halted at log entry {{ $value | printf "%.0f" }}'
+        description: It cannot apply or store that entry. If all members have halted, no orders are taken
+          until the entry is voided.
+        dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
+          . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
+        runbook_url: docs/runbooks/MemberHalted.md
     - alert: RaftTwoLeaders
       expr: count_values by (namespace, barcluster) ("term", bitebyte_raft_term{job="bitebyte"} and bitebyte_raft_is_leader{job="bitebyte"}
         == 1) > 1

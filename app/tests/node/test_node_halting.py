@@ -55,7 +55,7 @@ async def halted_at(*nodes: Node) -> int:
     """Once each of them has halted, flushed the rest, and heard it of the others."""
 
     def is_known(node: Node) -> bool:
-        heard = sum(one.halt is not None for one in node.halting.others())
+        heard = sum(one.is_reachable and one.halt is not None for one in node.halting.others())
         is_flushed = node.progress.flushed_index == node.applied_index
         return node.halting.own is not None and is_flushed and heard >= len(nodes) - 1
 
