@@ -217,7 +217,8 @@ export type AuditPage = {
  *
  * `last_at`: time of the newest verified backup, or null if none is known. `is_late`: a nightly
  * backup was missed. `log_behind_since`: orders after this time are not archived yet; null if
- * archiving is up to date.
+ * archiving is up to date. `problem`: no machine can use the store (`unreachable`), the newest
+ * backup or the log after it failed verification (`damaged`), or the last attempt `failed`.
  */
 export type BackupsAnswer = {
     /**
@@ -232,6 +233,10 @@ export type BackupsAnswer = {
      * Log Behind Since
      */
     log_behind_since: string | null;
+    /**
+     * Problem
+     */
+    problem: 'unreachable' | 'damaged' | 'failed' | null;
 };
 
 /**
@@ -594,12 +599,18 @@ export type ClubMemberRequest = {
  * ClusterAnswer
  *
  * Roles and replication progress of all members. `upkeep` is null except for merchants.
+ * `future_log_time` is the date that new orders get while that is ahead of this node's clock, and
+ * otherwise null. `read_only`: full volumes stop all orders.
  */
 export type ClusterAnswer = {
     /**
      * Cluster Id
      */
     cluster_id: string;
+    /**
+     * Future Log Time
+     */
+    future_log_time: string | null;
     /**
      * Leader Id
      */
@@ -609,6 +620,10 @@ export type ClusterAnswer = {
      */
     members: Array<MemberAnswer>;
     node: SelfAnswer;
+    /**
+     * Read Only
+     */
+    read_only: boolean;
     state: StateAnswer;
     /**
      * Term
@@ -3003,7 +3018,7 @@ export type OrderingRequest = {
     /**
      * Accept Within S
      *
-     * Seconds until an unaccepted order expires.
+     * Seconds until an unaccepted order expires if nobody is tending the bar.
      */
     accept_within_s?: number | null;
     /**
@@ -3204,8 +3219,14 @@ export type PickupAnswer = {
  *
  * An order's place in the queue. `position` 1 is next; null if the order is not waiting or is
  * too far back. `wait` is null if there is too little history or the queue has stalled.
+ * `expires_at` is present if the order expires within five minutes unless staff work on the
+ * queue.
  */
 export type PlaceAnswer = {
+    /**
+     * Expires At
+     */
+    expires_at?: string;
     /**
      * Position
      */
@@ -3960,9 +3981,16 @@ export type QuantityRequest = {
  * QueueAnswer
  *
  * Open orders in preparation order. With more than 200, the list is marked incomplete and holds
- * the oldest.
+ * the oldest. `expires_at` is present if orders expire within five minutes unless staff work on
+ * the queue, and gives the times by order id.
  */
 export type QueueAnswer = {
+    /**
+     * Expires At
+     */
+    expires_at?: {
+        [key: string]: string;
+    };
     /**
      * Is Complete
      */
@@ -4536,6 +4564,18 @@ export type RegisterRequest = {
 };
 
 /**
+ * RestorableAnswer
+ *
+ * Orders that expired in the last hour, oldest first; at most 200.
+ */
+export type RestorableAnswer = {
+    /**
+     * Items
+     */
+    items: Array<OrderAnswer>;
+};
+
+/**
  * RuleSalesAnswer
  *
  * Drinks sold under a price rule. `reduction_minor` is the total discount.
@@ -4688,7 +4728,7 @@ export type SectionSalesAnswer = {
 /**
  * SelfAnswer
  *
- * The responding node.
+ * The responding node. `database_refuses`: its PostgreSQL takes no new connections.
  */
 export type SelfAnswer = {
     /**
@@ -4699,6 +4739,10 @@ export type SelfAnswer = {
      * Commit Index
      */
     commit_index: number;
+    /**
+     * Database Refuses
+     */
+    database_refuses: boolean;
     /**
      * Flushed Index
      */
@@ -6400,7 +6444,8 @@ export type UnsizedMeasureAnswer = {
  * UpkeepAnswer
  *
  * Redundancy and backup status. `may_fail`: how many more machine failures the bar can tolerate
- * while taking orders. `backups` is null if backups are disabled.
+ * while taking orders. `outage`: why `takes_orders` is false. `backups` is null if backups are
+ * disabled.
  */
 export type UpkeepAnswer = {
     backups: BackupsAnswer | null;
@@ -6412,6 +6457,10 @@ export type UpkeepAnswer = {
      * May Fail
      */
     may_fail: number;
+    /**
+     * Outage
+     */
+    outage: 'no_quorum' | 'volumes_full' | 'no_leader' | null;
     /**
      * Takes Orders
      */
@@ -11282,6 +11331,73 @@ export type GetWasteReportResponses = {
 };
 
 export type GetWasteReportResponse = GetWasteReportResponses[keyof GetWasteReportResponses];
+
+export type ListRestorableOrdersData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/restorable-orders';
+};
+
+export type ListRestorableOrdersErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ListRestorableOrdersError = ListRestorableOrdersErrors[keyof ListRestorableOrdersErrors];
+
+export type ListRestorableOrdersResponses = {
+    /**
+     * The recently expired orders
+     */
+    200: RestorableAnswer;
+};
+
+export type ListRestorableOrdersResponse = ListRestorableOrdersResponses[keyof ListRestorableOrdersResponses];
 
 export type GetShoppingListData = {
     body?: never;
@@ -17360,6 +17476,94 @@ export type RecallOrderResponses = {
 };
 
 export type RecallOrderResponse = RecallOrderResponses[keyof RecallOrderResponses];
+
+export type RestoreOrderData = {
+    body?: never;
+    headers: {
+        /**
+         * If-Match
+         *
+         * Required. The order's ETag, or `*` to match any version.
+         */
+        'If-Match': string;
+    };
+    path: {
+        /**
+         * Order Id
+         *
+         * Id of the order.
+         */
+        order_id: string;
+    };
+    query?: never;
+    url: '/api/v1/orders/{order_id}/restore';
+};
+
+export type RestoreOrderErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * If-Match is missing
+     */
+    428: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type RestoreOrderError = RestoreOrderErrors[keyof RestoreOrderErrors];
+
+export type RestoreOrderResponses = {
+    /**
+     * The order, accepted; its stock is reserved again
+     */
+    200: OrderAnswer;
+};
+
+export type RestoreOrderResponse = RestoreOrderResponses[keyof RestoreOrderResponses];
 
 export type MoveOrderData = {
     body: TransitionRequest;
