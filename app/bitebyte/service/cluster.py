@@ -3,8 +3,8 @@
 import msgspec
 
 from bitebyte.domain.people.accounts import Account, Role
-from bitebyte.node.peer_clocks import is_log_ahead
 from bitebyte.node.outage import find_outage
+from bitebyte.node.peer_clocks import is_log_ahead
 from bitebyte.node.room import is_majority
 from bitebyte.node.types import NodeStatus
 from bitebyte.service.kernel.backend import Backend

@@ -18,7 +18,7 @@ export function findPushSupport(): PushSupport {
   if ("serviceWorker" in navigator && "PushManager" in window && "Notification" in window)
     return Notification.permission === "denied" ? "refused" : "possible";
   const isApple = "standalone" in navigator && navigator.standalone === false;
-  if (!isSecureContext) return "needs_https";
+  if (!window.isSecureContext) return "needs_https";
   return isApple ? "after_installing" : "impossible";
 }
 
