@@ -76,7 +76,8 @@ def misfit_in(rows: Iterable[Entity]) -> str | None:
                 return f"{row.KIND}.{name} must not contain a NUL character"
         for name in ids:
             value = getattr(row, name)
-            if value is not None and not _is_id(value):
+            # A forgotten row is deleted by its key, and has nothing in its other fields.
+            if value is not None and not _is_id(value) and not getattr(row, "is_forgotten", False):
                 return f"{row.KIND}.{name} must be a UUID"
         for name in indexed:
             if len(value := getattr(row, name)) > _SHORT_TEXT and _exceeds_index(value):
