@@ -74,7 +74,7 @@ async def choose_backups(
         )
         error.details = {"lineages": [one.as_json() for one in summaries]}
         raise error
-    return tuple(reversed(fitting(rivals[0])))
+    return tuple(name for one in rivals for name in reversed(fitting(one)))
 
 
 async def find_lineage(store: BackupStore, lineages: Sequence[Lineage], lineage_id: str) -> Lineage:
