@@ -9,7 +9,6 @@ from pathlib import Path
 from typing import Any
 
 import asyncpg
-import msgspec
 import pytest
 
 from bitebyte.backup import restoration
@@ -32,9 +31,11 @@ from bitebyte_releases.exchanges import Caller, changed, missing
 from bitebyte_releases.programs import RELEASES
 from bitebyte_releases.providers import providers
 from bitebyte_releases.sample import (
+    lacking,
     read_sample,
     read_snapshot,
     read_store,
+    sample_folders,
     stored_commands,
     stored_kinds,
 )
@@ -47,7 +48,7 @@ from bitebyte_releases.store import (
     state_hashes,
 )
 
-FOLDERS = sorted(path for path in RELEASES.iterdir() if path.name.isdigit())
+FOLDERS = sample_folders()
 pytestmark = pytest.mark.anyio
 
 
@@ -74,9 +75,7 @@ async def test_the_store_opens_whole_and_answers_the_same(
 ) -> None:
     sample = read_sample(folder)
     dsn = await restore(server, f"opened_{folder.name}", read_store(folder))
-    stored = await stored_kinds(dsn)
-    for kinds, found in zip(astuple(sample.known), astuple(stored), strict=True):
-        assert kinds <= found, f"the sample lacks {sorted(kinds - found)}"
+    assert not lacking(sample.known, await stored_kinds(dsn), folder)
     with clock_at(sample.end_ms):
         async with opened(dsn, tmp_path, sealing_keys=sample.sealing_keys) as (member, client):
             hashes = await state_hashes(member)
@@ -88,7 +87,7 @@ async def test_the_store_opens_whole_and_answers_the_same(
 def changed_answers(folder: Path, answers: dict[str, Any]) -> set[str]:
     recorded = read_sample(folder).answers
     found = {line for name, told in recorded.items() for line in changed(name, told, answers[name])}
-    return uncorrected(int(folder.name), found)
+    return uncorrected(folder.name, found)
 
 
 @pytest.mark.parametrize("folder", FOLDERS[1:], ids=lambda folder: f"release-{folder.name}")
@@ -209,11 +208,7 @@ async def test_a_program_of_that_time_plays_its_evening_again(
     told = {event["type"]: event for event in receiver.events}
     for kind, body in sample.webhooks.items():
         found |= missing(f"webhook {kind}", body, told.get(kind))
-    assert not uncorrected(int(folder.name), found)
-
-
-def astuple(kinds: Any) -> tuple[frozenset[str], ...]:
-    return msgspec.structs.astuple(kinds)
+    assert not uncorrected(folder.name, found)
 
 
 def test_a_command_that_the_release_cannot_read_waits_until_its_members_are_gone(

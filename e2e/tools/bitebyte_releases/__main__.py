@@ -1,8 +1,9 @@
 """`python -m bitebyte_releases NUMBER`: keeps what programs and stored data may rely on from this
-release on."""
+release on. With `level-NUMBER` it keeps only the data, for a format that no release has yet."""
 
 import asyncio
 import lzma
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -23,16 +24,17 @@ def keep_program(folder: Path) -> None:
 
 def main() -> None:
     """Writes the files of a release that has none yet."""
-    if len(sys.argv) != 2 or not sys.argv[1].isdigit():
-        sys.exit("usage: python -m bitebyte_releases NUMBER")
+    if len(sys.argv) != 2 or not re.fullmatch(r"(level-)?\d+", sys.argv[1]):
+        sys.exit("usage: python -m bitebyte_releases NUMBER | level-NUMBER")
     folder = RELEASES / sys.argv[1]
     if folder.exists():
         sys.exit(f"{folder} is there already. What a release promised is never written anew.")
     commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=REPOSITORY, text=True)
     folder.mkdir()
     (folder / "commit").write_text(commit)
-    keep_program(folder)
-    keep(today(), folder)
+    if folder.name.isdigit():
+        keep_program(folder)
+        keep(today(), folder)
     asyncio.run(keep_sample(folder))
 
 

@@ -12,7 +12,7 @@ CORRECTIONS: Final = Path(__file__).parents[2] / "releases" / "corrections.toml"
 class Correction:
     """How the name of a break begins, and why it had to be."""
 
-    release: int
+    release: int | str
     broken: str
     reason: str
 
@@ -23,9 +23,7 @@ def corrections() -> list[Correction]:
     return [Correction(one["release"], one["break"], one["reason"]) for one in found]
 
 
-def uncorrected(release: int, broken: set[str]) -> set[str]:
+def uncorrected(release: int | str, broken: set[str]) -> set[str]:
     """Breaks of that release that nobody has given a reason for."""
-    known = tuple(
-        correction.broken for correction in corrections() if correction.release == release
-    )
+    known = tuple(one.broken for one in corrections() if str(one.release) == str(release))
     return {one for one in broken if not one.startswith(known)}

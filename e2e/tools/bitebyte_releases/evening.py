@@ -190,6 +190,8 @@ class Evening:
         await self.ask(
             "GET", f"/api/v1/orders/{late['id']}", passed_s=700, until={"status": "expired"}
         )
+        restore = f"/api/v1/orders/{late['id']}/restore"
+        await self.move(await self.ask("POST", restore, headers={"If-Match": '"2"'}), "cancelled")
         short = await self.order("Martini", 40, status=409)
         assert short["code"] == "insufficient_stock", short
         await self.order("Martini", 18, token=self.regular)
@@ -214,6 +216,8 @@ class Evening:
             seated = await self.ask("POST", f"{BAR}/tables/{window['id']}/guests", seat, token="")
             await self.order("Gin & Tonic", token=seated["token"])
         await self.ask("POST", f"/api/v1/guests/{seated['account']['id']}/block")
+        await self.ask("DELETE", f"{BAR}/tables/{window['id']}/party")
+        await self.ask("POST", f"{BAR}/tables", {"name": "Patio", "code_kind": "permanent"})
 
     async def _count(self) -> None:
         counted = await self.ask("POST", f"{BAR}/stocktakes")

@@ -12,6 +12,7 @@ import lzma
 import re
 import tarfile
 import tempfile
+from itertools import takewhile
 from pathlib import Path
 from typing import Any, Final
 from unittest import mock
@@ -41,7 +42,8 @@ from bitebyte_e2e.webhook_receiver import receiving
 from bitebyte_releases.bursts import burst, open_busy_bar
 from bitebyte_releases.evening import PASSWORD, Evening, look
 from bitebyte_releases.exchanges import Caller, Exchange
-from bitebyte_releases.programs import REPOSITORY
+from bitebyte_releases.mishaps import play_mishaps
+from bitebyte_releases.programs import RELEASES, REPOSITORY
 from bitebyte_releases.providers import providers
 from bitebyte_releases.store import (
     CALL_S_MAX,
@@ -115,6 +117,24 @@ def known_kinds() -> Kinds:
     )
 
 
+def sample_folders() -> list[Path]:
+    """Of all releases, and of the formats that came between them, oldest first."""
+    folders = [path.parent for path in RELEASES.glob("*/sample.json")]
+    return sorted(folders, key=lambda folder: (read_sample(folder).level, folder.name.isdigit()))
+
+
+def lacking(known: Kinds, stored: Kinds, folder: Path) -> list[str]:
+    """The known kinds that the sample in `folder` should hold and does not. A command that an
+    older sample holds may have been superseded."""
+    older = takewhile(lambda other: other != folder, sample_folders())
+    recorded = {name for other in older for name in read_sample(other).known.commands}
+    return sorted(
+        (known.entities - stored.entities)
+        | (known.commands - stored.commands - recorded)
+        | (known.events - stored.events)
+    )
+
+
 async def stored_kinds(dsn: str) -> Kinds:
     """Of what lies in a database."""
     connection = await asyncpg.connect(dsn)
@@ -166,6 +186,7 @@ async def keep_sample(folder: Path) -> None:
                     async with opened(
                         dsn, Path(scratch), is_new=True, sealing_keys=_KEY_UNUSED
                     ) as (member, client):
+                        await play_mishaps(member, client, clock)
                         caller = Caller(client, clock.pass_time)
                         caller.know("receiver", receiver.url)
                         caller.know("providers", providers_url)
@@ -176,13 +197,9 @@ async def keep_sample(folder: Path) -> None:
                             member, client, dsn, backups, end_ms
                         )
             dsn = await restore(server, "afterwards", text)
-            known, stored = known_kinds(), await stored_kinds(dsn)
-            missing = [
-                *(known.entities - stored.entities),
-                *(known.commands - stored.commands),
-                *(known.events - stored.events),
-            ]
-            assert not missing, f"the evening lacks {sorted(missing)}"
+            known = known_kinds()
+            missing = lacking(known, await stored_kinds(dsn), folder)
+            assert not missing, f"the evening lacks {missing}"
             with clock_at(end_ms):
                 async with opened(dsn, Path(scratch), sealing_keys=_KEY_IN_USE) as (member, client):
                     hashes = await state_hashes(member)

@@ -99,7 +99,7 @@ async def restore(server: EmbeddedPostgres, database: str, dump: str) -> str:
     """A new database with what the dump holds; its DSN."""
     connection = await asyncpg.connect(server.dsn)
     try:
-        await connection.execute(f"CREATE DATABASE {database} TEMPLATE template0")
+        await connection.execute(f'CREATE DATABASE "{database}" TEMPLATE template0')
     finally:
         await connection.close()
     dsn = server.dsn_of(database)

@@ -1,0 +1,62 @@
+"""What goes wrong before the evening and is put right: it leaves commands in the log that no
+request of a working bar makes."""
+
+import asyncio
+from typing import Final
+from unittest import mock
+
+import httpx
+
+from bitebyte.domain.access.revoking import RevokeLapsedAccess
+from bitebyte.domain.cluster.roster import LEVEL_NEWEST
+from bitebyte.main import OpenMember
+from bitebyte.node import applier
+from bitebyte.service.people.housekeeping import ACCOUNT_SESSION_KEPT_MS
+from bitebyte_releases.evening import PASSWORD, sign_in
+from bitebyte_releases.store import CALL_S_MAX, HandClock
+
+_BAR: Final = {"name": "Annex", "slug": "annex", "currency": "EUR", "timezone": "Europe/Berlin"}
+
+
+async def play_mishaps(member: OpenMember, client: httpx.AsyncClient, clock: HandClock) -> None:
+    """At a bar of their own. The clock is left as it was."""
+    account = {"email": "mia@night-owl.example", "password": PASSWORD, "display_name": "Mia"}
+    (await client.post("/api/v1/accounts", json=account | {"role": "merchant"})).raise_for_status()
+    async with asyncio.timeout(CALL_S_MAX):
+        while member.node.cluster.cluster_version < LEVEL_NEWEST:
+            await asyncio.sleep(0.05)
+    await _void_an_entry(member, client)
+    await _reset_a_wrong_clock(member, client, clock)
+
+
+async def _void_an_entry(member: OpenMember, client: httpx.AsyncClient) -> None:
+    owner = await sign_in(client, "mia")
+    with mock.patch.object(applier, "apply", side_effect=ZeroDivisionError("planted")):
+        await client.post("/api/v1/bars", json=_BAR, headers=owner)
+    halt = member.node.halting.own
+    assert halt is not None, "the planted exception halts the member"
+    path = f"/admin/v1/log/{halt.index}/void?timeout_s={CALL_S_MAX}"
+    answer = await client.post(path, json={})
+    assert answer.is_success, answer.text
+
+
+async def _reset_a_wrong_clock(
+    member: OpenMember, client: httpx.AsyncClient, clock: HandClock
+) -> None:
+    """The clock is so far ahead that the leader deletes the first session as expired."""
+    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=CALL_S_MAX)
+    true_ms = clock.at_ms
+    clock.at_ms += 2 * ACCOUNT_SESSION_KEPT_MS
+    owner = await sign_in(client, "mia")
+    bar = (await client.post("/api/v1/bars", json=_BAR, headers=owner)).raise_for_status().json()
+    # The leader proposes this only for what a member of release 2 has left behind.
+    command = RevokeLapsedAccess(id=bar["id"], actor_id="", at_ms=clock.at_ms, bar_id=bar["id"])
+    await member.node.propose(command, timeout_s=CALL_S_MAX)
+    async with asyncio.timeout(CALL_S_MAX):
+        while await member.database.queries.access.expired_sessions(
+            of_guests_before_ms=clock.at_ms, of_accounts_before_ms=clock.at_ms, limit=1
+        ):
+            await asyncio.sleep(0.05)
+    clock.at_ms = true_ms
+    assert member.log_clock is not None, "open_member makes it"
+    assert (await member.log_clock.reset()).is_done
