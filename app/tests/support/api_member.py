@@ -90,7 +90,9 @@ async def serving(member: OpenMember) -> AsyncGenerator[str]:
         while not server.started:
             await asyncio.sleep(0.005)
     port = server.servers[0].sockets[0].getsockname()[1]
-    yield f"http://127.0.0.1:{port}"
-    member.app.close_streams()
-    server.should_exit = True
-    await serving
+    try:
+        yield f"http://127.0.0.1:{port}"
+    finally:
+        member.app.close_streams()
+        server.should_exit = True
+        await serving

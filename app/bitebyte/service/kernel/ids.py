@@ -5,6 +5,9 @@ from typing import Final, Protocol
 
 _COUNTER_MAX: Final = (1 << 12) - 1
 _DRAWN_COUNT: Final = 256
+_SET_BACK_MS_MAX: Final = 60 * 60 * 1000
+"""A clock that goes back further was wrong before: ids follow it, or they would carry the wrong
+date until the process ends."""
 _WITH_VARIANT: Final = bytes(0b10 << 6 | byte & 0b111111 for byte in range(256))
 
 
@@ -17,7 +20,8 @@ class IdSource(Protocol):
 
 
 class Uuid7Source:
-    """Ids of one process: they also sort by the order in which they were made.
+    """Ids of one process: they also sort by the order in which they were made, unless the
+    clock is set back by more than an hour.
 
     The 12 bits beside the time count within a millisecond and run over into the time when they
     are used up (RFC 9562 §6.2, method 1); the other 62 bits are random.
@@ -30,7 +34,7 @@ class Uuid7Source:
         self._counter = 0
 
     def new_id(self, at_ms: int) -> str:
-        if at_ms > self._last_ms:
+        if not self._last_ms - _SET_BACK_MS_MAX <= at_ms <= self._last_ms:
             self._last_ms = at_ms
             self._counter = 0
         elif self._counter < _COUNTER_MAX:
