@@ -5,14 +5,15 @@ from typing import get_args
 import msgspec
 
 from bitebyte.api.admin.comparison import Difference, Sight, differences, has_one_schema, state_of
-from bitebyte.api.admin.log_words import LEFT_OUT, PERSONAL_FIELDS, describe_entry
+from bitebyte.api.admin.log_words import LEFT_OUT, PERSONAL_FIELDS, _shown_fields, describe_entry
+from bitebyte.domain.cluster.log_time import RedateRows, Redating
 from bitebyte.domain.cluster.membership import ChangeMembers
 from bitebyte.domain.cluster.roster import ClusterMember
 from bitebyte.domain.commands import HANDLINGS
 from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.orders.placing import PlaceOrder
 from bitebyte.domain.people.accounts import RegisterAccount
-from bitebyte.domain.people.sessions import OpenSession
+from bitebyte.domain.people.sessions import OpenSession, Session
 from bitebyte.node.envelope import seal
 from bitebyte.raft.confchange import encode_change
 from bitebyte.raft.types import ChangeKind, ConfChange, Entry, EntryKind, SingleChange
@@ -163,10 +164,18 @@ HARMLESS = frozenset(
         "grant_ids",
         "token_hashes",
         "row_id",
+        "parts",  # of a row's key, which is always left out
         "secret_hash",
     ]
 )
 """Texts in commands that say nothing of a person."""
+
+
+def test_the_key_of_a_row_is_left_out() -> None:
+    rows = (Redating(Session.at("hash-of-a-token"), 1),)
+    command = RedateRows(id="", actor_id="", at_ms=1, rows=rows)
+    (shown,) = _shown_fields(command, frozenset())["rows"]
+    assert shown["key"] == {"kind": "session", "parts": LEFT_OUT}
 
 
 def test_every_text_in_every_command_was_looked_at_for_persons() -> None:
@@ -206,6 +215,7 @@ def test_every_field_of_every_command_that_sounds_secret_is_a_known_one() -> Non
         "code_salt",  # useless without the key
         "replaces_permanent_codes",  # a switch
         "token_hashes",
+        "state_hash",  # of the replicated state, which every member reports
         "auth_secret",
         "public_key",  # which every browser that subscribes is told
         "secret_key",

@@ -7,6 +7,7 @@ from typing_extensions import TypedDict
 
 from bitebyte.domain.codec import CodecError
 from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.kernel.entity import Key
 from bitebyte.node.envelope import Envelope, UnknownEntry, open_envelope
 from bitebyte.raft.confchange import decode_change
 from bitebyte.raft.errors import ConfChangeUnreadable
@@ -118,6 +119,8 @@ def _is_left_out(name: str, hidden: frozenset[str]) -> bool:
 
 
 def _shown(value: Any, hidden: frozenset[str]) -> Any:
+    if isinstance(value, Key):  # that of a session is its token's hash, that of a claim an address
+        return {"kind": value.kind, "parts": LEFT_OUT}
     """The value, shortened where it says so."""
     match value:
         case msgspec.Struct():
