@@ -59,6 +59,18 @@ _FIRST_AT_MS: Final = -1
 _LAST_AT_MS: Final = 2**63 - 1
 
 
+def _of_overdue(column: str, order: str) -> str:
+    return f"""
+SELECT {column} FROM bars CROSS JOIN LATERAL (
+    SELECT id, placed_at_ms FROM orders
+    WHERE bar_id = bars.id AND status = 'placed'
+    AND placed_at_ms <= $1 - bars.accept_within_s * 1000
+    AND updated_at_ms <= $1 - bars.accept_within_s * 1000
+    ORDER BY placed_at_ms LIMIT $2
+) AS overdue ORDER BY {order}
+"""
+
+
 def _by_time(table: Table, time_column: str, where: str, *, oldest_first: bool = False) -> str:
     """One list by time: $1 narrows it, ($2, $3) is where the last page ended, $4 the limit."""
     compare, direction = (">", "ASC") if oldest_first else ("<", "DESC")
@@ -165,19 +177,8 @@ SELECT {ORDERS.select_list} FROM unnest($2::text[]) AS wanted_state CROSS JOIN L
     ORDER BY placed_at_ms DESC, id DESC LIMIT $3
 ) AS orders
 """
-_OVERDUE: Final = """
-bars CROSS JOIN LATERAL (
-    SELECT id, placed_at_ms FROM orders
-    WHERE bar_id = bars.id AND status = 'placed'
-    AND placed_at_ms <= $1 - bars.accept_within_s * 1000
-    AND updated_at_ms <= $1 - bars.accept_within_s * 1000
-    ORDER BY placed_at_ms LIMIT $2
-) AS overdue
-"""
-_ORDERS_OVERDUE: Final = (
-    f"SELECT overdue.id::text FROM {_OVERDUE} ORDER BY overdue.placed_at_ms LIMIT $2"
-)
-_BARS_OVERDUE: Final = f"SELECT bars.id::text FROM {_OVERDUE} ORDER BY bars.id"
+_ORDERS_OVERDUE: Final = _of_overdue("overdue.id::text", "overdue.placed_at_ms LIMIT $2")
+_BARS_OVERDUE: Final = _of_overdue("bars.id::text", "bars.id")
 _ALERTS: Final = _by_state_and_time(ALERTS, "state", "opened_at_ms")
 _GUESTS_OF_BAR: Final = _by_time(GUESTS, "joined_at_ms", "bar_id = $1")
 _AUDIT_OF_BAR: Final = _by_time(AUDIT_EVENTS, "at_ms", "bar_id = $1")

@@ -52,6 +52,7 @@ from bitebyte.domain.people.second_factor import SecondFactor
 from bitebyte.domain.people.sessions import AccountSessions, Session
 from bitebyte.domain.people.staff import Invitation, Staff
 from bitebyte.domain.people.tables import FloorPlan, ServiceTable
+from bitebyte.domain.seating.parties import PartyMember, Seating
 from bitebyte.domain.stocktakes.stocktake import Stocktake, StocktakeLine
 from bitebyte.domain.tabs.amounts import Amount, Tax
 from bitebyte.domain.tabs.links import PaymentLink
@@ -298,6 +299,10 @@ ONE_OF_EACH: tuple[Entity, ...] = (
     ),
     FloorPlan(BAR_ID, (ServiceTable(GIN_ID, "Table 1", "secret", 3),), 6, 20),
     Guest(NEGRONI_ID, BAR_ID, GIN_ID, "Table 1", "Ada", "ab" * 32, 1_700_000_000_000, 4, True),
+    Seating(
+        BAR_ID, is_permanent=True, code_salt="salt", business_day="2025-11-24", party_id=BAR_ID
+    ),
+    PartyMember(CUSTOMER_ID, BAR_ID),
     AuditEvent(
         ORDER_ID,
         BAR_ID,

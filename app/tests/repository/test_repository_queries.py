@@ -298,7 +298,7 @@ async def test_queries_cannot_write(database: Database) -> None:
         await database.queries._pool.execute("DELETE FROM orders")
 
 
-WHOLLY_READ = {"_ORDERS_OVERDUE": ("bars",), "_WEBHOOKS": ("webhooks",)}
+WHOLLY_READ = {"_ORDERS_OVERDUE": ("bars",), "_BARS_OVERDUE": ("bars",), "_WEBHOOKS": ("webhooks",)}
 """What has to look at every row of a table: each bar has a time of its own for accepting orders,
 and the leader sends for all bars that have webhooks."""
 
