@@ -160,7 +160,7 @@ class NodeConfig(BaseSettings):
     """Point in time to restore to, such as 2026-12-23T21:30:00+01:00. Requires --restore-backup."""
 
     restore_lineage: Annotated[str, Field(pattern="^[0-9a-f]{16}$")] | None = None
-    """Lineage to restore if the store holds several, as `bitebyte backup list` shows it."""
+    """Lineage to restore if the store holds several, by its id in the list of backups."""
 
     restore_allow_partial: bool = False
     """If the archived log has a gap or is damaged, restore what precedes it instead of failing."""
