@@ -40,7 +40,7 @@ class UnknownCommand(CodecError):
     def __init__(self, tag: str) -> None:
         self.tag = tag
         super().__init__(
-            f"the log holds the command {tag!r}, which this version does not know:"
+            f"the log holds the command '{tag}', which this version does not know:"
             " run the version that the other members run"
         )
 
