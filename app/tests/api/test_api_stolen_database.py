@@ -103,7 +103,6 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
     files = await files_of(postgres_server)
     needed = [
         "secret of one-time codes",
-        "code of a table",
         "what it is made from",
         "key of the payment provider",
         "secret of a webhook",

@@ -22,6 +22,12 @@ class Handler(BaseHTTPRequestHandler):
             is_removed = "removed" in sys.argv
             status = 503 if is_removed else 200
             body = {"reasons": ["removed from the cluster"] if is_removed else []}
+        self._answer(status, body)
+
+    def do_POST(self) -> None:
+        self._answer(401, {"code": "invalid_credentials"})
+
+    def _answer(self, status: int, body: object) -> None:
         content = msgspec.json.encode(body)
         self.send_response(status)
         self.send_header("Content-Type", "application/json")
