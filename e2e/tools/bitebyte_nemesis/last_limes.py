@@ -1,6 +1,6 @@
 """A second bar, which is always about to run out of its one ingredient: guests order it, owners
-deliver and waste it, and somebody at each member reads what is left. All of that is one history of
-the simulator's model `stock`, which has to be linearizable."""
+accept those orders, deliver and waste it, and somebody at each member reads what is left. All of
+that is one history of the simulator's model `stock`, which has to be linearizable."""
 
 import random
 import threading
@@ -102,7 +102,30 @@ class LastLimes:
         count = chance.randint(1, 3)
         body = {"lines": [{"product_id": self.bar.products[_DRINK.name], "quantity": count}]}
         op = self._invoke(number, "reserve", count * _PER_PIECE)
-        self._write(op, client, chance, "orders", body)
+        # After a long outage or a jump of the clock, the order may expire and return its limes.
+        expiry = self._invoke(number, "restock", count * _PER_PIECE)
+        order = self._write(op, client, chance, "orders", body)
+        has_expired = order is not None and self._accept(order, client, chance) == "expired"
+        self._end(expiry, Outcome.OK if has_expired else Outcome.DROPPED)
+
+    def _accept(self, order: Json, client: Client, chance: random.Random) -> str:
+        """As the owner. Returns the order's status once that is not `placed`."""
+        path, guest, client.token = f"/orders/{order['id']}", client.token, self._owner
+        step, tag = {"to": "accepted"}, {"If-Match": f'"{order["version"]}"'}
+        while order["status"] == "placed" and not self._stopping.is_set():
+            url = chance.choice(sorted(self._urls().values()))
+            answer = _ask(client, url, "POST", f"{path}/transitions", step, tag)
+            if answer is not None and answer.status != 200:
+                answer = _ask(client, url, "GET", f"{path}?consistency=linearizable")
+            if answer is None:
+                pause(chance.uniform(0, THINK_S_MAX))
+            elif answer.status == 200:
+                order = answer.body
+            else:
+                self.wrong_answers.append(f"an order at {url}: {answer.content[:300]!r}")
+                break
+        client.token = guest
+        return order["status"]
 
     def _move_stock(self, number: int, client: Client, chance: random.Random) -> None:
         count, kind = chance.randint(1, 5), chance.choice(("receive", "receive", "waste"))
@@ -110,8 +133,11 @@ class LastLimes:
         op = self._invoke(number, "restock" if kind == "receive" else "reserve", count * _PER_PIECE)
         self._write(op, client, chance, "stock-movements", body | {"reason": "as it goes"})
 
-    def _write(self, op: int, client: Client, chance: random.Random, what: str, body: Json) -> None:
-        """Repeats it under one key, at any member, until the answer is definite."""
+    def _write(
+        self, op: int, client: Client, chance: random.Random, what: str, body: Json
+    ) -> Json | None:
+        """Repeats it under one key, at any member, until the answer is definite. Returns what
+        was created."""
         key = {"Idempotency-Key": str(uuid.UUID(int=chance.getrandbits(128), version=4))}
         while not self._stopping.is_set():
             url = chance.choice(sorted(self._urls().values()))
@@ -123,7 +149,8 @@ class LastLimes:
                 self._end(op, Outcome.OK if answer.status == 201 else Outcome.REFUSED)
             else:
                 self.wrong_answers.append(f"{what} at {url}: {answer.content[:300]!r}")
-            return
+            return answer.body if answer.status == 201 else None
+        return None
 
     def _invoke(self, number: int, kind: str, amount: int | None) -> int:
         with self._lock:

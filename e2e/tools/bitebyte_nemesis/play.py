@@ -9,7 +9,6 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.domain.kernel.limits import ORDER_ACCEPT_WITHIN_S_MAX
 from bitebyte_e2e.bar import open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.rounds import Evidence
@@ -136,10 +135,8 @@ def _open_bars(stage: Stage, plan: Plan) -> tuple[Evidence, LastLimes]:
     with Client(cluster.urls["node-1"], timeout_s=RECOVERY_S_MAX) as client:
         customers = register_customers(client, slug="night-owl", count=_CUSTOMERS)
         bar = open_bar(client, slug="night-owl", timezone=zone_at_noon())
-        _let_orders_wait(client, bar.id)
         merchant, client.token = str(client.token), None
         limes = LastLimes(client, customers[:_GUESTS], lambda: cluster.urls, plan.seed)
-        _let_orders_wait(client, limes.bar.id)
     if plan.release is not None:
         stage.upgrade("node-1")
     workload = Workload(
@@ -152,12 +149,6 @@ def _open_bars(stage: Stage, plan: Plan) -> tuple[Evidence, LastLimes]:
         request_timeout_s=REQUEST_S_MAX,
     )
     return Evidence(bar, merchant, workload), limes
-
-
-def _let_orders_wait(owner: Client, bar_id: str) -> None:
-    """Longer than any round: one that expires gives its stock back, of which no history knows."""
-    body = {"accept_within_s": ORDER_ACCEPT_WITHIN_S_MAX}
-    owner.expect(200, "PATCH", f"/bars/{bar_id}", json=body)
 
 
 def _play_episode(stage: Stage, workload: Workload, episode: Episode, counts: Counter[str]) -> None:

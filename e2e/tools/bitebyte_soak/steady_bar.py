@@ -61,8 +61,6 @@ def set_up(url: str) -> Premises:
         stock = tuple(replace(plan, initial="100000") for plan in INGREDIENTS)
         bar = open_bar(owner, slug=_SLUG, ingredients=stock)
         keep_tabs(owner, _SLUG, deposits=[])
-        patient = {"accept_within_s": 24 * 3600}  # ten minutes are seconds at speed
-        owner.expect(200, "PATCH", _PATH, json=patient)
         tables = tuple(
             owner.expect(
                 201, "POST", f"{_PATH}/tables", json={"name": f"Table {n + 1}", **_PRINTED}
