@@ -113,7 +113,7 @@ def create_app(
     cluster_id = node.identity.cluster_id
     api = _build_served_api(node)
     rates = RateLimits(settings.rate_limit_percent)
-    pages = MemberPages(node, is_secure=settings.cookie_secure)
+    pages = MemberPages(node, is_secure=settings.cookie_secure, link_origin=settings.link_origin)
     api.state.bitebyte = AppState(services, settings, streams, cluster_id, rates, pages=pages)
     hot_reads = HotReads(api, api.state.bitebyte)
     hot_orders = HotOrders(

@@ -123,22 +123,30 @@ class Site:
 
     def _page(self, headers: list[Header]) -> SiteFile:
         page, pages = self._files["/index.html"], self._pages
-        if pages is None or not (members := pages.addresses_for(headers)):
+        if pages is None:
             return page
-        return _page_with_members(page.body, pages.origin_of(headers), members, pages.cluster_id)
+        members, links = pages.addresses_for(headers), pages.link_origins_for(headers)
+        if not members and links is None:
+            return page
+        name = "" if links is None else links.name
+        return _page_for(page.body, pages.origin_of(headers), members, pages.cluster_id, name)
 
 
 @lru_cache(PAGES_KEPT_MAX)
-def _page_with_members(
-    page: bytes, origin: str, members: tuple[str, ...], cluster_id: str
+def _page_for(
+    page: bytes, origin: str, members: tuple[str, ...], cluster_id: str, link_origin: str
 ) -> SiteFile:
     """The page for `origin`, which names the members that its policy lets it call. As they are in
     its body, the ETag changes with them, and no browser keeps an outdated policy."""
-    tag = (
-        f'<meta name="bitebyte-members" content="{html.escape(" ".join(members))}"'
-        f' data-origin="{html.escape(origin)}" data-cluster="{cluster_id}" />'
-    )
-    file = _site_file("/index.html", page.replace(b"</head>", tag.encode() + b"</head>", 1))
+    tags = ""
+    if members:
+        tags += (
+            f'<meta name="bitebyte-members" content="{html.escape(" ".join(members))}"'
+            f' data-origin="{html.escape(origin)}" data-cluster="{cluster_id}" />'
+        )
+    if link_origin:
+        tags += f'<meta name="bitebyte-link-origin" content="{html.escape(link_origin)}" />'
+    file = _site_file("/index.html", page.replace(b"</head>", tags.encode() + b"</head>", 1))
     policy = (POLICY_HEADER, content_security_policy(members))
     return msgspec.structs.replace(file, more_headers=(policy,))
 

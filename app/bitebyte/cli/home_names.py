@@ -68,8 +68,17 @@ def site_origins(place: Place, name: str | None, *, is_secure: bool) -> list[str
     found: list[str] = []
     for host in filter(None, (*hosts, "localhost", "127.0.0.1")):
         with contextlib.suppress(ValueError):  # a host name that no browser could open
-            found.append(parse_origin(f"http://{Address(host=host, port=place.listen.port)}"))
+            found.append(_origin_at(host, place))
     return [*found, *added]
+
+
+def link_origin(place: Place, name: str | None, *, is_secure: bool) -> str | None:
+    """For `NodeConfig.link_origin`. No certificate is for a `.local` name."""
+    return None if name is None or is_secure else _origin_at(name, place)
+
+
+def _origin_at(host: str, place: Place) -> str:
+    return parse_origin(f"http://{Address(host=host, port=place.listen.port)}")
 
 
 def answer_while_leading(name: str, address: str, place: Place, stopping: threading.Event) -> None:

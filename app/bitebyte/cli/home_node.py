@@ -17,7 +17,7 @@ import typer
 
 from bitebyte.cli.admin_client import Refused
 from bitebyte.cli.errors import FAILED, USAGE, fail
-from bitebyte.cli.home_names import answer_while_leading, name_of, site_origins
+from bitebyte.cli.home_names import answer_while_leading, link_origin, name_of, site_origins
 from bitebyte.cli.home_place import Place
 from bitebyte.cli.roster_view import MEMBERS_PATH, parse_roster
 from bitebyte.cli.server_import import import_server
@@ -144,6 +144,7 @@ class HomeNode:
                 site_certificate_file=None if self._site is None else self._site.certificate,
                 site_key_file=None if self._site is None else self._site.key,
                 site_origin=site_origins(place, self._name, is_secure=self._site is not None),
+                link_origin=link_origin(place, self._name, is_secure=self._site is not None),
                 insecure_cookie=self._site is None,
                 log_format="console" if sys.stderr.isatty() else "json",
                 **backup_options(self._folder, self._backups),

@@ -199,6 +199,12 @@ class NodeConfig(BaseSettings):
     comma-separated in the environment. Leave unset behind an ingress or load balancer.
     """
 
+    link_origin: str | None = None
+    """The one of --site-origin that leads to any working member, for table codes and invitations.
+
+    Pages that are opened under one machine's own address or name put it in their links.
+    """
+
     peer_listen: Annotated[Address, NoDecode] = Address(host="127.0.0.1", port=7080)
     """Listen address for traffic from other members."""
 
@@ -450,6 +456,8 @@ class NodeConfig(BaseSettings):
             yield "insecure_cookie is for plain HTTP and cannot be used with a site certificate"
         if len(self.site_origin) > SITE_ORIGINS_MAX:
             yield f"site_origin may be given at most {SITE_ORIGINS_MAX} times"
+        if self.link_origin not in (None, *self.site_origin):
+            yield "link_origin must be one of site_origin, in lower case and without a path"
         if any(one.startswith("http:") != self.insecure_cookie for one in self.site_origin):
             yield "site_origin must begin with http:// with insecure_cookie, and https:// without"
         if self.site_dir is not None and not (self.site_dir / "index.html").is_file():

@@ -183,6 +183,7 @@ def _api_settings(config: NodeConfig) -> ApiSettings:
         cookie_secure=not config.insecure_cookie,
         proxies=config.http_proxies,
         rate_limit_percent=config.rate_limit_percent,
+        link_origin=config.link_origin,
     )
 
 

@@ -9,6 +9,7 @@ import pytest
 from node_cluster import Cluster, until
 
 from bitebyte.api.http.headers import CONTENT_SECURITY_POLICY
+from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.config import ConfigProblems, load_node_config
 from bitebyte.node.site_origins import MEMBERS_MAX, TRUSTED_MAX, SiteOrigins
 
@@ -16,6 +17,7 @@ pytestmark = pytest.mark.anyio
 
 NAME = "http://bar.local:8080"
 FIRST, SECOND, THIRD = (f"http://10.0.0.{number}:8080" for number in (1, 2, 3))
+OWN_DNS = "http://bar.home.arpa:8080"
 ELSEWHERE = "http://10.0.0.99:8080"
 ALLOWED = "access-control-allow-origin"
 HANDOVER = "/api/v1/session/handover"
@@ -26,7 +28,8 @@ async def start(cluster: Cluster, number: int, *, bootstrap: bool) -> None:
     await cluster.start(
         number,
         bootstrap=bootstrap,
-        site_origin=[f"http://10.0.0.{number}:8080", NAME],
+        site_origin=[f"http://10.0.0.{number}:8080", NAME, OWN_DNS],
+        link_origin=NAME,
         insecure_cookie=True,
         site_dir=cluster.folder / "site",
     )
@@ -68,6 +71,7 @@ async def test_only_the_clusters_own_pages_move_between_members(tmp_path: Path) 
     ):
         await check_policy(home, proxied)
         await check_cors(other)
+        await check_links(cluster)
         await check_handover(home, proxied, other)
 
         await cluster.stop(1)
@@ -90,6 +94,25 @@ async def check_policy(home: httpx.AsyncClient, proxied: httpx.AsyncClient) -> N
     assert plain.headers.get_list("content-security-policy") == [strict]
     assert "bitebyte-members" not in plain.text
     assert page.headers["etag"] != plain.headers["etag"]
+
+
+async def check_links(cluster: Cluster) -> None:
+    olga = {"email": "olga@example.org", "password": ANN["password"]}
+    bar = {"name": "Eule", "slug": "eule", "currency": "EUR", "timezone": "UTC"}
+    async with browser_at(cluster, 1, f"{FIRST}/api/v1") as owner:
+        await owner.post("/accounts", json=olga | {"display_name": "Olga", "role": "merchant"})
+        token = (await owner.post("/session", json=olga)).json()["token"]
+        owner.headers["Authorization"] = bearer = f"Bearer {token}"
+        await owner.post("/bars", json=bar)
+        table = (await owner.post("/bars/eule/tables", json={"name": "Window"})).json()
+    path = f"/bars/eule/tables/{table['id']}"
+    for opened, name, address in ((FIRST, NAME, FIRST), (NAME, NAME, FIRST), (OWN_DNS,) * 3):
+        async with browser_at(cluster, 1, opened) as page:
+            tag = f'<meta name="bitebyte-link-origin" content="{NAME}" />'
+            assert (tag in (await page.get("/")).text) == (name == NAME)
+            for query, origin in (("", opened), ("?via=name", name), ("?via=address", address)):
+                qr = await page.get(f"/api/v1{path}/qr{query}", headers={"Authorization": bearer})
+                assert qr.content == qr_svg(f"{origin}{path}#{table['code']}"), (opened, query)
 
 
 async def check_cors(other: httpx.AsyncClient) -> None:

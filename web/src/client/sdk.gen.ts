@@ -1247,7 +1247,8 @@ export const clearTable = <ThrowOnError extends boolean = false>(options: Option
  * Get a table's QR code
  *
  * Staff only. Links to the table's page, with the code in the URL fragment so that it stays out
- * of server logs.
+ * of server logs. The link has the request's host. If the bar has a `.local` name, `via` chooses
+ * that name or this member's address instead.
  */
 export const getTableQr = <ThrowOnError extends boolean = false>(options: Options<GetTableQrData, ThrowOnError>): RequestResult<GetTableQrResponses, GetTableQrErrors, ThrowOnError> => (options.client ?? client).get<GetTableQrResponses, GetTableQrErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

@@ -13154,6 +13154,10 @@ export type GetTableQrData = {
     };
     query?: {
         /**
+         * Via
+         */
+        via?: 'name' | 'address' | null;
+        /**
          * Consistency
          *
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.

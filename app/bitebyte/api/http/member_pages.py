@@ -4,8 +4,9 @@ This is CORS without credentials: a browser sends no cookie with such a request,
 a bearer token instead. So the check against cross-site requests is the same as without it.
 """
 
+import re
 from collections.abc import Iterable
-from typing import Final
+from typing import Final, NamedTuple
 
 from bitebyte.api.http.headers import Header
 from bitebyte.node.configuration import ids_of
@@ -18,11 +19,24 @@ PREFLIGHT_HEADERS: Final[tuple[Header, ...]] = (
     (b"access-control-max-age", b"600"),
 )
 
+_OF_ONE_NETWORK: Final = re.compile(r"https?://([0-9.]+|[^.:]+(\.local)?)(:[0-9]+)?")
+"""An IPv4 address, a bare host name such as localhost, or a name of multicast DNS."""
+
+
+class LinkOrigins(NamedTuple):
+    """Where a shared link leads."""
+
+    name: str
+    """To any working member."""
+    address: str
+    """To this member, for a phone that cannot resolve the name."""
+
 
 class MemberPages:
     """Which requests come from the cluster's own pages, and where those may go."""
 
-    def __init__(self, node: Node, *, is_secure: bool) -> None:
+    def __init__(self, node: Node, *, is_secure: bool, link_origin: str | None = None) -> None:
+        self._link_origin = link_origin
         self._node = node
         self._origins = node.keeper.site_origins
         self._scheme = "https" if is_secure else "http"
@@ -35,6 +49,17 @@ class MemberPages:
             return ()
         addresses = self._origins.addresses_of(ids_of(self._node.conf_state))
         return addresses if len(addresses) > 1 else ()
+
+    def link_origins_for(self, headers: Iterable[Header]) -> LinkOrigins | None:
+        """For the links that a page shares. None if its own origin is the one to use: that of a
+        reverse proxy, or a DNS name that the owner has set up."""
+        origin = self.origin_of(headers)
+        if self._link_origin is None or not self._origins.is_trusted(origin):
+            return None
+        if _OF_ONE_NETWORK.fullmatch(origin) is None:
+            return None
+        (address,) = self._origins.addresses_of((self._node.identity.member_id,))
+        return LinkOrigins(self._link_origin, address)
 
     def origin_of(self, headers: Iterable[Header]) -> str:
         """The origin that a request was sent to."""

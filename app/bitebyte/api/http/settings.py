@@ -28,3 +28,6 @@ class ApiSettings(msgspec.Struct, frozen=True):
 
     streams_max: int = STREAMS_MAX
     """Event streams at once on this node."""
+
+    link_origin: str | None = None
+    """An origin that outlasts any one machine, for links that are printed or sent."""

@@ -194,11 +194,15 @@ async def get_table_qr(
     caller: SignedIn,
     intent: OwnRead,
     state: WithState,
+    via: Literal["name", "address"] | None = None,
 ) -> Response:
     """Staff only. Links to the table's page, with the code in the URL fragment so that it stays out
-    of server logs."""
+    of server logs. The link has the request's host. If the bar has a `.local` name, `via` chooses
+    that name or this member's address instead."""
     shown = await state.services.tables.table(caller, bar, intent, table_id)
-    link = f"{site_url_of(request)}/bars/{bar}/tables/{table_id}#{shown.value.code}"
+    origins = state.pages and state.pages.link_origins_for(request.headers.raw)
+    site = site_url_of(request) if via is None or origins is None else getattr(origins, via)
+    link = f"{site}/bars/{bar}/tables/{table_id}#{shown.value.code}"
     return FileAnswer(qr_svg(link), "image/svg+xml", index=shown.index)
 
 

@@ -11,6 +11,7 @@ import {
 } from "~/client/sdk.gen";
 import type { ColleagueAnswer, InvitationAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
+import { linkOrigin } from "~/lib/link-origin";
 
 export type Colleague = ColleagueAnswer;
 export type Invitation = InvitationAnswer;
@@ -83,7 +84,7 @@ export function useJoin(bar: string) {
 
 /** Where an invitation is accepted. The code is behind the #, so no server ever logs it. */
 export function invitationLink(bar: string, code: string): string {
-  return `${location.origin}/join/${encodeURIComponent(bar)}#${code}`;
+  return `${linkOrigin()}/join/${encodeURIComponent(bar)}#${code}`;
 }
 
 /** The code of the invitation that this tab was opened with: kept while somebody signs in first. */

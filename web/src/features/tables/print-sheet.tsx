@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { useBar } from "~/lib/bar";
+import { findLocalOrigin } from "~/lib/link-origin";
 import type { Table } from "./api";
 import styles from "./print-sheet.module.css";
 import { describeExpiry, QrCode } from "./table-code";
@@ -41,6 +42,12 @@ export function PrintSheet({ bar, tables, readAt }: PrintSheetProps) {
           <QrCode bar={bar} table={table} readAt={readAt} />
           <p className={styles.call}>{t`Scan to order`}</p>
           <p>{t`No account or app needed.`}</p>
+          {findLocalOrigin() !== undefined && (
+            <div className={styles.fallback}>
+              <QrCode bar={bar} table={table} readAt={readAt} via="address" />
+              <p>{t`If the page doesn’t open, scan this one.`}</p>
+            </div>
+          )}
           <p className={styles.small}>
             {table.code} {table.code_kind === "daily" && `· ${describeExpiry(table)}`}
           </p>

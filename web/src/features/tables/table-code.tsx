@@ -1,4 +1,5 @@
 import { plural, t } from "@lingui/core/macro";
+import { linkOrigin } from "~/lib/link-origin";
 import { formatClock, formatDay } from "~/lib/time";
 import type { Table } from "./api";
 import styles from "./tables.module.css";
@@ -12,7 +13,7 @@ interface TableCodeProps {
 
 /** The same address as in the QR code. */
 export function linkOf(bar: string, table: Table): string {
-  return `${location.origin}/bars/${encodeURIComponent(bar)}/tables/${table.id}#${table.code}`;
+  return `${linkOrigin()}/bars/${encodeURIComponent(bar)}/tables/${table.id}#${table.code}`;
 }
 
 export function describeExpiry({ code_kind, code_expires_at }: Table): string {
@@ -22,9 +23,9 @@ export function describeExpiry({ code_kind, code_expires_at }: Table): string {
   return t`Valid until ${day}, ${time}.`;
 }
 
-export function QrCode({ bar, table, readAt }: TableCodeProps) {
+export function QrCode({ bar, table, readAt, via = "name" }: TableCodeProps & { via?: "name" | "address" }) {
   // An address of its own each time: a browser shows the picture that it has, whatever its headers say.
-  const picture = `/api/v1/bars/${encodeURIComponent(bar)}/tables/${table.id}/qr?read=${readAt}`;
+  const picture = `/api/v1/bars/${encodeURIComponent(bar)}/tables/${table.id}/qr?via=${via}&read=${readAt}`;
   return <img className={styles.qr} src={picture} width={200} height={200} alt={t`QR code for ${table.name}`} />;
 }
 
