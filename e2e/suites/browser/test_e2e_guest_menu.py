@@ -118,7 +118,7 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     board.goto(f"/work/{bar.slug}")
     expect(board.get_by_test_id("totals")).to_contain_text("尼格罗尼")
     card = board.get_by_test_id("board-order").filter(has_text="尼格罗尼")
-    card.get_by_role("button", name="1 尼格罗尼", exact=True).click()
+    card.get_by_role("button", name="1 尼格罗尼 未标注过敏原", exact=True).click()
     expect(board.get_by_test_id("recipe")).to_contain_text("金酒 Gin")
     bartender.shoot("recipe-in-chinese")
     board.keyboard.press("Escape")
