@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+import httpx
 import pytest
 from playwright.sync_api import Browser, Page, Request, expect
 
@@ -174,6 +175,9 @@ def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices) -> No
     expect(board.page.get_by_test_id("board-order")).to_have_count(2, timeout=MOVED_TIMEOUT_MS)
 
     home.serving["kitchen"].end(signal.SIGKILL)
+    # Until it misses the quorum, the last machine is ready, and pages may still move to it.
+    last = f"{home.others[-1].url}/readyz"
+    wait_until(lambda: httpx.get(last).status_code == 503, what="no quorum", timeout_s=60)
     look_at_a_bar_without_quorum(board, pickup, guest)
 
     with newcomer.page.expect_response(f"{url}/api/v1/me/events", timeout=60_000):
