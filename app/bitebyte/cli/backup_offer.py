@@ -45,6 +45,6 @@ async def _begin(place: str) -> str:
     if await is_begun(place):
         raise BackupError(
             f"{place} already holds backups. Choose another folder for a new bar; "
-            "`bitebyte backup restore --data NEW_FOLDER` brings the old one back"
+            f"`bitebyte backup restore --store {place} --data NEW_FOLDER` brings the old one back"
         )
     return (await open_store(place, None, may_begin=True)).password

@@ -47,8 +47,9 @@ def _type(folder: Path, line: str, *, exit_code: int = 0) -> str:
 def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -> None:
     disk = tmp_path / "disk"
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
-    assert "Backups are off" in bar.output
     create = of_page(PAGE, "bitebyte backup create --store /media/backups/bar")
+    offered = of_message(bar.output, "bitebyte backup create --store FOLDER")
+    assert offered.replace("FOLDER", "/media/backups/bar") == create
     assert "Backups are now automatic" in _type(
         tmp_path, create.replace("/media/backups/bar", str(disk))
     )
@@ -64,6 +65,7 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
     bar.end(signal.SIGKILL)
     shutil.rmtree(tmp_path / "counter" / "bar")
 
+    _restore_a_damaged_copy(tmp_path / "practice", disk, before_index=placed.index)
     restore = of_page(RESTORE_PAGE, "bitebyte backup restore --store /media/backups/bar")
     told = _type(tmp_path, restore.replace("/media/backups/bar", str(disk)))
     assert of_message(told, "bitebyte serve") == "bitebyte serve"
@@ -74,6 +76,17 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
         assert again.is_replay, "a phone that never got the answer asks again"
         assert again.body["id"] == placed.body["id"]
     assert "verified by a test restore" in _type(tmp_path, of_page(PAGE, "bitebyte backup list"))
+
+
+def _restore_a_damaged_copy(folder: Path, disk: Path, *, before_index: int) -> None:
+    (folder / "counter").mkdir(parents=True)
+    copy = shutil.copytree(disk, folder / "disk")
+    for segment in copy.glob("*/log/0*"):
+        if int(segment.name.partition("-")[2]) >= before_index:
+            segment.write_bytes(segment.read_bytes()[:-1])
+    refused = _type(folder, f"bitebyte backup restore --store {copy}", exit_code=1)
+    partial = of_message(refused, "bitebyte backup restore --allow-partial")
+    assert json.loads(_type(folder, f"{partial} --store {copy} --json"))["index"] < before_index
 
 
 def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Path) -> None:
@@ -115,11 +128,10 @@ def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Pa
     assert f"restored from {real}" in refused
     assert json.loads(_type(tmp_path, f"{restore} --lineage {real} --json"))["index"] >= index
     [practice] = (path.name for path in disk.iterdir() if path.is_dir() and path.name != real)
-    _type(tmp_path, f"bitebyte backup delete-lineage {practice} --yes")
+    delete = of_page(RESTORE_PAGE, "bitebyte backup delete-lineage ID") + " --yes"
+    _type(tmp_path, delete.replace("ID", practice))
     assert not any(path.is_file() for path in (disk / practice).rglob("*"))
-    assert "no backup left" in _type(
-        tmp_path, f"bitebyte backup delete-lineage {real} --yes", exit_code=1
-    )
+    assert "no backup left" in _type(tmp_path, delete.replace("ID", real), exit_code=1)
 
 
 def _start_at_a_terminal(bar: ServedBar, disk: Path) -> None:

@@ -15,7 +15,7 @@ class FastClock:
 
     def __init__(self, folder: Path) -> None:
         self._dials = make_dials(folder / "dials")
-        self._launcher = (
+        self.launcher = (
             *("env", f"LD_PRELOAD={compile_bad_hardware(folder)}"),
             *(f"NEMESIS_DIALS={folder / 'dials'}", "NEMESIS_SPARES_CHILDREN=1"),
         )
@@ -23,7 +23,7 @@ class FastClock:
 
     def place(self, spec: NodeSpec) -> NodeSpec:
         """The node, on this clock."""
-        return dataclasses.replace(spec, launcher=self._launcher)
+        return dataclasses.replace(spec, launcher=self.launcher)
 
     def set_time(self, passed_s: float) -> None:
         """So many seconds after the first call, unless it is later already."""
