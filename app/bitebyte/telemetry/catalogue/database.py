@@ -5,7 +5,7 @@ from typing import Final
 from bitebyte.telemetry.definitions import STEP_BUCKETS_S, Label
 from bitebyte.telemetry.registry import Registry
 
-RELATION: Final = Label("relation", values_max=64)
+RELATION: Final = Label("relation", values_max=96)
 """Tables of the schema."""
 
 
