@@ -27,6 +27,8 @@ _RESERVED: Final = "20A0-20CF 1F000-1FAFF 1FC00-1FFFD 20000-2FFFD 30000-3FFFD"
 """Where Unicode puts new currency signs, emoji and ideographs. Phones get them every year, so they
 count as assigned already: printable, without case, and not combining."""
 
+_BLOCK_RANGES: Final = 20
+
 
 def _one_of(*ranges: str) -> str:
     """The pattern for one character in these ranges of `unicode_tables`."""
@@ -34,11 +36,29 @@ def _one_of(*ranges: str) -> str:
     return f"[{''.join('-'.join(chr(int(end, 16)) for end in span) for span in spans)}]"
 
 
+def _one_of_many(*ranges: str) -> str:
+    """As `_one_of`. `re` has a bitmap up to U+FFFF, but tries every range beyond it in turn, for
+    any character. Here only a character beyond U+FFFF is tried, against one block of ranges."""
+    spans = [one for text in ranges for one in text.split()]
+    basic = [one for one in spans if _start_of(one) <= 0xFFFF]
+    beyond = sorted(set(spans).difference(basic), key=_start_of)
+    blocks = (beyond[at : at + _BLOCK_RANGES] for at in range(0, len(beyond), _BLOCK_RANGES))
+    within = "|".join(
+        _one_of(f"{_start_of(block[0]):X}-{block[-1].split('-')[-1]}") + f"(?<={_one_of(*block)})"
+        for block in blocks
+    )
+    return f"{_one_of(*basic, '10000-10FFFF')}(?<={_one_of(*basic)}|{within})"
+
+
+def _start_of(span: str) -> int:
+    return int(span.split("-")[0], 16)
+
+
 def _rows(table: str) -> list[list[int]]:
     return [[int(number, 16) for number in row.split(":")] for row in table.split()]
 
 
-UNASSIGNED: Final = f"{_one_of(tables.UNASSIGNED)}(?<!{_one_of(_RESERVED)})"
+UNASSIGNED: Final = f"{_one_of_many(tables.UNASSIGNED)}(?<!{_one_of(_RESERVED)})"
 FORMAT: Final = _one_of(tables.FORMAT)
 SURROGATE_OR_PRIVATE: Final = _one_of("D800-F8FF F0000-10FFFF")
 """Patterns for one character of the general categories Cn, Cf, and Cs or Co."""
@@ -48,7 +68,7 @@ _ESCAPED: Final = re.compile(
     f"|{SURROGATE_OR_PRIVATE}|{FORMAT}|{UNASSIGNED}"
 )
 _WORD: Final = re.compile(f"[^{WHITESPACE}]+")
-_NEWER: Final = re.compile(f"({_one_of(tables.UNASSIGNED, tables.ADDED)}+)")
+_NEWER: Final = re.compile(f"((?:{_one_of_many(tables.UNASSIGNED, tables.ADDED)})+)")
 
 _FOLDED: Final = {code: folded for code, folded in _rows(tables.CASE_FOLDING)}  # noqa: C416  rows are lists
 _CLASSES: Final = {chr(code): number for code, number in _rows(tables.COMBINING_CLASSES)}
