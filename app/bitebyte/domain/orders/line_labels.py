@@ -33,6 +33,8 @@ def label_of_line(
 def _poured(line: OrderLine, wanted: RecipeLine, recipe: Recipe) -> tuple[str, ...]:
     """The ingredients that some serving gets for one line of the recipe."""
     used = [one for one in line.substitutions if one.ingredient_id in wanted.substitute_ids]
+    if not used:
+        return (wanted.ingredient_id,)
     ids = tuple(one.ingredient_id for one in used)
     # A substitution names what it replaces by its name at the time. If it could stand for another
     # line too, the first choice may still be in the glass.

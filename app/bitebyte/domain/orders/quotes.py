@@ -3,6 +3,8 @@
 Asking reserves nothing, so the answer is true when it is given and promises nothing.
 """
 
+from collections import Counter
+from collections.abc import Iterator
 from functools import partial
 
 import msgspec
@@ -66,8 +68,8 @@ def quote_order(
     return Quote(
         draft.lines,
         tuple(
-            _servings_left(view, sale.product, line, _taken_by_others(draft, index))
-            for index, (sale, line) in enumerate(zip(sales, lines, strict=True))
+            _servings_left(view, sale.product, line, taken)
+            for sale, line, taken in zip(sales, lines, _taken_by_others(draft), strict=True)
         ),
         tuple(label.allergens for label in labels),
         draft.total_minor,
@@ -90,12 +92,13 @@ def _label(
     return label_of_line(line, product, recipe, contents, is_settled=is_settled)
 
 
-def _taken_by_others(draft: Draft, line_index: int) -> dict[str, int]:
-    taken: dict[str, int] = {}
+def _taken_by_others(draft: Draft) -> Iterator[dict[str, int]]:
+    """For each line, by ingredient."""
+    total, by_line = Counter[str](), [Counter[str]() for _ in draft.lines]
     for take in draft.takes:
-        if take.line_index != line_index:
-            taken[take.ingredient_id] = taken.get(take.ingredient_id, 0) + take.quantity_base
-    return taken
+        total[take.ingredient_id] += take.quantity_base
+        by_line[take.line_index][take.ingredient_id] += take.quantity_base
+    return (total - own for own in by_line)
 
 
 def _servings_left(

@@ -12,6 +12,7 @@ from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.line_labels import label_of_line
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.orders.long_recipes import computed
 
 
 async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tuple[Label, ...]]:
@@ -37,12 +38,16 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
         row.ingredient_id: row for row in rows.values() if isinstance(row, IngredientContents)
     }
     # A full board has few different lines.
-    labels = dict[OrderLine, Label]()
-    for line in set(lines):
+    different = set(lines)
+
+    def label(line: OrderLine) -> Label:
         product, recipe = products.get(line.product_id), recipe_of(line)
-        labels[line] = (
-            UNDECLARED
-            if product is None or recipe is None
-            else label_of_line(line, product, recipe, contents, is_settled=True)
-        )
-    return [tuple(labels[line] for line in order.lines) for order in orders]
+        if product is None or recipe is None:
+            return UNDECLARED
+        return label_of_line(line, product, recipe, contents, is_settled=True)
+
+    def work() -> list[tuple[Label, ...]]:
+        labels = {line: label(line) for line in different}
+        return [tuple(labels[line] for line in order.lines) for order in orders]
+
+    return await computed(work, recipe_lines=sum(len(recipe_of(one) or ()) for one in different))

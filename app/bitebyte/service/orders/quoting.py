@@ -1,6 +1,7 @@
 """Quotes: what a cart costs and whether there is enough for it, without ordering."""
 
 from dataclasses import dataclass
+from functools import partial
 
 from bitebyte.domain.goods.contents import IngredientContents
 from bitebyte.domain.goods.ingredient import Ingredient
@@ -17,6 +18,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import At, ReadIntent
 from bitebyte.service.menu.prices import Identify, in_force
+from bitebyte.service.orders.long_recipes import computed
 from bitebyte.service.people.bars import Bars
 from bitebyte.service.people.business_days import minute_of_week
 
@@ -64,6 +66,16 @@ class Quoting:
         state.store(tuple((await self._backend.rows(keys)).values()))
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)
         rules = (await in_force(self._backend, bar.id, minute, identify)).rules
-        return quote_order(
-            state, bar.id, lines, minute_of_week=minute, choices=choices, rules=rules
+        work = partial(
+            quote_order, state, bar.id, lines, minute_of_week=minute, choices=choices, rules=rules
         )
+        size = sum(_recipe_lines_max(state, line.product_id) for line in lines)
+        return await computed(work, recipe_lines=size)
+
+
+def _recipe_lines_max(state: MemoryState, product_id: str) -> int:
+    product = find(state, Product, product_id)
+    if product is None:
+        return 0
+    groups = find_or(state, ProductChoices(product.id, product.bar_id)).groups
+    return len(product.recipe) + sum(len(one.changes) for group in groups for one in group.options)
