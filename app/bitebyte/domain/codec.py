@@ -5,6 +5,7 @@ CodecError
 └── MalformedCommand   not the bytes of any command
 """
 
+from collections.abc import Iterator
 from functools import reduce
 from hashlib import sha256
 from operator import or_
@@ -18,6 +19,9 @@ from bitebyte.domain.kernel.results import Applied, Event, Refused
 
 EMPTY_STATE_HASH: Final = bytes(32)
 """The hash before the first entry."""
+
+ROWS_AT_ONCE_MAX: Final = 16
+"""More are encoded one by one: the encoder holds the GIL, also in a bulk command's thread."""
 
 _encoder = msgspec.msgpack.Encoder(order="deterministic")
 _unordered_encoder = msgspec.msgpack.Encoder()
@@ -85,7 +89,24 @@ def encode_changes(changes: tuple[Entity, ...], events: tuple[Event, ...]) -> by
 def check_encodable(applied: Applied[Any]) -> None:
     """Raises OverflowError if `next_state_hash` would, for an integer of more than 64 bits."""
     refusal = applied.result if isinstance(applied.result, Refused) else None
-    _unordered_encoder.encode((applied.changes, applied.events, refusal))
+    if len(applied.changes) <= ROWS_AT_ONCE_MAX:
+        _unordered_encoder.encode((applied.changes, applied.events, refusal))
+        return
+    for part in (*applied.changes, applied.events, refusal):
+        _unordered_encoder.encode(part)
+
+
+def _pieces_of(changes: tuple[Entity, ...], events: tuple[Event, ...]) -> Iterator[bytes]:
+    """`encode_changes`, row by row."""
+    yield _array_header(3) + _encoder.encode([row.KIND for row in changes])
+    yield _array_header(len(changes))
+    for row in changes:
+        yield _encoder.encode(row)
+    yield _encoder.encode(events)
+
+
+def _array_header(length: int) -> bytes:
+    return _encoder.encode([None] * length)[:-length]
 
 
 def next_state_hash(previous: bytes, index: int, applied: Applied[Any]) -> bytes:
@@ -97,7 +118,11 @@ def next_state_hash(previous: bytes, index: int, applied: Applied[Any]) -> bytes
     """
     digest = sha256(previous)
     digest.update(index.to_bytes(8, "big"))
-    digest.update(encode_changes(applied.changes, applied.events))
+    if len(applied.changes) <= ROWS_AT_ONCE_MAX:
+        digest.update(encode_changes(applied.changes, applied.events))
+    else:
+        for piece in _pieces_of(applied.changes, applied.events):
+            digest.update(piece)
     if isinstance(applied.result, Refused):
         digest.update(_encoder.encode(applied.result))
     return digest.digest()

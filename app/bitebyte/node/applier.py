@@ -177,6 +177,8 @@ class Applier:
         self._unflushed: list[AppliedEntry] = []
         self._to_prepare: tuple[int, AnyCommand] | None = None
         self._prepared: tuple[int, Outcome] | None = None
+        self._bulk_index = 0
+        """Of the newest bulk command."""
         self._pump_waits = False
         self._pump_task: asyncio.Task[None] | None = None
         self._flush_wanted = asyncio.Event()
@@ -348,10 +350,11 @@ class Applier:
             return
         self._resume()
 
-    def _outcome_of(self, command: AnyCommand, index: int) -> Applied[Any]:
-        """`apply`. Raises NotLoaded, also without keys for a command that `_prepare` has to see."""
+    def _outcome_of(self, command: AnyCommand, index: int) -> tuple[Applied[Any], bytes]:
+        """`apply`, and the state hash if it is known already. Raises NotLoaded, also without keys
+        for a command that `_prepare` has to see."""
         if not is_bulk(command) and type(command) is not ResetLogTime:
-            return apply(self.rows, command, index)
+            return apply(self.rows, command, index), b""
         prepared, self._prepared = self._prepared, None
         if prepared is None or prepared[0] != index:
             self._to_prepare = (index, command)
@@ -368,7 +371,7 @@ class Applier:
             async with self._flush_lock:
                 await self._storage.delete_expired(self.log_time_ms)
                 self.rows.evict_all()
-        self._prepared = (index, await apply_in_thread(self.rows, command, index))
+        self._prepared = (index, await apply_in_thread(self.rows, command, index, self.state_hash))
 
     async def _cancel_pump(self) -> None:
         if self._pump_task is not None and not self._pump_task.done():
@@ -405,7 +408,7 @@ class Applier:
             verdict = self._voids.verdict_on(entry)
             if verdict == "undecided":
                 return False
-        origin = sequence = 0
+        origin, sequence, bulk_hash = 0, 0, b""
         applied, conf_state, at_ms, command = NO_EFFECT, self.conf_state, self.log_time_ms, None
         try:
             if verdict == "voided":
@@ -415,12 +418,12 @@ class Applier:
                 command = at_log_time(command, at_ms)
                 if type(command) is VoidEntry:
                     self._check_voided(command)
-                applied = self._outcome_of(command, entry.index)
+                applied, bulk_hash = self._outcome_of(command, entry.index)
                 at_ms = command.at_ms
             elif entry.kind == EntryKind.CONF_CHANGE:
                 changed = apply_conf_change(self.rows, conf_state, entry.data)
                 conf_state, origin, sequence, applied = changed
-            self.state_hash = next_state_hash(self.state_hash, entry.index, applied)
+            self.state_hash = bulk_hash or next_state_hash(self.state_hash, entry.index, applied)
         except NotLoaded:
             raise
         except _ENDS_THE_MEMBER:
@@ -429,6 +432,8 @@ class Applier:
             self._halt_at(entry, "apply", error)
             return False
         self.rows.put_changes(applied.changes)
+        if bulk_hash:
+            self._bulk_index = entry.index
         self._decoded.pop(entry.index, None)
         self._is_at_checkpoint = type(command) is Checkpoint
         self.conf_state, self.log_time_ms, self.applied_index = conf_state, at_ms, entry.index
@@ -590,6 +595,7 @@ class Applier:
             state_hash=self.state_hash,
             log_time_ms=self.log_time_ms,
             conf_state=None if conf_state == self._flushed_conf_state else conf_state,
+            is_bulk=self._bulk_index > self.flushed.index,
         )
         began_s = self._meter.now_s()
         await self._storage.flush(batch)

@@ -10,6 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Final
 
 from bitebyte.domain.apply import apply
+from bitebyte.domain.cluster.log_time import RedateRows
+from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import NotLoaded
@@ -19,17 +21,18 @@ from bitebyte.domain.stocktakes.counting import CountStock
 from bitebyte.node.identity_map import IdentityMap
 
 ORDER_LINES_ON_LOOP_MAX: Final = 10
-"""A line at the limits takes 4 ms (`python -m bench.limits`)."""
+"""`make bench-limits` measures the commands on both sides of these bounds."""
 
 REJECTED_ON_LOOP_MAX: Final = 1
 
-Outcome = Callable[[], Applied[Any]]
-"""Returns what `apply` has returned, or raises what it has raised."""
+Outcome = Callable[[], tuple[Applied[Any], bytes]]
+"""Returns what `apply` has returned and the state hash after it, or raises what it has raised."""
 
 _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     PlaceOrder: lambda order: len(order.lines) > ORDER_LINES_ON_LOOP_MAX,
     PlaceChosenOrder: lambda order: len(order.lines) > ORDER_LINES_ON_LOOP_MAX,
     CountStock: lambda count: len(count.rejected_order_ids) > REJECTED_ON_LOOP_MAX,
+    RedateRows: lambda _: True,
     CommitMenuImport: lambda _: True,
     CommitRecipes: lambda _: True,
 }
@@ -44,11 +47,18 @@ def is_bulk(command: AnyCommand) -> bool:
     return check is not None and check(command)
 
 
-async def apply_in_thread(rows: IdentityMap, command: AnyCommand, index: int) -> Outcome:
-    """`apply`, while the caller changes no row."""
+async def apply_in_thread(
+    rows: IdentityMap, command: AnyCommand, index: int, state_hash: bytes
+) -> Outcome:
+    """`apply`, while the caller changes no row. `state_hash` is the one before `index`."""
     view = rows.copy()
+
+    def work() -> tuple[Applied[Any], bytes]:
+        applied = apply(view, command, index)
+        return applied, next_state_hash(state_hash, index, applied)
+
     while True:
-        done = asyncio.get_running_loop().run_in_executor(_thread, apply, view, command, index)
+        done = asyncio.get_running_loop().run_in_executor(_thread, work)
         try:
             await done
         except NotLoaded as missing:

@@ -1,5 +1,6 @@
 """The replicated state as rows: loaded by key, flushed in bulk with the index that it reflects."""
 
+import asyncio
 from collections.abc import (
     AsyncGenerator,
     AsyncIterator,
@@ -9,6 +10,7 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
+from concurrent.futures import ThreadPoolExecutor
 from functools import lru_cache
 from typing import Final
 
@@ -67,6 +69,8 @@ DELETE FROM {table} WHERE ctid = ANY (ARRAY(
 _ALL_ROWS_PREFETCH: Final = 500
 _KEYS_PAGE_ROWS: Final = 2000
 """Some milliseconds of work, between which the loop turns."""
+
+_thread: Final = ThreadPoolExecutor(1, thread_name_prefix="flush")
 
 
 class StateStore:
@@ -170,21 +174,16 @@ class StateStore:
 
     async def _write(self, batch: FlushBatch) -> None:
         """The batch's rows, its entries and where it leads to, in one statement."""
-        by_kind: dict[str, list[Entity]] = {}
-        for row in batch.rows:
-            by_kind.setdefault(row.KIND, []).append(row)
-        forgotten = _take_forgotten(by_kind)
-        kinds = tuple(kind for kind in TABLES if kind in by_kind)
+        statement, rows = await encode_rows(batch)
         status = await self._connection.execute(
-            flush_statement(kinds, tuple(forgotten)),
+            statement,
             *applied_entries.to_columns(batch.applied),
             batch.applied_index,
             batch.state_hash,
             batch.log_time_ms,
             self._applied_index,
             None if batch.conf_state is None else encode_conf_state(batch.conf_state),
-            *(column for kind in kinds for column in TABLES[kind].to_columns(by_kind[kind])),
-            *forgotten.values(),
+            *rows,
         )
         if status != "UPDATE 1":
             raise WriteFailed("somebody else has moved the applied index")
@@ -265,6 +264,25 @@ class StateStore:
                     _PRUNE.format(table=table.name, rows_max=PRUNE_ROWS_MAX),
                     log_time_ms - table.delete_after_ms,
                 )
+
+
+async def encode_rows(batch: FlushBatch) -> tuple[str, list[object]]:
+    """The statement of a flush, and its parameters for the rows."""
+    if not batch.is_bulk:
+        return _encode_rows(batch)
+    return await asyncio.get_running_loop().run_in_executor(_thread, _encode_rows, batch)
+
+
+def _encode_rows(batch: FlushBatch) -> tuple[str, list[object]]:
+    by_kind: dict[str, list[Entity]] = {}
+    for row in batch.rows:
+        by_kind.setdefault(row.KIND, []).append(row)
+    forgotten = _take_forgotten(by_kind)
+    kinds = tuple(kind for kind in TABLES if kind in by_kind)
+    columns = list[object]()
+    for kind in kinds:
+        columns += TABLES[kind].to_columns(by_kind[kind], in_pieces=batch.is_bulk)
+    return flush_statement(kinds, tuple(forgotten)), [*columns, *forgotten.values()]
 
 
 @lru_cache(maxsize=FLUSH_STATEMENTS_CACHED_MAX)

@@ -63,6 +63,15 @@ from bitebyte.domain.webhooks.webhook import Webhooks
 
 _PG_TYPES: Final[Mapping[Any, str]] = {str: "text", int: "bigint", bool: "boolean", bytes: "bytea"}
 _json_encoder = msgspec.json.Encoder()
+_PIECES_MAX: Final = 200
+
+
+def _json_in_pieces(values: Sequence[Any]) -> bytes:
+    size = len(values) // _PIECES_MAX + 1
+    pieces = [b"["]
+    for at in range(0, len(values), size):
+        pieces += (b"," if at else b"", _json_encoder.encode(values[at : at + size])[1:-1])
+    return b"".join((*pieces, b"]"))
 
 
 class Derived(msgspec.Struct, frozen=True):
@@ -123,18 +132,22 @@ class Table:
             values[position] = decode(values[position])
         return self.entity(*values)  # pyright: ignore[reportReturnType]  the union of all kinds
 
-    def to_columns(self, entities: Sequence[Entity]) -> list[str | Sequence[Any]]:
+    def to_columns(
+        self, entities: Sequence[Entity], *, in_pieces: bool = False
+    ) -> list[str | Sequence[Any]]:
         """One parameter per column, in the order of `columns`; `entities` are of this kind.
 
         All but bytes go as one JSON array, which is encoded in one call: of a list, the driver asks
-        each element whether it is a list itself, and that costs more than sending it.
+        each element whether it is a list itself, and that costs more than sending it. A thread
+        encodes `in_pieces`, between which it can give up the GIL.
         """
         if self._order_rows is not None:
             entities = sorted(entities, key=self._order_rows)
         columns: list[Sequence[Any]] = list(zip(*map(self._values, entities), strict=True))
         columns += [list(map(column.compute, entities)) for column in self._derived]
+        encode = _json_in_pieces if in_pieces else _json_encoder.encode
         return [
-            values if pg_type == "bytea" else _json_encoder.encode(values).decode()
+            values if pg_type == "bytea" else encode(values).decode()
             for values, pg_type in zip(columns, self.columns.values(), strict=True)
         ]
 

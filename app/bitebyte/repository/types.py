@@ -75,6 +75,8 @@ class FlushBatch(msgspec.Struct, frozen=True):
     log_time_ms: int
     conf_state: ConfState | None = None
     """The configuration as of `applied_index`, where it changed since the last flush."""
+    is_bulk: bool = False
+    """Whether its rows may be too many or too large to encode on the event loop."""
 
 
 class Page(msgspec.Struct, Generic[T], frozen=True):

@@ -1,5 +1,8 @@
 """Commands in the log, and the hash that proves replicas equal."""
 
+from hashlib import sha256
+from typing import Any
+
 import msgspec
 import pytest
 from bar_scene import BarScene, ColdView, takes
@@ -8,9 +11,11 @@ from hypothesis import strategies as st
 
 from bitebyte.domain.apply import apply, needs
 from bitebyte.domain.codec import (
+    ROWS_AT_ONCE_MAX,
     CodecError,
     MalformedCommand,
     UnknownCommand,
+    check_encodable,
     decode_command,
     encode_changes,
     encode_command,
@@ -140,3 +145,13 @@ def test_apply_names_all_rows_that_it_is_known_to_lack() -> None:
     view.load(raised.value.keys)
     assert needs(view, command) == frozenset()
     assert isinstance(apply(view, command, 1).result, Accepted)
+
+
+@pytest.mark.parametrize("count", [ROWS_AT_ONCE_MAX, ROWS_AT_ONCE_MAX + 1, 2**16])
+def test_many_rows_are_hashed_as_if_encoded_at_once(count: int) -> None:
+    rows = tuple(NameClaim("email", str(n), "a") for n in range(count))
+    whole = sha256(START + (1).to_bytes(8, "big") + encode_changes(rows, ())).digest()
+    assert next_state_hash(START, 1, Applied(Accepted(None), rows)) == whole
+    too_large: Any = 2**64
+    with pytest.raises(OverflowError):
+        check_encodable(Applied(Accepted(None), (*rows[1:], NameClaim("email", "a", too_large))))

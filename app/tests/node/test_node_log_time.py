@@ -1,12 +1,24 @@
 """Log time goes back only by its own command, and alike on all members."""
 
+import re
+
+import msgspec
+import pytest
 import uvloop
 from plain_order_scene import ANNA, AT_MS, ROWS, Member, id_of, order
 
-from bitebyte.domain.cluster.log_time import RedateRows, Redating, ResetLogTime, redated
+from bitebyte.domain.cluster.log_time import (
+    ORDER_CONTENTS,
+    RedateRows,
+    Redating,
+    ResetLogTime,
+    is_time_field,
+    redated,
+)
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord
 from bitebyte.domain.memory import MemoryState
+from bitebyte.domain.orders.order import Order
 from bitebyte.domain.people.attempts import FailedAttempt, FailedAttempts
 from bitebyte.domain.people.sessions import Session
 from bitebyte.node.peer_clocks import PeerClocks
@@ -66,3 +78,11 @@ def test_a_clock_that_differs_is_seen_even_if_it_is_behind_the_log() -> None:
     clocks.weigh({1, 2, 3}, FUTURE_MS)
     assert clocks.apart_ms(AT_MS, {1, 2}) == 90_000
     assert clocks.apart_ms(AT_MS, {1, 2, 3}) == FUTURE_MS - AT_MS
+
+
+@pytest.mark.parametrize("name", ORDER_CONTENTS)
+def test_the_parts_of_an_order_that_redating_skips_hold_no_time(name: str) -> None:
+    field = next(one for one in msgspec.structs.fields(Order) if one.name == name)
+    names = re.findall(r"name='(\w+)'", repr(msgspec.inspect.type_info(field.type)))
+    assert "quantity_base" in names
+    assert not any(map(is_time_field, names))

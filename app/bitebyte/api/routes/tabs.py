@@ -11,7 +11,7 @@ from bitebyte.api.http.idempotency import RequiredKey
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.schemas.fields import Id, Name, PriceMinor, Reason, RequestModel
-from bitebyte.api.schemas.tab_answers import TabAnswer, tab_answer
+from bitebyte.api.schemas.tab_answers import TabAnswer, shown_tab, tab_answer
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX
 from bitebyte.domain.tabs.arranging import ChangeTab, MoveTabLines, OpenTab, SplitTab
 from bitebyte.domain.tabs.charging import ChargeTab, CorrectTab
@@ -145,13 +145,13 @@ async def open_tab(
         table_id=body.table_id or "",
         takes_my_orders=body.takes_my_orders,
     )
-    return (await services.tabs.book(asking, command, key)).to(tab_answer)
+    return await shown_tab(await services.tabs.book(asking, command, key))
 
 
 @router.on("GET /bars/{bar}/tabs/{tab_id}", "Get a tab", "The tab", 401)
 async def get_tab(asking: AtBar, tab_id: TabId, services: WithServices) -> At[TabAnswer]:
     """Available to staff and to anyone who ordered on the tab."""
-    return (await services.tabs.tab(asking, tab_id)).to(tab_answer)
+    return await shown_tab(await services.tabs.tab(asking, tab_id))
 
 
 @router.on(
@@ -167,7 +167,7 @@ async def change_tab(
         table_id=(body.table_id or "") if "table_id" in body.model_fields_set else None,
         takes_my_orders=body.takes_my_orders,
     )
-    return (await services.tabs.book(asking, command)).to(tab_answer)
+    return await shown_tab(await services.tabs.book(asking, command))
 
 
 @router.on(
@@ -178,7 +178,7 @@ async def charge_tab(
 ) -> At[TabAnswer]:
     """Adds a charge without an order or stock movement. Reopens a settled tab."""
     command = ChargeTab(tab_id=tab_id, **body.model_dump(exclude_none=True))
-    return (await services.tabs.book(asking, command, key)).to(tab_answer)
+    return await shown_tab(await services.tabs.book(asking, command, key))
 
 
 @router.on(
@@ -201,7 +201,7 @@ async def correct_tab(
         lines=tuple(body.lines or ()),
         amount_minor=body.amount_minor or 0,
     )
-    return (await services.tabs.book(asking, command, key)).to(tab_answer)
+    return await shown_tab(await services.tabs.book(asking, command, key))
 
 
 @router.on(
@@ -218,7 +218,7 @@ async def move_tab_lines(
     """Transfers the unpaid part. Paid amounts stay with their receipt."""
     lines = tuple(body.lines or ())
     command = MoveTabLines(tab_id=tab_id, to_tab_id=body.to_tab_id or "", lines=lines)
-    return (await services.tabs.book(asking, command, key)).to(tab_answer)
+    return await shown_tab(await services.tabs.book(asking, command, key))
 
 
 @router.on("POST /bars/{bar}/tabs/{tab_id}/splits", "Split a tab", "The first part", 401, 403, 409)
@@ -228,4 +228,4 @@ async def split_tab(
     """The other parts become new tabs, referenced by `moved` lines. The parts sum exactly to the
     original."""
     command = SplitTab(tab_id=tab_id, expected_version=body.version, parts=body.parts or 0)
-    return (await services.tabs.book(asking, command, key)).to(tab_answer)
+    return await shown_tab(await services.tabs.book(asking, command, key))

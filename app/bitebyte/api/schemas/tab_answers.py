@@ -10,6 +10,8 @@ from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.tabs.amounts import NOTHING, Amount, Tax, sum_by_tax
 from bitebyte.domain.tabs.tab import Tab, TabLineKind, TabPayment, TabStatus
 from bitebyte.domain.tabs.till import PaymentMethod, Receipt
+from bitebyte.service.kernel.long_work import computed
+from bitebyte.service.kernel.reading import At
 from bitebyte.service.tabs.receipt_text import items_of, title_of
 from bitebyte.service.tabs.tabs import Seen
 
@@ -195,6 +197,11 @@ def tab_answer(seen: Seen[Any], one: Tab | None = None) -> TabAnswer:
         "opened_at": time_answer(tab.opened_at_ms),
         "version": tab.version,
     }
+
+
+async def shown_tab(found: At[Seen[Tab]]) -> At[TabAnswer]:
+    """`tab_answer`, beside the event loop if the tab is long."""
+    return await computed(lambda: found.to(tab_answer), lines=len(found.value.it.lines))
 
 
 def _line_answer(seen: Seen[Any], tab: Tab, number: int, standing_minor: int) -> TabLineAnswer:

@@ -26,6 +26,8 @@ T = TypeVar("T")
 KEPT_AS_ISSUED: Final = frozenset({Receipt.KIND, TillReport.KIND})
 """Fiscal records are never altered, whatever their date."""
 
+ORDER_CONTENTS: Final = ("lines", "reservation")
+
 _EXPIRY: Final = "expires_at_ms"
 
 
@@ -95,13 +97,20 @@ def _with_times(value: T, now_ms: int, to_ms: int) -> T:
             if isinstance(field, int):
                 if field > now_ms and is_time_field(name):
                     changed[name] = to_ms
-            elif isinstance(field, tuple | msgspec.Struct):
+            elif isinstance(field, tuple | msgspec.Struct) and not _is_order_content(
+                anything, name
+            ):
                 changed[name] = _with_times(fields[name], now_ms, to_ms)
         # An expiry that the wrong clock has set keeps its distance from the creation.
         if "created_at_ms" in changed and fields.get(_EXPIRY, 0) > fields["created_at_ms"]:
             changed[_EXPIRY] = to_ms + fields[_EXPIRY] - fields["created_at_ms"]
         anything = msgspec.structs.replace(anything, **changed)
     return anything
+
+
+def _is_order_content(row: object, name: str) -> bool:
+    """No time is in it, and with long recipes it is nearly all of the order."""
+    return isinstance(row, Order) and name in ORDER_CONTENTS
 
 
 def _of_known_kinds(command: RedateRows) -> Iterator[Redating]:

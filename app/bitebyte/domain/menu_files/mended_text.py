@@ -13,6 +13,9 @@ _TWO_BEYOND_ASCII: Final = re.compile(r"[^\x00-\x7f]{2}")
 _CELL: Final = re.compile(r"[^\t\r\n\",;|]+")
 """Each is judged by itself: a file may have been typed on in after it was saved."""
 
+PIECE_LENGTH: Final = 10_000
+_OVERLAP: Final = 100
+
 
 def mend(text: str) -> str:
     """The text with its letters whole again; nearly always that is the text as it is."""
@@ -20,12 +23,23 @@ def mend(text: str) -> str:
         return text
     # Here, as most files never need it and it takes a while to load.
     from ftfy import fix_encoding
-    from ftfy.badness import is_bad
 
     def mend_cell(cell: re.Match[str]) -> str:
         return fix_encoding(cell[0]) if _TWO_BEYOND_ASCII.search(cell[0]) else cell[0]
 
-    return _CELL.sub(mend_cell, text) if is_bad(text) else text
+    return _CELL.sub(mend_cell, text) if _looks_garbled(text) else text
+
+
+def _looks_garbled(text: str) -> bool:
+    """ftfy's `is_bad`, piece by piece: one search of a whole file holds the GIL for too long."""
+    from ftfy.badness import BADNESS_RE
+
+    for at in range(0, len(text), PIECE_LENGTH):
+        # Reading on into the next piece finds what spans both.
+        found = BADNESS_RE.search(text, at, at + PIECE_LENGTH + _OVERLAP)
+        if found is not None and found.start() < at + PIECE_LENGTH:
+            return True
+    return False
 
 
 def note_on(before: str, after: str) -> tuple[str, ...]:

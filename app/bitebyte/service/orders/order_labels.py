@@ -12,7 +12,7 @@ from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.line_labels import label_of_line
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.service.kernel.backend import Backend
-from bitebyte.service.orders.long_recipes import computed
+from bitebyte.service.kernel.long_work import computed
 
 
 async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tuple[Label, ...]]:
@@ -50,4 +50,4 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
         labels = {line: label(line) for line in different}
         return [tuple(labels[line] for line in order.lines) for order in orders]
 
-    return await computed(work, recipe_lines=sum(len(recipe_of(one) or ()) for one in different))
+    return await computed(work, lines=sum(len(recipe_of(one) or ()) for one in different))

@@ -16,9 +16,9 @@ from bitebyte.domain.orders.terms import LineChoices
 from bitebyte.domain.people.bar import Bar
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.long_work import computed
 from bitebyte.service.kernel.reading import At, ReadIntent
 from bitebyte.service.menu.prices import Identify, in_force
-from bitebyte.service.orders.long_recipes import computed
 from bitebyte.service.people.bars import Bars
 from bitebyte.service.people.business_days import minute_of_week
 
@@ -70,7 +70,7 @@ class Quoting:
             quote_order, state, bar.id, lines, minute_of_week=minute, choices=choices, rules=rules
         )
         size = sum(_recipe_lines_max(state, line.product_id) for line in lines)
-        return await computed(work, recipe_lines=size)
+        return await computed(work, lines=size)
 
 
 def _recipe_lines_max(state: MemoryState, product_id: str) -> int:

@@ -1,4 +1,4 @@
-"""Quotes and labels take time in proportion to the recipes, so long ones leave the event loop."""
+"""Quotes, labels and responses take time in proportion to their lines; long ones leave the loop."""
 
 import asyncio
 from collections.abc import Callable
@@ -7,15 +7,15 @@ from typing import Final, TypeVar
 
 T = TypeVar("T")
 
-RECIPE_LINES_ON_LOOP_MAX: Final = 500
-"""Some ten milliseconds. An order at the limits has fifty times as many."""
+LINES_ON_LOOP_MAX: Final = 500
+"""Of recipes or of a tab: up to some ten milliseconds."""
 
-_thread: Final = ThreadPoolExecutor(1, thread_name_prefix="recipes")
+_thread: Final = ThreadPoolExecutor(1, thread_name_prefix="long-work")
 """Only one, because each further thread makes the loop wait longer for the GIL."""
 
 
-async def computed(work: Callable[[], T], *, recipe_lines: int) -> T:
+async def computed(work: Callable[[], T], *, lines: int) -> T:
     """The result of `work`, which may read only frozen rows."""
-    if recipe_lines <= RECIPE_LINES_ON_LOOP_MAX:
+    if lines <= LINES_ON_LOOP_MAX:
         return work()
     return await asyncio.get_running_loop().run_in_executor(_thread, work)

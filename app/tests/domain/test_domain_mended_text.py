@@ -1,0 +1,10 @@
+"""A long file is searched for garbled text in pieces."""
+
+import pytest
+
+from bitebyte.domain.menu_files.mended_text import PIECE_LENGTH, mend
+
+
+@pytest.mark.parametrize("before", range(PIECE_LENGTH - 6, PIECE_LENGTH + 2))
+def test_garbled_text_is_repaired_where_two_pieces_meet(before: int) -> None:
+    assert mend("," * before + "CrÃ¨me").lstrip(",") == "Crème"
