@@ -11,6 +11,7 @@ import enum
 import gc
 import signal
 import socket
+import sys
 from typing import Any, Final
 
 import structlog
@@ -64,6 +65,9 @@ EXIT_BAD_CONFIG: Final = 2
 EXIT_DATABASE_REFUSES: Final = 3
 EXIT_FAILED: Final = 4
 EXIT_REMOVED: Final = 5
+
+SWITCH_INTERVAL_S: Final = 0.001
+"""While a thread computes, the loop waits this long for the GIL after each of its system calls."""
 
 GC_THRESHOLDS: Final = (50_000, 20, 100)
 """The default collector took a fifth of the time and paused for 75 to 90 ms under load. What
@@ -279,6 +283,7 @@ class NodeProcess:
     ) -> Ending:
         """From the first request to the last one that this member answers."""
         _settle_memory()
+        sys.setswitchinterval(SWITCH_INTERVAL_S)
         server = HttpServer(member.app, tls)
         # uvicorn closes what it is given, and the next member listens there too.
         serving = asyncio.create_task(server.serve(sockets=[http.dup()]))

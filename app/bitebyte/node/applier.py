@@ -81,6 +81,9 @@ TURN_S_MAX = 0.04
 ENTRIES_READ_AHEAD_MAX = 256
 """Queued entries whose rows one read brings."""
 
+ROWS_PER_LOAD_MAX = 4000
+"""A menu file can name ten times as many, and each is decoded on the event loop."""
+
 NO_EFFECT = Applied(Accepted(None))
 """What the no-op of a new term does; it still moves the chained hash."""
 
@@ -335,8 +338,9 @@ class Applier:
             if to_prepare is not None and to_prepare[0] == self.applied_index + 1:
                 await self._prepare(*to_prepare)
             elif wanted:
-                if missing := self._read_ahead(wanted):
-                    await self._load(missing)
+                missing = iter(self._read_ahead(wanted))
+                while keys := frozenset(islice(missing, ROWS_PER_LOAD_MAX)):
+                    await self._load(keys)
             else:
                 # Too much waits for the database: go on when it has caught up.
                 assert (

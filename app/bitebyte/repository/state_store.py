@@ -15,9 +15,11 @@ from functools import lru_cache
 from typing import Final
 
 import asyncpg
+from msgspec.structs import replace
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.names import NameClaim
+from bitebyte.domain.orders.order import Order
 from bitebyte.domain.people.sessions import Session
 from bitebyte.repository import applied_entries
 from bitebyte.repository.availability import reaching_the_database
@@ -37,6 +39,9 @@ PRUNE_ROWS_MAX: Final = 4000
 """Rows deleted of each kind at one pruning: more than can arrive in an interval (at most one
 idempotency record and one applied entry per log entry), so that pruning catches up, and few
 enough for some milliseconds."""
+
+BULK_ORDERS_AT_ONCE_MAX: Final = 8
+"""An order can have megabytes, and the driver copies a statement's parameters on the event loop."""
 
 _READ_POSITION: Final = f"SELECT applied_index, ({applied_entries.OLDEST_INDEX}) FROM applied_state"
 _MOVE_APPLIED_STATE: Final = """
@@ -173,6 +178,18 @@ class StateStore:
             await self._prune(batch.log_time_ms)
 
     async def _write(self, batch: FlushBatch) -> None:
+        """In one transaction, and nearly always in one statement."""
+        pieces, rest = split_orders(batch)
+        if not pieces:
+            await self._write_at_once(batch)
+            return
+        async with self._connection.transaction():
+            for piece in pieces:
+                upsert = TABLES[Order.KIND].build_upsert(1)
+                await self._connection.execute(upsert, *(await encode_rows(piece))[1])
+            await self._write_at_once(rest)
+
+    async def _write_at_once(self, batch: FlushBatch) -> None:
         """The batch's rows, its entries and where it leads to, in one statement."""
         statement, rows = await encode_rows(batch)
         status = await self._connection.execute(
@@ -264,6 +281,18 @@ class StateStore:
                     _PRUNE.format(table=table.name, rows_max=PRUNE_ROWS_MAX),
                     log_time_ms - table.delete_after_ms,
                 )
+
+
+def split_orders(batch: FlushBatch) -> tuple[list[FlushBatch], FlushBatch]:
+    """Batches of orders to write first, if a bulk flush has many, and the rest."""
+    orders = [row for row in batch.rows if isinstance(row, Order)] if batch.is_bulk else []
+    if len(orders) <= BULK_ORDERS_AT_ONCE_MAX:
+        return [], batch
+    pieces = [
+        replace(batch, rows=tuple(orders[at : at + BULK_ORDERS_AT_ONCE_MAX]))
+        for at in range(0, len(orders), BULK_ORDERS_AT_ONCE_MAX)
+    ]
+    return pieces, replace(batch, rows=tuple(r for r in batch.rows if not isinstance(r, Order)))
 
 
 async def encode_rows(batch: FlushBatch) -> tuple[str, list[object]]:

@@ -369,3 +369,18 @@ def test_a_kind_of_row_without_a_table_is_found_before_a_member_starts() -> None
     coaster = type("Coaster", (), {"KIND": "coaster"})
     with pytest.raises(AssertionError, match="no table for coaster"):
         check_tables([MenuImport, coaster])
+
+
+async def test_a_bulk_flush_of_many_orders_is_all_or_nothing(database: Database) -> None:
+    replace, count = msgspec.structs.replace, 2 * state_store.BULK_ORDERS_AT_ONCE_MAX + 1
+    rows = [replace(build_order(), id=numbered_id(100 + n)) for n in range(count)]
+    refused = replace(build_ingredient(), name="\0")
+    with pytest.raises(RowsRefused):
+        await database.state.flush(
+            replace(batch_of([*rows, refused], first=1, last=1), is_bulk=True)
+        )
+    assert [row async for row in database.state.all_rows()] == []
+
+    whole = [*rows, build_ingredient()]
+    await database.state.flush(replace(batch_of(whole, first=1, last=1), is_bulk=True))
+    assert {row async for row in database.state.all_rows()} == set(whole)
