@@ -108,6 +108,10 @@ dashboards: .venv/.installed ## Regenerate dashboards and alert rules
 bench: setup ## Compare throughput and latency with FastAPI on replicated PostgreSQL
 	$(BIN)/python -m bench
 
+.PHONY: bench-limits
+bench-limits: .venv/.installed ## Check how long the largest commands and requests block a node
+	$(BIN)/python -m bench.limits
+
 .PHONY: profile
 profile: .venv/.compiled ## Break down the CPU time of one order
 	$(BIN)/python -m bench.waterfall

@@ -1,0 +1,392 @@
+"""The most expensive form of each command.
+
+A case prepares its own copy of the full bar with `bar.do`, and yields the commands to measure. Each
+is applied before the next is asked for. For a new command, add a `yield bar.say(...)` to a case, or
+a case to `CASES`.
+"""
+
+from collections.abc import Callable, Iterator
+from functools import partial
+from itertools import cycle, islice
+from typing import Any, Final
+
+from msgspec.structs import replace
+
+from bench.limits import full_bar
+from bench.limits.full_bar import DAY, PASSWORD_HASH, SHAPES, FullBar, text
+from bitebyte.api.routes.stocktakes import REJECTED_MAX
+from bitebyte.domain.access import forgetting, revoking
+from bitebyte.domain.cluster import log_time, membership, voiding
+from bitebyte.domain.cluster.roster import LEVEL_NEWEST, ClusterMember
+from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.goods import alerts, ingredients, labelling, movements
+from bitebyte.domain.goods.ingredient import Ingredient
+from bitebyte.domain.kernel import limits
+from bitebyte.domain.kernel.view import require
+from bitebyte.domain.menu import (
+    arrangement,
+    choosing,
+    declaring,
+    favouring,
+    images,
+    looks,
+    pricing,
+    product_image,
+    products,
+    saving,
+    translations,
+)
+from bitebyte.domain.menu.choices import NamedContents
+from bitebyte.domain.menu_files import commit
+from bitebyte.domain.menu_files.upload import ImportProduct, ImportRecipeLine, NamedChoices
+from bitebyte.domain.orders import expiry, moving, placing, recalling, restoring
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.people import (
+    accounts,
+    attempts,
+    bars,
+    day_begins,
+    deletion,
+    guests,
+    inbox,
+    push_subscriptions,
+    second_factor,
+    sessions,
+    staff,
+    tables,
+)
+from bitebyte.domain.seating import sitting
+from bitebyte.domain.stocktakes import counting
+from bitebyte.domain.stored_secrets import ResealSecrets
+from bitebyte.domain.tabs import arranging, charging, drawer, links, paying, refunding, setting_up
+from bitebyte.domain.tabs.amounts import Tax
+from bitebyte.domain.tabs.requests import TillRequest
+from bitebyte.domain.tabs.settings import TAXES_MAX, TaxClass, Terms
+from bitebyte.domain.tabs.tab import (
+    SPLIT_PARTS_MAX,
+    TAB_CHARGES_MAX,
+    TAB_CORRECTED_LINES_MAX,
+    TAB_LINES_MAX,
+    OrderTabs,
+    Tab,
+)
+from bitebyte.domain.webhooks import push_sender, webhooks
+from bitebyte.domain.webhooks.webhook import EVENT_NAMES
+from bitebyte.node.bulk_commands import ORDER_LINES_ON_LOOP_MAX, REJECTED_ON_LOOP_MAX
+from bitebyte.service.log_clock import ROWS_PER_COMMAND_MAX
+from bitebyte.service.people.housekeeping import SESSIONS_AT_ONCE_MAX
+
+Steps = Iterator[AnyCommand]
+_HOUR_MS: Final = 3_600_000
+
+
+def _orders(bar: FullBar, shape: str, *, is_short: bool = False) -> Steps:
+    bar.give_choices(SHAPES[shape])
+    if is_short:
+        bar.run_out()
+    yield (waiting := bar.say(placing.PlaceOrder, **bar.order()))
+    short = bar.order()
+    short["lines"] = short["lines"][:ORDER_LINES_ON_LOOP_MAX]
+    yield bar.say(placing.PlaceOrder, **short)
+    choices = tuple(map(full_bar.all_but, range(limits.ORDER_LINES_MAX)))
+    yield (order := bar.say(placing.PlaceChosenOrder, choices=choices, **bar.order()))
+    move = partial(bar.say, moving.TransitionOrder, order_id=order.id)
+    for version, to in enumerate(("accepted", "preparing", "ready"), 1):
+        yield move(to=to, expected_version=version)
+    yield bar.say(recalling.RecallOrder, order_id=order.id, expected_version=4)
+    unclaimed = bar.do(placing.PlaceOrder, **bar.order())
+    bar.at_ms += _HOUR_MS
+    yield bar.say(moving.ExpireOrder, order_id=waiting.id)
+    yield bar.say(expiry.ExpireUnclaimedOrder, order_id=unclaimed.id)
+    yield bar.say(restoring.RestoreOrder, order_id=unclaimed.id, expected_version=2)
+
+
+def _wrong_clock(bar: FullBar) -> Steps:
+    bar.give_choices(SHAPES["adding"])
+    true_ms, bar.at_ms = bar.at_ms, bar.at_ms + 1000 * _HOUR_MS
+    ids = [bar.do(placing.PlaceOrder, **bar.order()).id for _ in range(ROWS_PER_COMMAND_MAX)]
+    bar.at_ms = true_ms
+    yield bar.say(log_time.ResetLogTime)
+    rows = tuple(log_time.Redating(Order.at(one), true_ms, DAY) for one in ids)
+    yield bar.say(log_time.RedateRows, rows=rows)
+
+
+def _stocktake(bar: FullBar, orders: int) -> Steps:
+    bar.give_choices(SHAPES["adding"])
+    rejected = [bar.do(placing.PlaceOrder, **bar.order()).id for _ in range(orders)]
+    yield (start := bar.say(counting.StartStocktake))
+    counts = tuple(
+        counting.StockCount(ingredient_id=one, quantity_base=0, amount="0", unit="ml")
+        for one in bar.ingredient_ids
+    )
+    of = {"stocktake_id": start.id}
+    yield bar.say(counting.CountStock, counts=counts, rejected_order_ids=tuple(rejected), **of)
+    yield bar.say(counting.FinishStocktake, **of)
+
+
+def _goods(bar: FullBar) -> Steps:
+    kept = {"unit": "ml", "base_unit": "ul", "tracking": "exact"}
+    yield (made := bar.say(ingredients.CreateIngredient, name=text("New"), **kept))
+    low = {"threshold_base": 1_000, "threshold_amount": "1", "threshold_unit": "ml"}
+    yield bar.say(ingredients.UpdateIngredient, ingredient_id=made.id, name=text("Newer"), **low)
+    alert_id = require(bar.state, Ingredient, made.id).open_alert_id
+    yield bar.say(alerts.AcknowledgeAlert, alert_id=alert_id)
+    change = ingredients.UpdateIngredient(ingredient_id=made.id, name=text("Newest"))
+    yield bar.say(labelling.SaveIngredient, ingredient=change, barcodes=("4006381333931",))
+    yield bar.say(declaring.DeclareContents, ingredient_id=made.id, abv_permille=1, allergens=())
+    yield bar.say(movements.RecordStockMovement, **bar.movement(1, "count", 0))
+
+
+def _menu(bar: FullBar) -> Steps:
+    of = {"product_id": bar.product_ids[0]}
+    yield bar.say(products.CreateProduct, **bar.drink(100))
+    yield bar.say(products.UpdateProduct, **of, **bar.drink(101))
+    yield bar.say(saving.SaveProduct, product=bar.say(products.CreateProduct, **bar.drink(102)))
+    contents = tuple(
+        NamedContents(full_bar.ingredient_name(n), 400, ()) for n in range(len(bar.ingredient_ids))
+    )
+    groups = full_bar.groups_of(0, SHAPES["adding"])
+    yield bar.say(choosing.SetChoices, groups=groups, contents=contents, **of)
+    yield bar.say(pricing.SetPriceRules, rules=full_bar.price_rules(2))
+    yield bar.say(pricing.AddToClub, account_id=bar.guest_id)
+    yield bar.say(pricing.RemoveFromClub, account_id=bar.guest_id)
+    yield bar.say(favouring.MarkFavourite, is_favourite=True, **of)
+    picture = {
+        "image": product_image.ImageRef("0" * 32, 1, 1),
+        "small": bytes(product_image.SMALL_BYTES_MAX),
+        "medium": bytes(product_image.MEDIUM_BYTES_MAX),
+        "large": bytes(product_image.LARGE_BYTES_MAX),
+    }
+    yield bar.say(images.SetProductImage, **of, **picture)
+    yield bar.say(looks.SetBarPicture, role="photograph", **picture)
+    yield bar.say(looks.ChangeBarLook, accent_color="#123456")
+    words = tuple(translations.NameTranslation(one, text("")) for one in ("de", "es", "fr", "zh"))
+    count = translations.TRANSLATED_TEXTS_MAX
+    items = tuple(translations.TranslatedText(text(n), words) for n in range(count))
+    yield bar.say(translations.TranslateMenu, items=items)
+
+
+def _file(drinks: int, price_minor: int, *, is_new: bool) -> dict[str, Any]:
+    """All rows that a file may have. Its names are as long as its size then allows."""
+    rows, count = limits.MENU_FILE_ROWS_MAX, limits.SUBSTITUTES_MAX
+    length = limits.MENU_FILE_BYTES_MAX // rows // (count + 2) // 2
+
+    def line(row: int) -> ImportRecipeLine:
+        first, *others = (
+            text(row * (count + 1) + n if is_new else (row + n) % 300, length)
+            for n in range(count + 1)
+        )
+        return ImportRecipeLine(first, "1", "ml", "ul", 1_000, False, substitutes=tuple(others))
+
+    each = rows // drinks
+    listed = tuple(
+        ImportProduct(
+            "A", text(n, length), "", price_minor, tuple(map(line, range(n * each, (n + 1) * each)))
+        )
+        for n in range(drinks)
+    )
+    return {"products": listed, "ingredients": (), "errors": ()}
+
+
+def _import(bar: FullBar, drinks: int, *, is_new: bool = False) -> Steps:
+    yield (upload := bar.say(commit.CreateMenuImport, **_file(drinks, 1, is_new=is_new)))
+    yield bar.say(commit.CommitMenuImport, import_id=upload.id)
+    file = _file(drinks, 2, is_new=is_new)
+    # So many drinks with all their choices fill a file.
+    choices = tuple(
+        NamedChoices(one.name, full_bar.groups_of(0, SHAPES["adding"]))
+        for one in file["products"][:16]
+    )
+    yield (upload := bar.say(commit.CreateImportWithChoices, choices=choices, contents=(), **file))
+    yield bar.say(commit.CommitRecipes, import_id=upload.id)
+    ids = tuple(key.parts[0] for key in bar.state.rows if key.kind == "product")
+    yield bar.say(arrangement.ArrangeMenu, product_ids=ids[::-1])
+    yield bar.say(arrangement.LayOutMenu, sections=(arrangement.SectionPlan(text("", 80), ids),))
+
+
+def _till(bar: FullBar) -> Callable[..., AnyCommand]:
+    return partial(bar.say, request=TillRequest(bar.id, DAY))
+
+
+def _terms(bar: FullBar) -> AnyCommand:
+    taxes = tuple(Tax(f"Tax {n}", 8_875 + n) for n in range(TAXES_MAX))
+    terms = Terms(is_on=True, tax_classes=(TaxClass("All", taxes),))
+    return _till(bar)(setting_up.SetTabTerms, terms=terms)
+
+
+def _tab_of(bar: FullBar, order_id: str) -> Tab:
+    return require(bar.state, Tab, require(bar.state, OrderTabs, order_id).tab_ids[0])
+
+
+def _long_tab(bar: FullBar) -> Steps:
+    say, each = _till(bar), (TAB_CHARGES_MAX - 1) // limits.ORDER_LINES_MAX
+    yield _terms(bar)
+    yield say(drawer.OpenTill, float_minor=100)
+    order = bar.do(placing.PlaceOrder, **bar.order(each))
+    tab = partial(_tab_of, bar, order.id)
+    of = {"tab_id": tab().id}
+
+    def pay() -> AnyCommand:
+        said = {"amount_minor": tab().balance_minor, "payments_seen": len(tab().payments)}
+        return say(paying.PayTab, method="card", **of, **said)
+
+    while len(tab().lines) <= TAB_LINES_MAX:
+        bar.execute(say(charging.CorrectTab, kind="discount", reason="A", amount_minor=999, **of))
+    # No command gets a tab from here to its limit in one step, so its corrections are repeated.
+    bar.state.store([_lengthened(tab())])
+    yield say(charging.ChargeTab, kind="extra", name="Nuts", price_minor=1, **of)
+    yield say(arranging.ChangeTab, display_name="Ada", **of)
+    small = bar.order(1)
+    yield bar.say(placing.PlaceOrder, **small | {"lines": small["lines"][:40]})
+    yield (link := say(links.AddPaymentLink, amount_minor=1, **of))
+    yield say(links.EndPaymentLink, link_id=link.id, is_paid=True)
+    yield pay()
+    paid = {"receipt_id": tab().payments[-1].receipt_id}
+    yield say(paying.CertifyReceipt, text="A", **paid)
+    yield say(refunding.RefundPayment, reason="A", is_owed_again=True, **paid)
+    yield say(charging.CorrectTab, kind="void", reason="A", lines=(1,), **of)
+    yield say(arranging.OpenTab)
+    other = bar.execute(say(arranging.OpenTab))
+    yield say(arranging.MoveTabLines, to_tab_id=other.id, **of)
+    yield bar.say(
+        moving.TransitionOrder, order_id=order.id, to="rejected", expected_version=1, reason="A"
+    )
+    yield say(drawer.MoveCash, amount_minor=1, reason="A")
+    yield say(drawer.CloseTill, number=1, counted_minor=0)
+    yield say(setting_up.SetPaymentProvider)
+
+
+def _lengthened(tab: Tab) -> Tab:
+    corrections = [line for line in tab.lines if line.corrects]
+    missing = TAB_CORRECTED_LINES_MAX - TAB_CHARGES_MAX - len(tab.lines)
+    return replace(tab, lines=(*tab.lines, *islice(cycle(corrections), missing)))
+
+
+def _split(bar: FullBar) -> Steps:
+    bar.execute(_terms(bar))
+    each = TAB_LINES_MAX // SPLIT_PARTS_MAX // limits.ORDER_LINES_MAX
+    tab = _tab_of(bar, bar.do(placing.PlaceOrder, **bar.order(each)).id)
+    said = {"expected_version": tab.version, "parts": SPLIT_PARTS_MAX}
+    yield _till(bar)(arranging.SplitTab, tab_id=tab.id, **said)
+
+
+def _account(bar: FullBar) -> Steps:
+    yield (account := bar.say(accounts.RegisterAccount, **bar.account("customer")))
+    say = partial(bar.say, actor_id=account.id)
+    known = {"verified_password_hash": PASSWORD_HASH}
+    yield say(accounts.UpdateProfile, display_name=text(""))
+    for n in range(limits.SESSIONS_PER_ACCOUNT_MAX + 1):
+        token = {"token_hash": f"{n:064x}"}
+        yield say(sessions.OpenSession, expires_at_ms=bar.at_ms + 12 * _HOUR_MS, **token, **known)
+    token = {"token_hash": f"{1:064x}"}
+    keys = {"p256dh": "A" * 87, "auth_secret": "A" * 22, "site_url": "https://bar.example"}
+    url = "https://push.example/1"
+    yield say(push_subscriptions.AddPushSubscription, endpoint_url=url, **keys, **token)
+    yield say(
+        push_subscriptions.RemovePushSubscriptions, account_id=account.id, subscription_ids=()
+    )
+    bar.at_ms += 2 * _HOUR_MS
+    yield say(sessions.NoteSession, **token)
+    yield say(sessions.EndSession, **token)
+    yield say(sessions.ChangePassword, password_hash=PASSWORD_HASH, kept_token_hash="", **known)
+    yield say(sessions.EndSessions)
+    yield say(second_factor.OfferSecondFactor, secret="A")
+    yield say(second_factor.ActivateSecondFactor, verified_secret="A", step=1, recovery_hashes=())
+    yield say(second_factor.EndSecondFactor)
+    for _ in range(attempts.ATTEMPTS_PER_ROW_MAX):
+        bar.do(attempts.RecordAttempt, failed_marks=("abc",))
+    yield say(attempts.RecordAttempt, failed_marks=("abc",), forgiven_mark="abcd")
+    read = tuple(inbox.ReadMark(bar.new_id(), n) for n in range(limits.NOTIFICATIONS_MAX))
+    yield say(inbox.ReadNotifications, read=read)
+    yield say(deletion.DeleteAccount, **known)
+    hashes = tuple(f"a{n:063x}" for n in range(SESSIONS_AT_ONCE_MAX))
+    for one in hashes:
+        session = {"token_hash": one, "expires_at_ms": bar.at_ms + _HOUR_MS}
+        bar.do(sessions.OpenSession, actor_id=bar.register("customer"), **session, **known)
+    bar.at_ms += 2 * _HOUR_MS
+    yield bar.say(forgetting.ForgetSessions, token_hashes=hashes)
+
+
+def _people(bar: FullBar) -> Steps:
+    place = {"name": text(""), "currency": "EUR", "timezone": "UTC"}
+    yield bar.say(bars.CreateBar, slug="second", **place)
+    yield bar.say(bars.OpenBar, slug="third", day_begins_at="05:00", **place)
+    yield bar.say(bars.SetOrdering, accepts_at_once=True)
+    yield bar.say(day_begins.SetDayBegin, day_begins_at="05:00", from_day=DAY)
+    later = {"expires_at_ms": bar.at_ms + _HOUR_MS}
+    invite = partial(bar.say, staff.InviteStaff, role="bartender", **later)
+    for n in range(limits.STAFF_MAX - 2):
+        yield invite(code_hash=f"{n:064x}")
+    yield (invitation := invite(code_hash="f" * 64))
+    yield bar.say(staff.WithdrawInvitation, invitation_id=invitation.id)
+    yield bar.say(staff.JoinStaff, code_hash="0" * 64, actor_id=bar.guest_id)
+    yield bar.say(staff.ChangeStaff, account_id=bar.guest_id, role="owner")
+    for n in range(limits.TABLES_MAX):
+        yield bar.say(tables.CreateTable, name=text(n, 40), code_key="A")
+    table = require(bar.state, tables.FloorPlan, bar.id).tables[-1]
+    seat = {"code": tables.code_at(table, bar.at_ms), "display_name": "Ada", "token_hash": "0" * 64}
+    yield (guest := bar.say(guests.SeatGuest, table_id=table.id, actor_id="", **seat, **later))
+    yield bar.say(guests.BlockGuest, guest_id=guest.id, code_key="B")
+    yield bar.say(tables.RotateTableCode, table_id=table.id, code_key="C")
+    yield bar.say(tables.LimitGuests, line_quantity_max=1, guest_quantity_max=1)
+    yield bar.say(ResealSecrets, kind=tables.FloorPlan.KIND, row_id=bar.id, resealed=())
+    yield bar.say(tables.RemoveTable, table_id=table.id)
+    yield bar.say(sitting.CreatePermanentTable, name="Last", code_key="D")
+    of = {"table_id": require(bar.state, tables.FloorPlan, bar.id).tables[0].id}
+    yield bar.say(sitting.ReplaceTableCode, code_key="E", **of)
+    table = require(bar.state, tables.FloorPlan, bar.id).tables[0]
+    seat |= {"code": tables.code_at(table, bar.at_ms), "token_hash": "1" * 64, "actor_id": ""}
+    seat["code_salt"] = require(bar.state, sitting.Seating, table.id).code_salt
+    yield (guest := bar.say(sitting.JoinTable, business_day=DAY, **of, **seat, **later))
+    yield bar.say(sitting.SendGuestAway, guest_id=guest.id, code_key="F")
+    yield bar.say(sitting.ClearTable, **of)
+    # The owner who has issued all the invitations leaves, in each of three ways.
+    before = bar.state.fork()
+    leave = {"account_id": bar.owner_id, "role": "", "actor_id": bar.guest_id}
+    yield bar.say(revoking.ChangeStaffRole, replaces_permanent_codes=True, **leave)
+    bar.state = before.fork()
+    yield bar.say(revoking.CloseAccount, bar_ids=(bar.id,), verified_password_hash=PASSWORD_HASH)
+    bar.state = before
+    bar.do(staff.ChangeStaff, **leave)
+    yield bar.say(revoking.RevokeLapsedAccess)
+
+
+def _upkeep(bar: FullBar) -> Steps:
+    hook = {"events": tuple(EVENT_NAMES), "secret": "A", "after_index": 0}
+    ids = list[str]()
+    for n in range(limits.WEBHOOKS_MAX):
+        yield (added := bar.say(webhooks.AddWebhook, url=f"https://hook.example/{n}", **hook))
+        ids.append(added.id)
+    progress = tuple(webhooks.WebhookProgress(bar.id, one, 1, 0, False, ()) for one in ids)
+    yield bar.say(webhooks.RecordDeliveries, progress=progress)
+    yield bar.say(webhooks.ChangeWebhook, webhook_id=ids[0], is_on=False)
+    yield bar.say(webhooks.RemoveWebhook, webhook_id=ids[0])
+    yield bar.say(push_sender.MakePushSender, public_key="A", secret_key="A", after_index=0)
+    waiting = tuple(push_sender.WaitingPush(n, ids[0]) for n in range(limits.PUSHES_RECORDED_MAX))
+    yield bar.say(push_sender.RecordPushes, sent_index=1, waiting=waiting)
+    members = tuple(ClusterMember(n, f"member-{n}", f"127.0.0.1:{n}") for n in range(1, 8))
+    yield bar.say(membership.DescribeMembers, members=members)
+    yield bar.say(membership.WishVote, member_id=1, wants_vote=True)
+    yield bar.say(membership.ChangeMembers, added=members)
+    yield bar.say(membership.SetClusterVersion, level=LEVEL_NEWEST)
+    yield bar.say(voiding.VoidEntry, index=1, term=1, state_hash=bytes(32))
+    yield bar.say(membership.Checkpoint)
+
+
+CASES: Final[dict[str, Callable[[FullBar], Steps]]] = {
+    **{f"options {shape}": partial(_orders, shape=shape) for shape in SHAPES},
+    "options adding, with substitutes": partial(_orders, shape="adding", is_short=True),
+    "one order with options rejected": partial(_stocktake, orders=REJECTED_ON_LOOP_MAX),
+    "100 orders with options rejected": partial(_stocktake, orders=REJECTED_MAX),
+    "50 orders with options redated": _wrong_clock,
+    "ingredients": _goods,
+    "menu": _menu,
+    "file of 100 drinks": partial(_import, drinks=100),
+    "file of 5,000 drinks": partial(_import, drinks=limits.MENU_FILE_ROWS_MAX),
+    "file of 30,000 ingredients": partial(_import, drinks=limits.MENU_FILE_ROWS_MAX, is_new=True),
+    "tab of 20,000 lines": _long_tab,
+    "tab split in 30": _split,
+    "account": _account,
+    "staff and tables": _people,
+    "webhooks and members": _upkeep,
+}
