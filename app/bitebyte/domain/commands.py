@@ -9,8 +9,9 @@ from typing import Any, Final
 
 from bitebyte.domain import stored_secrets
 from bitebyte.domain.access import forgetting, revoking
+from bitebyte.domain.batches import making, recipes
 from bitebyte.domain.cluster import log_time, membership, voiding
-from bitebyte.domain.goods import alerts, ingredients, labelling, movements
+from bitebyte.domain.goods import alerts, delivering, ingredients, labelling, movements
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handling import Handling
 from bitebyte.domain.menu import (
@@ -54,6 +55,7 @@ _ROOMS: Final = (
     (revoking, forgetting),
     (bars, day_begins, staff, tables, guests, sitting),
     (ingredients, labelling, movements, alerts, counting),
+    (delivering, recipes, making),
     (products, saving, arrangement, images, looks, translations, commit, favouring),
     (choosing, declaring, pricing),
     (placing, moving, recalling, expiry, restoring),

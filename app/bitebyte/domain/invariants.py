@@ -8,6 +8,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final, TypeVar
 
 from bitebyte.domain.goods.barcodes import IngredientBarcodes, barcode_scope
+from bitebyte.domain.goods.batch_recipe import BatchRecipes, components_first, ids_within
 from bitebyte.domain.goods.ingredient import Ingredient, Tracking
 from bitebyte.domain.goods.ledger import Alert, AlertState, MovementKind, StockMovement
 from bitebyte.domain.kernel.entity import Entity
@@ -64,6 +65,7 @@ def check(rows: Iterable[Entity]) -> list[str]:
         *_reserved_is_what_active_orders_hold(state),
         *_orders_are_sound(state),
         *_what_left_the_bar_is_what_orders_held(state),
+        *_batches_are_sound(state),
         *_alerts_are_sound(state),
         *_names_are_held_once(state),
         *_nothing_is_known_of_who_left(state),
@@ -168,6 +170,22 @@ def _what_left_the_bar_is_what_orders_held(state: _State) -> Iterator[str]:
                 f"order {order.id} ({order.reservation_state}) held {dict(held)}, but"
                 f" {dict(left[order.id])} left the bar for it"
             )
+
+
+def _batches_are_sound(state: _State) -> Iterator[str]:
+    for row in state.all(BatchRecipes):
+        recipes = row.by_id()
+        for one in sorted(ids_within(recipes, recipes)):
+            if one not in state.ingredients or state.ingredients[one].bar_id != row.bar_id:
+                yield f"bar {row.bar_id}: a batch recipe names {one}, which it does not have"
+        for made_id, recipe in recipes.items():
+            if made_id in components_first(recipes, (x.ingredient_id for x in recipe.lines)):
+                yield f"ingredient {made_id} is made from itself"
+    for movement in state.all(StockMovement):
+        if (movement.kind == MovementKind.BATCH_USE and movement.delta_base >= 0) or (
+            movement.kind == MovementKind.BATCH_YIELD and movement.delta_base < 0
+        ):
+            yield f"movement {movement.id} is a {movement.kind} of {movement.delta_base}"
 
 
 def _alerts_are_sound(state: _State) -> Iterator[str]:

@@ -10,9 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Final
 
 from bitebyte.domain.apply import apply
+from bitebyte.domain.batches.recipes import RemoveBatchRecipe, SaveBatchRecipe
 from bitebyte.domain.cluster.log_time import RedateRows
 from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.goods.delivering import ReceiveDelivery
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.menu_files.commit import CommitMenuImport, CommitRecipes
@@ -25,6 +27,8 @@ ORDER_LINES_ON_LOOP_MAX: Final = 10
 
 REJECTED_ON_LOOP_MAX: Final = 1
 
+DELIVERY_LINES_ON_LOOP_MAX: Final = 50
+
 Outcome = Callable[[], tuple[Applied[Any], bytes]]
 """Returns what `apply` has returned and the state hash after it, or raises what it has raised."""
 
@@ -32,6 +36,9 @@ _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     PlaceOrder: lambda order: len(order.lines) > ORDER_LINES_ON_LOOP_MAX,
     PlaceChosenOrder: lambda order: len(order.lines) > ORDER_LINES_ON_LOOP_MAX,
     CountStock: lambda count: len(count.rejected_order_ids) > REJECTED_ON_LOOP_MAX,
+    ReceiveDelivery: lambda delivery: len(delivery.lines) > DELIVERY_LINES_ON_LOOP_MAX,
+    SaveBatchRecipe: lambda _: True,
+    RemoveBatchRecipe: lambda _: True,
     RedateRows: lambda _: True,
     CommitMenuImport: lambda _: True,
     CommitRecipes: lambda _: True,

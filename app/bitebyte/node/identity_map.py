@@ -25,6 +25,8 @@ ROWS_PER_KIND_MAX: Mapping[str, int] = {
     "audit_event": 0,
     "menu_import": 16,
     "stocktake": 64,
+    "delivery": 0,
+    "batch_recipes": 1024,
     "recipe_revision": 0,
     "product_image": 64,
     "bar_picture": 64,

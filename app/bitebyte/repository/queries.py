@@ -12,11 +12,14 @@ from typing import Any, Final
 import asyncpg
 
 from bitebyte.domain.audit_event import AuditEvent
+from bitebyte.domain.goods.batch_contents import contents_in
+from bitebyte.domain.goods.delivery import Delivery
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ledger import Alert, AlertState, StockMovement
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.ids import is_id
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.menu.choices import BarChoices
 from bitebyte.domain.menu.product import Product, ProductStatus, RecipeRevision
 from bitebyte.domain.orders.order import Order
@@ -36,6 +39,8 @@ from bitebyte.repository.tables import (
     ALERTS,
     AUDIT_EVENTS,
     BARS,
+    BATCH_RECIPES,
+    DELIVERIES,
     GUESTS,
     INGREDIENT_CONTENTS,
     INGREDIENTS,
@@ -125,6 +130,7 @@ _CHOICES: Final = f"SELECT {PRODUCT_CHOICES.select_list} FROM product_choices WH
 _CONTENTS: Final = (
     f"SELECT {INGREDIENT_CONTENTS.select_list} FROM ingredient_contents WHERE bar_id = $1"
 )
+_BATCH_RECIPES: Final = f"SELECT {BATCH_RECIPES.select_list} FROM batch_recipes WHERE bar_id = $1"
 _MENU_VERSION: Final = "SELECT menu_version FROM bars WHERE id = $1"
 _RECIPE_REVISIONS: Final = f"""
 SELECT {RECIPE_REVISIONS.select_list} FROM recipe_revisions WHERE product_id = $1
@@ -153,8 +159,8 @@ ORDER BY name_folded, ingredients.id
 _USED_BY_DAY: Final = """
 SELECT ingredient_id::text, width_bucket(at_ms, $2::bigint[]) - 1, sum(-delta_base)::bigint
 FROM stock_movements
-WHERE bar_id = $1 AND at_ms >= ($2::bigint[])[1] AND kind IN ('consume', 'waste') GROUP BY 1, 2
-HAVING sum(delta_base) < 0
+WHERE bar_id = $1 AND at_ms >= ($2::bigint[])[1] AND kind IN ('consume', 'waste', 'batch_use')
+GROUP BY 1, 2 HAVING sum(delta_base) < 0
 """
 _FIRST_CONSUMED: Final = """
 SELECT at_ms FROM stock_movements WHERE bar_id = $1 AND kind = 'consume' ORDER BY at_ms, id LIMIT 1
@@ -166,6 +172,7 @@ SELECT name FROM ingredients WHERE id = ANY ($1::uuid[]) AND EXISTS (
 ) ORDER BY name_folded, id
 """
 _STOCKTAKES: Final = _by_time(STOCKTAKES, "started_at_ms", "bar_id = $1")
+_DELIVERIES: Final = _by_time(DELIVERIES, "received_at_ms", "bar_id = $1")
 _ORDERS_OF_CUSTOMER: Final = _by_time(ORDERS, "placed_at_ms", "customer_id = $1")
 _ORDERS_OF_BAR: Final = _by_state_and_time(ORDERS, "status", "placed_at_ms")
 _ORDERS_OF_BAR_OLDEST_FIRST: Final = _by_state_and_time(
@@ -231,10 +238,15 @@ class Queries:
         """Of all products and ingredients of a bar."""
         choices = await self._all(PRODUCT_CHOICES, _CHOICES, (bar_id,))
         contents = await self._all(INGREDIENT_CONTENTS, _CONTENTS, (bar_id,))
-        return BarChoices(
-            {row.product_id: row.groups for row in choices},
-            {row.ingredient_id: row for row in contents},
-        )
+        groups = {row.product_id: row.groups for row in choices}
+        declared = {row.ingredient_id: row for row in contents}
+        recipes = await self._all(BATCH_RECIPES, _BATCH_RECIPES, (bar_id,))
+        if not recipes:
+            return BarChoices(groups, declared, declared)
+        ingredients = await self.ingredients_all(bar_id)
+        rows = Rows()
+        rows.store((*recipes, *contents, *ingredients))
+        return BarChoices(groups, contents_in(rows, bar_id, [x.id for x in ingredients]), declared)
 
     async def menu_version(self, bar_id: str) -> int:
         """The version of the menu that `products` gives at least; 0 for a bar that is not here."""
@@ -299,8 +311,8 @@ class Queries:
         )
 
     async def used_by_day(self, bar_id: str, begins_ms: Sequence[int]) -> dict[str, dict[int, int]]:
-        """How much was consumed or wasted, in base units by ingredient and by day: 0 is the one
-        that began first. `begins_ms` rises; the last day goes on."""
+        """How much went into drinks, batches or waste, in base units by ingredient and by day: 0 is
+        the one that began first. `begins_ms` rises; the last day goes on."""
         used: dict[str, dict[int, int]] = {}
         if is_id(bar_id):
             with reaching_the_database():
@@ -329,6 +341,14 @@ class Queries:
         after = _decode_time_cursor(cursor, "stocktakes")
         mark = _by_time_of("stocktakes", lambda stocktake: stocktake.started_at_ms)
         return await self._page(STOCKTAKES, mark, limit, _STOCKTAKES, *after, ids=(bar_id,))
+
+    async def deliveries(
+        self, bar_id: str, limit: int, cursor: str | None = None
+    ) -> Page[Delivery]:
+        """The deliveries of a bar, newest first."""
+        after = _decode_time_cursor(cursor, "deliveries")
+        mark = _by_time_of("deliveries", lambda delivery: delivery.received_at_ms)
+        return await self._page(DELIVERIES, mark, limit, _DELIVERIES, *after, ids=(bar_id,))
 
     async def orders_of_customer(
         self, account_id: str, limit: int, cursor: str | None = None

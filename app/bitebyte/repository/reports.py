@@ -90,7 +90,7 @@ FROM sold WHERE terms ->> 4 <> '' GROUP BY 4
 ORDER BY 2, 3, 4
 """
 _STOCK_USE: Final = """
-SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit, pack_base, pack_price_minor,
+SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit,
        (on_hand - coalesce(later, 0))::bigint AS closing,
        coalesce(received, 0)::bigint AS received, coalesce(-consumed, 0)::bigint AS consumed,
        coalesce(-wasted, 0)::bigint AS wasted, coalesce(adjusted, 0)::bigint AS adjusted,
@@ -99,15 +99,16 @@ FROM ingredients
 LEFT JOIN (
     SELECT ingredient_id,
            sum(delta_base) FILTER (WHERE at_ms >= $3) AS later,
-           sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'receive') AS received,
-           sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'consume') AS consumed,
+           sum(delta_base) FILTER (WHERE at_ms < $3 AND kind IN ('receive', 'batch_yield'))
+               AS received,
+           sum(delta_base) FILTER (WHERE at_ms < $3 AND kind IN ('consume', 'batch_use'))
+               AS consumed,
            sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'waste') AS wasted,
            sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'adjust') AS adjusted,
            sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'count') AS variance,
            count(*) FILTER (WHERE at_ms < $3 AND kind = 'count') AS counts
     FROM stock_movements WHERE bar_id = $1 AND at_ms >= $2 GROUP BY ingredient_id
 ) AS moved ON moved.ingredient_id = ingredients.id
-LEFT JOIN ingredient_details ON ingredient_details.ingredient_id = ingredients.id
 WHERE bar_id = $1 AND created_at_ms < $3 AND (tracking = 'exact' OR moved.ingredient_id IS NOT NULL)
 ORDER BY name_folded, ingredients.id
 """
@@ -137,12 +138,11 @@ WITH wasted AS (
     SELECT reason FROM wasted GROUP BY reason
     ORDER BY sum(movements) DESC, reason LIMIT {REASONS_MAX}
 )
-SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit, pack_base, pack_price_minor,
+SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit,
        frequent.reason, sum(quantity)::bigint AS quantity, sum(movements)::bigint AS movements
 FROM wasted JOIN ingredients ON ingredients.id = wasted.ingredient_id
 LEFT JOIN frequent ON frequent.reason = wasted.reason
-LEFT JOIN ingredient_details ON ingredient_details.ingredient_id = ingredients.id
-GROUP BY ingredients.id, pack_base, pack_price_minor, frequent.reason
+GROUP BY ingredients.id, frequent.reason
 ORDER BY name_folded, ingredients.id, frequent.reason NULLS LAST
 """
 
@@ -206,8 +206,6 @@ class StockUseRow(msgspec.Struct, frozen=True, gc=False):
     name: str
     unit: str
     base_unit: str
-    pack_base: int | None
-    pack_price_minor: int | None
     closing: int
     received: int
     consumed: int
@@ -241,8 +239,6 @@ class WasteRow(msgspec.Struct, frozen=True, gc=False):
     name: str
     unit: str
     base_unit: str
-    pack_base: int | None
-    pack_price_minor: int | None
     reason: str | None
     quantity: int
     movements: int

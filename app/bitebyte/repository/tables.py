@@ -15,7 +15,9 @@ import msgspec
 from bitebyte.domain.audit_event import AuditEvent
 from bitebyte.domain.cluster.roster import Cluster
 from bitebyte.domain.goods.barcodes import IngredientBarcodes
+from bitebyte.domain.goods.batch_recipe import BatchRecipes
 from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.delivery import Delivery, PurchasePrice
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ingredient_details import IngredientDetails
 from bitebyte.domain.goods.ledger import Alert, AlertState, StockMovement
@@ -272,6 +274,10 @@ GUESTS: Final = Table("guests", Guest, key=("id",), uuids=("id", "bar_id", "tabl
 STOCKTAKES: Final = Table(
     "stocktakes", Stocktake, key=("id",), uuids=("id", "bar_id", "started_by")
 )
+DELIVERIES: Final = Table(
+    "deliveries", Delivery, key=("id",), uuids=("id", "bar_id", "received_by")
+)
+BATCH_RECIPES: Final = Table("batch_recipes", BatchRecipes, key=("bar_id",), uuids=("bar_id",))
 WEBHOOKS: Final = Table("webhooks", Webhooks, key=("bar_id",), uuids=("bar_id",))
 ALERTS: Final = Table(
     "alerts",
@@ -321,6 +327,9 @@ TABLES: Final[Mapping[str, Table]] = {
         Table("failed_attempts", FailedAttempts, key=("mark_prefix",)),
         Table("second_factors", SecondFactor, key=("account_id",), uuids=("account_id",)),
         STOCKTAKES,
+        DELIVERIES,
+        Table("purchase_prices", PurchasePrice, key=("ingredient_id",), uuids=("ingredient_id",)),
+        BATCH_RECIPES,
         RECIPE_REVISIONS,
         Table(
             "product_images",

@@ -5,6 +5,8 @@ from dataclasses import dataclass
 from bitebyte.service.cluster import Cluster
 from bitebyte.service.events import Events
 from bitebyte.service.goods.alerts import Alerts
+from bitebyte.service.goods.batches import Batches
+from bitebyte.service.goods.deliveries import Deliveries
 from bitebyte.service.goods.inventory import Inventory
 from bitebyte.service.goods.stock_outlook import StockOutlook
 from bitebyte.service.goods.stocktakes import Stocktakes
@@ -53,8 +55,10 @@ class Services:
     accounts: Accounts
     alerts: Alerts
     bars: Bars
+    batches: Batches
     choices: Choices
     cluster: Cluster
+    deliveries: Deliveries
     events: Events
     favourites: FavouriteDrinks
     images: Images
@@ -101,17 +105,20 @@ def build_services(
     products = Products(backend, bars, recipes)
     menu_search = MenuSearch(backend, bars)
     looks = BarLooks(backend, bars)
+    inventory = Inventory(backend, bars, metrics.stock)
     return Services(
         accounts=Accounts(backend, passwords, throttle),
         alerts=Alerts(backend, bars),
         bars=bars,
+        batches=Batches(backend, inventory),
         choices=Choices(backend, bars, products),
         cluster=Cluster(backend),
+        deliveries=Deliveries(backend, bars, metrics.stock),
         events=Events(backend, bars),
         favourites=FavouriteDrinks(backend, bars),
         images=Images(backend, bars, products),
         inbox=Inbox(backend),
-        inventory=Inventory(backend, bars, metrics.stock),
+        inventory=inventory,
         looks=looks,
         menu_imports=MenuImports(backend, bars),
         menu_reports=MenuReports(backend, bars),

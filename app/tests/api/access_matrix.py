@@ -169,6 +169,22 @@ MATRIX: Final[dict[str, Access]] = {
     "record_stock_movement": Access(
         STAFF, {"ingredient_id": "{ingredient_id}", "kind": "receive", "amount": "1", "unit": "ml"}
     ),
+    "list_deliveries": Access(STAFF),
+    "receive_delivery": Access(
+        STAFF,
+        {"lines": [{"ingredient_id": "{ingredient_id}", "amount": "1", "unit": "ml"}]},
+        NEW_KEY,
+    ),
+    "save_batch_recipe": Access(
+        OWNER,
+        {
+            "makes": {"amount": "1", "unit": "l"},
+            "lines": [{"ingredient_id": "{component_id}", "amount": "1", "unit": "ml"}],
+        },
+        refusals=BARTENDER_REFUSED,
+    ),
+    "remove_batch_recipe": Access(OWNER, refusals=BARTENDER_REFUSED),
+    "make_batch": Access(STAFF, {"batches": "none"}, NEW_KEY, status=422),
     "list_stocktakes": Access(STAFF),
     "start_stocktake": Access(STAFF),
     "get_stocktake": Access(STAFF),

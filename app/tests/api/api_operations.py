@@ -110,6 +110,7 @@ async def make_things(scene: BarScene, base_url: str) -> dict[str, str]:
         ),
         "invitation_id": invitation["id"],
         "ingredient_id": bar.gin,
+        "component_id": bar.tonic,
         "product_id": bar.martini,
         "order_id": placed["id"],
         "import_id": uploaded["id"],

@@ -12,7 +12,10 @@ from hypothesis import settings
 from hypothesis import strategies as st
 from hypothesis.stateful import Bundle, RuleBasedStateMachine, initialize, multiple, rule
 
+from bitebyte.domain.batches.making import MakeBatch
+from bitebyte.domain.batches.recipes import SaveBatchRecipe
 from bitebyte.domain.goods.alerts import AcknowledgeAlert
+from bitebyte.domain.goods.batch_recipe import BatchLine
 from bitebyte.domain.goods.ingredients import UpdateIngredient
 from bitebyte.domain.kernel.results import Accepted, Refused
 from bitebyte.domain.menu.product import Product
@@ -271,6 +274,29 @@ class Evening(RuleBasedStateMachine):
         assert isinstance(result, Accepted)
         assert not any(scene.the_order(order_id).status in HOLDING for order_id in rejected)
         self.on_hand |= {self.ids[name]: counted for name in names}
+
+    @rule(names=st.permutations(INGREDIENTS[:-1]), amount=st.sampled_from(["10", "150", "290"]))
+    def make_a_batch(self, names: list[str], amount: str) -> None:
+        """Of one ingredient from two others, unless that is a cycle or takes what orders hold."""
+        scene, quantity = self.scene, base(amount, "ml")
+        makes, *lines = (BatchLine(self.ids[name], quantity, amount, "ml") for name in names[:3])
+        saved = scene.do(scene.say(SaveBatchRecipe, makes=makes, lines=tuple(lines))).result
+        if isinstance(saved, Refused):
+            assert saved.code == "batch_cycle"
+            return
+        made = scene.say(
+            MakeBatch,
+            ingredient_id=makes.ingredient_id,
+            batches_millionths=10**6,
+            idempotency_key=scene.new_id(),
+            request_hash="",
+        )
+        held, used = self.reserved(), [line.ingredient_id for line in lines]
+        is_enough = all(self.on_hand[one] - held[one] >= quantity for one in used)
+        assert isinstance(scene.do(made).result, Accepted) == is_enough
+        if is_enough:
+            self.on_hand[makes.ingredient_id] += quantity
+            self.on_hand |= {one: self.on_hand[one] - quantity for one in used}
 
     @rule(name=st.sampled_from(INGREDIENTS[:-1]), threshold=st.sampled_from(["0", "60", "200", ""]))
     def move_a_threshold(self, name: str, threshold: str) -> None:

@@ -5,7 +5,9 @@ import uuid
 from bitebyte.domain.audit_event import AuditChange, AuditEvent
 from bitebyte.domain.cluster.roster import Cluster, ClusterMember
 from bitebyte.domain.goods.barcodes import IngredientBarcodes
+from bitebyte.domain.goods.batch_recipe import BatchLine, BatchRecipe, BatchRecipes
 from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.delivery import Delivery, DeliveryLine, PurchasePrice
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ingredient_details import IngredientDetails, UnitConversion
 from bitebyte.domain.goods.ledger import Alert, StockMovement
@@ -348,6 +350,25 @@ ONE_OF_EACH: tuple[Entity, ...] = (
         ),
     ),
     IngredientContents(BAR_ID, BAR_ID, 400, None),
+    Delivery(
+        ORDER_ID,
+        BAR_ID,
+        BAR_ID,
+        1_764_000_000_000,
+        "Märkte",
+        (DeliveryLine(BAR_ID, 700_000, "1", "bottle", 1_890),),
+    ),
+    PurchasePrice(BAR_ID, 1_000_000, 129),
+    BatchRecipes(
+        BAR_ID,
+        (
+            BatchRecipe(
+                BatchLine(BAR_ID, 800_000, "0.8", "l"),
+                (BatchLine(ORDER_ID, 500_000, "500", "g"),),
+                (ORDER_ID,),
+            ),
+        ),
+    ),
     ImportChoices(
         BAR_ID,
         1_764_000_000_000,

@@ -62,3 +62,21 @@ async def _required_key(
 
 RequiredKey = Annotated[str, Depends(_required_key)]
 """For tabs and the till."""
+
+
+async def _required_account_key(
+    idempotency_key: Annotated[
+        str | None,
+        WithJsonSchema(required_text(f"^{IDEMPOTENCY_KEY.pattern}$")),
+        Header(
+            alias="Idempotency-Key",
+            description="Required; a UUID is recommended. For 24 hours, a retry by the same "
+            "account with the same key returns the original result.",
+        ),
+    ] = None,
+) -> str:
+    return parse_idempotency_key(idempotency_key)
+
+
+RequiredAccountKey = Annotated[str, Depends(_required_account_key)]
+"""For deliveries and batches."""

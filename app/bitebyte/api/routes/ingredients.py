@@ -10,6 +10,7 @@ from bitebyte.api.http.deps import OwnRead, Paging, SignedIn, WithServices
 from bitebyte.api.http.if_match import ExpectedVersion
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
+from bitebyte.api.schemas.batches import BatchRecipeAnswer, batch_recipe_answer
 from bitebyte.api.schemas.fields import Amount, Id, Name, PriceMinor, RequestModel, UnitName
 from bitebyte.api.schemas.prices import Price, price_of
 from bitebyte.api.schemas.product_details import AllergenName
@@ -165,7 +166,8 @@ class PackAnswer(TypedDict):
 
 class IngredientAnswer(TypedDict):
     """An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
-    `allergens` and `abv_permille` are null until they are declared."""
+    `allergens` and `abv_permille` are null until they are declared. For a house-made ingredient
+    they are derived from `batch_recipe`, and null while a component is undeclared."""
 
     id: str
     bar_id: str
@@ -181,6 +183,7 @@ class IngredientAnswer(TypedDict):
     barcodes: list[str]
     abv_permille: int | None
     allergens: list[str] | None
+    batch_recipe: BatchRecipeAnswer | None
     open_alert_id: str | None
     version: int
     created_at: str
@@ -366,6 +369,9 @@ def ingredient_answer(kept: KeptIngredient) -> IngredientAnswer:
         "barcodes": list(kept.barcodes),
         "abv_permille": None if kept.contents is None else kept.contents.abv_permille,
         "allergens": None if allergens is None else list(allergens),
+        "batch_recipe": None
+        if kept.house_made is None
+        else batch_recipe_answer(kept, kept.house_made),
         "open_alert_id": ingredient.open_alert_id,
         "version": ingredient.version,
         "created_at": time_answer(ingredient.created_at_ms),

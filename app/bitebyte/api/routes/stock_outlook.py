@@ -107,11 +107,21 @@ class PurchaseAnswer(TypedDict):
     cost_minor: int | None
 
 
+class BatchDueAnswer(TypedDict):
+    """A house-made ingredient to make rather than buy."""
+
+    ingredient_id: str
+    name: str
+    batches: int
+
+
 class ShoppingList(TypedDict):
     """The shopping list, sorted by name. `cost_minor` totals the priced items. With fewer than
-    `days_needed` full business days of history, it lists only low or out-of-stock items."""
+    `days_needed` full business days of history, it lists only low or out-of-stock items. `items`
+    includes what is missing for the batches in `to_make`."""
 
     items: list[PurchaseAnswer]
+    to_make: list[BatchDueAnswer]
     cost_minor: int
     currency: str
     days_known: int
@@ -191,6 +201,7 @@ async def get_shopping_list(
     return At(
         ShoppingList(
             items=items,
+            to_make=[_batch_due_answer(item) for item in found.value.items if item.batches],
             cost_minor=sum(item["cost_minor"] or 0 for item in items),
             currency=found.value.bar.currency,
             days_known=found.value.days_known,
@@ -236,6 +247,11 @@ def _forecast_answer(item: Prospect) -> ForecastAnswer:
         "used": quantity_answer(item.used_base, base_unit, unit),
         "hours_to_empty": item.hours_to_empty,
     }
+
+
+def _batch_due_answer(item: Prospect) -> BatchDueAnswer:
+    ingredient = item.kept.ingredient
+    return {"ingredient_id": ingredient.id, "name": ingredient.name, "batches": item.batches}
 
 
 def _purchase_answer(item: Prospect) -> PurchaseAnswer | None:

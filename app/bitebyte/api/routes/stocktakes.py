@@ -12,6 +12,7 @@ from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.schemas.fields import Amount, Id, RequestModel, UnitName
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
+from bitebyte.domain.goods.costs import value_minor
 from bitebyte.domain.stocktakes.stocktake import STOCKTAKE_LINES_MAX, TENTHS_MAX, StocktakeLine
 from bitebyte.service.goods.kept_ingredients import KeptIngredient
 from bitebyte.service.goods.quantities import TypedQuantity
@@ -80,13 +81,15 @@ class CountsRequest(RequestModel):
 
 
 class StocktakeLineAnswer(TypedDict):
-    """An ingredient's latest count and its variance."""
+    """An ingredient's latest count and its variance. `variance_value_minor` values the variance at
+    the current cost: negative for missing stock, null if the cost is unknown."""
 
     ingredient_id: str
     name: str
     barcodes: list[str]
     counted: QuantityAnswer
     variance: QuantityAnswer
+    variance_value_minor: int | None
     full: int | None
     tenths: int | None
     actor_id: str
@@ -94,7 +97,8 @@ class StocktakeLineAnswer(TypedDict):
 
 
 class StocktakeAnswer(TypedDict):
-    """A stocktake. Its counts are already applied to stock."""
+    """A stocktake. Its counts are already applied to stock. `variance_value_minor` totals the lines
+    with a known cost."""
 
     id: str
     bar_id: str
@@ -102,6 +106,7 @@ class StocktakeAnswer(TypedDict):
     started_at: str
     finished_at: str | None
     lines: list[StocktakeLineAnswer]
+    variance_value_minor: int
     version: int
 
 
@@ -199,6 +204,7 @@ async def finish_stocktake(
 def stocktake_answer(counted: CountedStock) -> StocktakeAnswer:
     """With quantities in each ingredient's own unit."""
     stocktake = counted.stocktake
+    lines = [_line_answer(one, counted.ingredients[one.ingredient_id]) for one in stocktake.lines]
     return {
         "id": stocktake.id,
         "bar_id": stocktake.bar_id,
@@ -207,9 +213,8 @@ def stocktake_answer(counted: CountedStock) -> StocktakeAnswer:
         "finished_at": None
         if stocktake.finished_at_ms is None
         else time_answer(stocktake.finished_at_ms),
-        "lines": [
-            _line_answer(line, counted.ingredients[line.ingredient_id]) for line in stocktake.lines
-        ],
+        "lines": lines,
+        "variance_value_minor": sum(line["variance_value_minor"] or 0 for line in lines),
         "version": stocktake.version,
     }
 
@@ -223,6 +228,7 @@ def _line_answer(line: StocktakeLine, kept: KeptIngredient) -> StocktakeLineAnsw
         "barcodes": list(kept.barcodes),
         "counted": quantity_answer(line.counted_base, base_unit, unit),
         "variance": quantity_answer(line.variance_base, base_unit, unit),
+        "variance_value_minor": value_minor(line.variance_base, kept.cost),
         "full": line.full_packs,
         "tenths": line.tenths,
         "actor_id": line.actor_id,

@@ -130,9 +130,9 @@ class HourlyReportAnswer(PeriodAnswer):
 class StockUseAnswer(TypedDict):
     """opening + received - expected_use - wasted + adjusted + variance = closing.
 
-    `expected_use` is theoretical usage from the recipes of drinks made. `variance` is the
-    difference found by stocktakes: negative for shrinkage, null without a count.
-    `variance_cost_minor` values the shrinkage at the pack price.
+    `expected_use` is theoretical usage from the recipes of drinks and batches made, and `received`
+    includes the yield of batches. `variance` is the difference found by stocktakes: negative for
+    shrinkage, null without a count. `variance_cost_minor` values the shrinkage at the current cost.
     """
 
     ingredient_id: str

@@ -13,6 +13,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte.domain.goods.costs import UnitCost, value_minor
 from bitebyte.domain.goods.ingredient import Ingredient, Tracking
 from bitebyte.domain.goods.ingredient_details import IngredientDetails
 from bitebyte.domain.measures.units import UNITS
@@ -105,15 +106,19 @@ def purchase_of(
     *,
     used_base: int,
     days: int,
+    for_batches_base: int = 0,
+    cost: UnitCost | None = None,
 ) -> Purchase | None:
     """What to buy so that the bar is above its threshold after `days` more days; None if there is
     enough. What is out or low is bought whether or not a rhythm is known: then twice the threshold
-    shall be there. `used_base` tells that an ingredient without a threshold is wanted at all."""
+    shall be there. `used_base` tells that an ingredient without a threshold is wanted at all.
+    `for_batches_base` is what the batches that are due will take of it."""
     if ingredient.tracking != Tracking.EXACT.value:
         return Purchase("out", None, None, None) if ingredient.is_out else None
     threshold = ingredient.threshold_base
-    needed = 0 if rhythm is None else needed_for(rhythm, days)
-    if ingredient.available <= 0 and (used_base or threshold is not None):
+    # Not their sum: the rhythm includes what earlier batches took.
+    needed = max(0 if rhythm is None else needed_for(rhythm, days), for_batches_base)
+    if ingredient.available <= 0 and (used_base or for_batches_base or threshold is not None):
         reason = "out"
     elif threshold is not None and ingredient.available <= threshold:
         reason = "low"
@@ -123,16 +128,11 @@ def purchase_of(
         return None
     missing = (threshold or 0) + max(needed, threshold or 0) - ingredient.available
     if details is None or details.pack_base is None:
-        bought = as_bought(missing, ingredient) if missing > 0 else None
-        return Purchase(reason, bought, None, None)
-    packs = max(-(-missing // details.pack_base), 1)
-    price_minor = details.pack_price_minor
-    return Purchase(
-        reason,
-        packs * details.pack_base,
-        packs,
-        None if price_minor is None else packs * price_minor,
-    )
+        packs, bought = None, as_bought(missing, ingredient) if missing > 0 else None
+    else:
+        packs = max(-(-missing // details.pack_base), 1)
+        bought = packs * details.pack_base
+    return Purchase(reason, bought, packs, bought and value_minor(bought, cost or details))
 
 
 def as_bought(quantity_base: int, ingredient: Ingredient) -> int:

@@ -8,13 +8,16 @@ from bitebyte.domain.kernel.entity import Entity, Key
 
 class MovementKind(enum.StrEnum):
     """Why on_hand changed. `receive`, `waste`, `adjust`, `count` are made by people, `consume` by
-    orders: below 0 when one is ready, above 0 if that is taken back."""
+    orders: below 0 when one is ready, above 0 if that is taken back. Making a batch is a
+    `batch_use` of each component and one `batch_yield`."""
 
     RECEIVE = "receive"
     WASTE = "waste"
     ADJUST = "adjust"
     COUNT = "count"
     CONSUME = "consume"
+    BATCH_USE = "batch_use"
+    BATCH_YIELD = "batch_yield"
 
 
 class StockMovement(Entity, frozen=True, array_like=True, gc=False):

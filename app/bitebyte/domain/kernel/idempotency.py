@@ -32,7 +32,12 @@ class Repeatable(Protocol):
 C = TypeVar("C", bound=Repeatable)
 E = TypeVar("E", bound=Entity)
 
-_NAMES: Final = {"order": "order", "stock_movement": "movement", "product": "product"}
+_NAMES: Final = {
+    "order": "order",
+    "stock_movement": "movement",
+    "product": "product",
+    "delivery": "delivery",
+}
 """What stored answers call the row that they hold, by its kind."""
 
 
@@ -70,7 +75,7 @@ def apply_once(
     """
     record = find(view, IdempotencyRecord, command.actor_id, command.idempotency_key)
     if record is not None and command.at_ms - record.created_at_ms <= IDEMPOTENCY_WINDOW_MS:
-        if record.request_hash != command.request_hash:
+        if record.request_hash != command.request_hash or _is_of_other_kind(record.answer, kind):
             return refuse(
                 "idempotency_key_reused",
                 "This Idempotency-Key was used with another request. Use a new key.",
@@ -86,6 +91,10 @@ def apply_once(
         command.at_ms,
     )
     return Applied(applied.result, (*applied.changes, kept), applied.events)
+
+
+def _is_of_other_kind(answer: bytes, kind: type[Entity]) -> bool:
+    return answer.startswith(_ACCEPTED) and _NAMES[kind.KIND] not in _fields.decode(answer)
 
 
 def encode_answer(result: Accepted[Any] | Refused) -> bytes:

@@ -8,6 +8,7 @@ from typing import ClassVar, Final, Literal
 
 import msgspec
 
+from bitebyte.domain.goods.batch_contents import Contents
 from bitebyte.domain.goods.contents import IngredientContents
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.menu.product import Product
@@ -85,8 +86,10 @@ class BarChoices(msgspec.Struct, frozen=True):
 
     groups: Mapping[str, Groups]
     """By the id of the product."""
-    contents: Mapping[str, IngredientContents]
-    """By the id of the ingredient."""
+    contents: Contents
+    """Declared, or derived from a batch recipe."""
+    declared: Mapping[str, IngredientContents] = {}
+    """Only what the bar has said, by the id of the ingredient."""
 
     def of(self, product_id: str) -> Groups:
         """Empty if it has none."""

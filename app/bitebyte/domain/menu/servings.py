@@ -7,8 +7,8 @@ from typing import Final
 
 import msgspec
 
+from bitebyte.domain.goods.costs import Priced, cost_of
 from bitebyte.domain.goods.ingredient import Ingredient, Tracking
-from bitebyte.domain.goods.ingredient_details import IngredientDetails
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.substitutes import servings_with_substitutes
 
@@ -99,20 +99,13 @@ def _has(ingredient: Ingredient | None, needed: int) -> bool:
     return not ingredient.is_out
 
 
-def cost_minor_of(product: Product, details: Mapping[str, IngredientDetails]) -> int | None:
+def cost_minor_of(product: Product, details: Mapping[str, Priced]) -> int | None:
     """What the ingredients of one serving cost, optional ones too, rounded half up once; None if
     the price of one of them is not known."""
     costs = [
         cost_of(line.quantity_base, details.get(line.ingredient_id)) for line in product.recipe
     ]
     return sum_minor(costs)
-
-
-def cost_of(quantity_base: int, details: IngredientDetails | None) -> Fraction | None:
-    """What so much of an ingredient costs, in minor units; None if its price is not known."""
-    if details is None or details.pack_price_minor is None or not details.pack_base:
-        return None
-    return Fraction(quantity_base * details.pack_price_minor, details.pack_base)
 
 
 def sum_minor(costs: Iterable[Fraction | None]) -> int | None:

@@ -9,7 +9,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.batch_contents import Contents, has_alcohol, known_allergens
 from bitebyte.domain.measures.units import divide_half_up
 from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.product import Product
@@ -23,9 +23,6 @@ from bitebyte.domain.menu.variants import (
     options_of,
     recipe_with,
 )
-
-Contents = Mapping[str, IngredientContents]
-"""By the id of the ingredient."""
 
 
 class Label(msgspec.Struct, frozen=True, gc=False):
@@ -63,7 +60,7 @@ def label_of(
     possible = possible_ids(recipe).union(pending_ids)
     declared = [_allergens_in(one, contents) for one in possible]
     certain = _allergens(product, recipe, contents)
-    allergens = set(certain).union(*filter(None, declared))
+    allergens = set(certain).union(*(known_allergens(contents.get(one)) for one in possible))
     is_incomplete = None in declared or not (product.recipe or product.details.allergens)
     if is_incomplete:
         allergens.update(product.details.allergens)
@@ -77,7 +74,7 @@ def label_of(
         tuple(sorted(allergens - set(certain))),
         is_incomplete,
         strength,
-        any(_abv_of(one, contents) for one in possible),
+        _any_alcohol(possible, contents),
     )
 
 
@@ -144,12 +141,16 @@ def _allergens(product: Product, recipe: Recipe, contents: Contents) -> tuple[st
     allergens = set(product.details.allergens)
     if all(_allergens_in(one, contents) is not None for one in after):
         allergens.difference_update(*(_allergens_in(one, contents) or () for one in before - after))
-    allergens.update(*(_allergens_in(one, contents) or () for one in after))
+    allergens.update(*(known_allergens(contents.get(one)) for one in after))
     return tuple(sorted(allergens))
 
 
 def _abv_of(ingredient_id: str, contents: Contents) -> int | None:
     return contents[ingredient_id].abv_permille if ingredient_id in contents else None
+
+
+def _any_alcohol(ingredient_ids: Collection[str], contents: Contents) -> bool:
+    return any(has_alcohol(contents.get(one)) for one in ingredient_ids)
 
 
 def _strongest(recipe: Recipe, contents: Contents) -> Recipe:
@@ -172,12 +173,12 @@ def _strength(product: Product, recipe: Recipe, contents: Contents) -> int | Non
     """The bar's figure knows of the ice that melts, so it moves as that of the liquids does.
     Without a figure, or with a 0 that an ingredient contradicts, it is that of the liquids."""
     stated, own = product.details.abv_permille, _ids(product.recipe)
-    if stated == 0 and any(_abv_of(one, contents) for one in own):
+    if stated == 0 and _any_alcohol(own, contents):
         stated = None
     before, after = _shares(product.recipe), _shares(recipe)
     solids = _ids(recipe) - after.keys() - (set() if stated is None else own)
     of_solids = [_abv_of(one, contents) for one in solids]
-    if any(of_solids):
+    if _any_alcohol(solids, contents):
         return None  # A miniature of rum, counted by the piece.
     exact = _mixed(after, contents)
     if stated is None:

@@ -5,7 +5,7 @@ from typing import Annotated, Any
 
 import msgspec
 
-from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.batch_contents import AnyContents, BatchContents
 from bitebyte.domain.goods.ingredient_details import KeptMeasures
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX, PRICE_MINOR_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text, fold
@@ -101,10 +101,12 @@ def read_contents(ingredient: str, written: Any) -> NamedContents:
     return NamedContents(ingredient, said.abv_permille, said.allergens)
 
 
-def write_contents(contents: IngredientContents | None) -> dict[str, Any]:
+def write_contents(contents: AnyContents | None) -> dict[str, Any]:
     """The field of an ingredient that `read_contents` reads, if anything was said."""
     if contents is None:
         return {}
+    if isinstance(contents, BatchContents) and contents.allergens is None:
+        return {}  # An upload of null would withdraw what was declared beside the recipe.
     return msgspec.to_builtins(_Ingredient(_Contents(contents.abv_permille, contents.allergens)))
 
 

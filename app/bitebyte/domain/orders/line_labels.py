@@ -2,8 +2,9 @@
 
 import msgspec
 
+from bitebyte.domain.goods.batch_contents import Contents
 from bitebyte.domain.menu.product import Product, RecipeLine
-from bitebyte.domain.menu.variant_facts import Contents, Label, label_of
+from bitebyte.domain.menu.variant_facts import Label, label_of
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import OrderLine
 

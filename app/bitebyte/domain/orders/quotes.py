@@ -9,10 +9,10 @@ from functools import partial
 
 import msgspec
 
-from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.batch_contents import contents_in
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel.results import Refused, Shortage
-from bitebyte.domain.kernel.view import View, find, require
+from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.menu.prices import PriceRule
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.servings import servings_of
@@ -83,11 +83,7 @@ def _label(
     view: View, product: Product, sale: Sale, line: OrderLine, wanted: OrderLineInput
 ) -> Label:
     recipe = sale.product.recipe
-    contents = {
-        one: said
-        for one in possible_ids((*product.recipe, *recipe))
-        if (said := find(view, IngredientContents, one)) is not None
-    }
+    contents = contents_in(view, product.bar_id, possible_ids((*product.recipe, *recipe)))
     is_settled = wanted.allows_substitutes is False
     return label_of_line(line, product, recipe, contents, is_settled=is_settled)
 

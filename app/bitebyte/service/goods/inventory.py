@@ -1,7 +1,5 @@
 """Ingredients and the ledger of their stock."""
 
-import hashlib
-
 import msgspec
 
 from bitebyte.domain.goods.barcodes import barcode_scope
@@ -22,6 +20,7 @@ from bitebyte.service.goods.holding_orders import propose_naming_orders
 from bitebyte.service.goods.kept_ingredients import KeptIngredient, kept_ingredients, with_details
 from bitebyte.service.goods.prices import read_price
 from bitebyte.service.goods.quantities import TypedQuantity, convert, convert_for, unusable
+from bitebyte.service.goods.request_hashes import request_hash
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
@@ -276,7 +275,7 @@ class Inventory:
                 unit=quantity.unit,
                 reason=movement.reason,
                 idempotency_key=movement.idempotency_key,
-                request_hash=_movement_hash(caller.account_id, bar.value.id, movement),
+                request_hash=request_hash(caller.account_id, bar.value.id, movement),
             ),
         )
         if not recorded.is_replay:
@@ -376,8 +375,3 @@ def _threshold_mismatch(unit: str) -> Denied:
         "unit_mismatch",
         f"The threshold does not convert to {find_unit(unit).code}, the ingredient's stock unit.",
     )
-
-
-def _movement_hash(account_id: str, bar_id: str, movement: NewMovement) -> str:
-    """Names the request, so that a key that comes again with another one is noticed."""
-    return hashlib.sha256(msgspec.json.encode((account_id, bar_id, movement))).hexdigest()

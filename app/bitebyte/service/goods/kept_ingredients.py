@@ -1,47 +1,93 @@
 """Ingredients together with what their bar says of them."""
 
-from collections.abc import Collection, Mapping
+from collections import defaultdict
+from collections.abc import Collection
+from typing import Final
 
 import msgspec
 
 from bitebyte.domain.goods.barcodes import IngredientBarcodes
+from bitebyte.domain.goods.batch_contents import AnyContents, contents_in
+from bitebyte.domain.goods.batch_recipe import BatchRecipe, BatchRecipes, Recipes, fresh_sources
 from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.costs import UnitCost, costs_in
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ingredient_details import IngredientDetails, KeptMeasures
-from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.results import FieldError
+from bitebyte.domain.kernel.view import View, find, find_or, require
+from bitebyte.service.goods.ingredient_facts import FOR_CONTENTS, FOR_COSTS, rows_within
+from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import Reader
+
+_KINDS: Final = (*FOR_CONTENTS, *FOR_COSTS, IngredientBarcodes)
+
+
+class HouseMade(msgspec.Struct, frozen=True, gc=False):
+    """The recipe of an ingredient, and the ingredient of each of its lines."""
+
+    recipe: BatchRecipe
+    components: tuple[Ingredient, ...]
+    declared: IngredientContents | None
+    earlier_ids: tuple[str, ...]
+    """What the stock on hand may contain and a fresh batch would not."""
 
 
 class KeptIngredient(msgspec.Struct, frozen=True, gc=False):
-    """An ingredient, its details if anything was ever said, and its barcodes."""
+    """An ingredient, its details if anything was ever said, and its barcodes. The contents and
+    cost of a house-made one are derived from its components."""
 
     ingredient: Ingredient
     details: IngredientDetails | None
     barcodes: tuple[str, ...] = ()
-    contents: IngredientContents | None = None
+    contents: AnyContents | None = None
+    cost: UnitCost | None = None
+    house_made: HouseMade | None = None
 
 
 async def kept_ingredients(
     reader: Reader, ingredient_ids: Collection[str]
 ) -> dict[str, KeptIngredient]:
-    """Those that exist here now, by id; one look for all."""
-    found = await reader.rows(
-        {
-            key
-            for ingredient_id in ingredient_ids
-            for key in (Ingredient.at(ingredient_id), *_keys_beside(ingredient_id))
-        }
-    )
-    return {row.id: _kept(row, found) for row in found.values() if isinstance(row, Ingredient)}
+    """Those that exist here now, by id."""
+    found = await reader.rows({Ingredient.at(one) for one in ingredient_ids})
+    ingredients = [row for row in found.values() if isinstance(row, Ingredient)]
+    return {one.ingredient.id: one for one in await with_details(reader, ingredients)}
 
 
 async def with_details(
     reader: Reader, ingredients: Collection[Ingredient]
 ) -> tuple[KeptIngredient, ...]:
     """The same ingredients in the same order, with all that is said of them."""
-    found = await reader.rows({key for one in ingredients for key in _keys_beside(one.id)})
-    return tuple(_kept(ingredient, found) for ingredient in ingredients)
+    by_bar = defaultdict[str, list[Ingredient]](list)
+    for ingredient in ingredients:
+        by_bar[ingredient.bar_id].append(ingredient)
+    kept = dict[str, KeptIngredient]()
+    for bar_id, of_bar in by_bar.items():
+        ids = [one.id for one in of_bar]
+        rows = await rows_within(reader, bar_id, ids, _KINDS)
+        contents, costs = contents_in(rows, bar_id, ids), costs_in(rows, bar_id, ids)
+        recipes = find_or(rows, BatchRecipes(bar_id)).by_id()
+        for one in of_bar:
+            kept[one.id] = KeptIngredient(
+                one,
+                find(rows, IngredientDetails, one.id),
+                find_or(rows, IngredientBarcodes(one.id)).barcodes,
+                contents.get(one.id),
+                costs.get(one.id),
+                _house_made(rows, recipes, recipes[one.id]) if one.id in recipes else None,
+            )
+    return tuple(kept[one.id] for one in ingredients)
+
+
+def named_at(pointer: str, kept: KeptIngredient | None, bar_id: str) -> KeptIngredient:
+    """The ingredient that a line of a request names. Raises Denied `ingredient_not_found`."""
+    if kept is None or kept.ingredient.bar_id != bar_id:
+        raise Denied(
+            "ingredient_not_found",
+            "This ingredient does not exist in this bar.",
+            errors=(FieldError(f"{pointer}/ingredient_id", "is unknown"),),
+        )
+    return kept
 
 
 def measures_by_name(
@@ -58,16 +104,11 @@ def measures_by_name(
     }
 
 
-def _keys_beside(ingredient_id: str) -> tuple[Key, ...]:
-    kinds = (IngredientDetails, IngredientBarcodes, IngredientContents)
-    return tuple(kind.at(ingredient_id) for kind in kinds)
-
-
-def _kept(ingredient: Ingredient, found: Mapping[Key, Entity]) -> KeptIngredient:
-    details, barcodes, contents = map(found.get, _keys_beside(ingredient.id))
-    return KeptIngredient(
-        ingredient,
-        details if isinstance(details, IngredientDetails) else None,
-        barcodes.barcodes if isinstance(barcodes, IngredientBarcodes) else (),
-        contents if isinstance(contents, IngredientContents) else None,
+def _house_made(rows: View, recipes: Recipes, recipe: BatchRecipe) -> HouseMade:
+    fresh = fresh_sources(recipes, recipe)
+    return HouseMade(
+        recipe,
+        tuple(require(rows, Ingredient, line.ingredient_id) for line in recipe.lines),
+        find(rows, IngredientContents, recipe.makes.ingredient_id),
+        tuple(one for one in recipe.stocked_ids if one not in fresh),
     )

@@ -2,12 +2,21 @@
 
 import datetime
 from bisect import bisect_right
+from collections import Counter
 from dataclasses import dataclass
 from typing import Final
 
 import msgspec
 
-from bitebyte.domain.goods.forecast import WEEK, Purchase, hours_to_empty, purchase_of, rhythm_of
+from bitebyte.domain.goods.batch_recipe import components_first
+from bitebyte.domain.goods.forecast import (
+    WEEK,
+    Purchase,
+    hours_to_empty,
+    purchase_of,
+    rhythm_of,
+)
+from bitebyte.domain.goods.ingredient_details import IngredientDetails
 from bitebyte.domain.people.accounts import Account
 from bitebyte.domain.people.bar import Bar
 from bitebyte.repository.types import PastStock
@@ -39,6 +48,8 @@ class Prospect(msgspec.Struct, frozen=True):
     hours_to_empty: int | None
     """None if less than a week is known, if nothing was used, or if it is not counted."""
     purchase: Purchase | None
+    batches: int = 0
+    """To make of a house-made one, which is never bought."""
 
 
 class Prospects(msgspec.Struct, frozen=True):
@@ -94,8 +105,8 @@ class StockOutlook:
         days_known = 0 if first_ms is None else _whole_days_since(first_ms, begins_ms)
         open_ages = {today - day for days_used in used.values() for day in days_used}
         ingredients = await self._backend.queries.ingredients_all(bar.value.id)
-        items = list[Prospect]()
-        for kept in await with_details(self._backend, ingredients):
+        items, for_batches = dict[str, Prospect](), Counter[str]()
+        for kept in _batches_first(await with_details(self._backend, ingredients)):
             ingredient = kept.ingredient
             by_age = {today - day: base for day, base in used.get(ingredient.id, {}).items()}
             # Whoever is new is known for fewer days.
@@ -103,9 +114,23 @@ class StockOutlook:
             rhythm = rhythm_of(by_age, open_ages, known)
             used_base = sum(by_age.values())
             hours = hours_to_empty(ingredient, rhythm, (begins_ms[-1] - now_ms) // _HOUR_MS)
-            purchase = purchase_of(ingredient, kept.details, rhythm, used_base=used_base, days=days)
-            items.append(Prospect(kept, used_base, hours, purchase))
-        return At(Prospects(bar.value, days_known, tuple(items)), index)
+            purchase = purchase_of(
+                ingredient,
+                _as_packed(kept),
+                rhythm,
+                used_base=used_base,
+                days=days,
+                for_batches_base=for_batches[ingredient.id],
+                cost=kept.cost,
+            )
+            batches = 0
+            if purchase is not None and kept.house_made is not None:
+                batches, purchase = purchase.packs or 1, None
+                for line in kept.house_made.recipe.lines:
+                    for_batches[line.ingredient_id] += batches * line.quantity_base
+            items[ingredient.id] = Prospect(kept, used_base, hours, purchase, batches)
+        by_name = tuple(items[one.id] for one in ingredients)
+        return At(Prospects(bar.value, days_known, by_name), index)
 
     async def _begins_ms(self, bar: Bar, now_ms: int, past_days: int) -> list[int]:
         """When each of the last days began, today, and when tomorrow does."""
@@ -115,6 +140,21 @@ class StockOutlook:
             day_begins_at_ms(today + datetime.timedelta(days=ahead), bar.timezone, days)
             for ahead in range(-past_days, 2)
         ]
+
+
+def _as_packed(kept: KeptIngredient) -> IngredientDetails | None:
+    """What is house-made comes in whole batches, as what is bought comes in whole packs."""
+    if kept.house_made is None:
+        return kept.details
+    makes = kept.house_made.recipe.makes
+    return IngredientDetails(makes.ingredient_id, pack_base=makes.quantity_base)
+
+
+def _batches_first(kept: tuple[KeptIngredient, ...]) -> list[KeptIngredient]:
+    """Each before its components, of which it decides how much is needed."""
+    recipes = {one.ingredient.id: one.house_made.recipe for one in kept if one.house_made}
+    ranks = {one: rank for rank, one in enumerate(components_first(recipes, recipes), 1)}
+    return sorted(kept, key=lambda one: -ranks.get(one.ingredient.id, 0))
 
 
 def _whole_days_since(at_ms: int, begins_ms: list[int]) -> int:

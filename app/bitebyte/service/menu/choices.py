@@ -5,9 +5,9 @@ from dataclasses import dataclass
 
 import msgspec
 
-from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.batch_contents import Contents, contents_in
+from bitebyte.domain.goods.costs import UnitCost, costs_in
 from bitebyte.domain.goods.ingredient import Ingredient
-from bitebyte.domain.goods.ingredient_details import IngredientDetails
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.menu.choices import (
     Choice,
@@ -35,6 +35,7 @@ from bitebyte.domain.menu.variants import (
 )
 from bitebyte.domain.menu_files.choices_text import read_choices
 from bitebyte.domain.menu_files.details_text import DetailsError
+from bitebyte.service.goods.ingredient_facts import FOR_CONTENTS, FOR_COSTS, rows_within
 from bitebyte.service.goods.kept_ingredients import measures_by_name, with_details
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -87,8 +88,8 @@ class _Drink:
     product: Product
     groups: Groups
     stock: dict[str, Ingredient]
-    contents: dict[str, IngredientContents]
-    details: dict[str, IngredientDetails]
+    contents: Contents
+    costs: dict[str, UnitCost]
 
     def offer(self) -> Offer:
         return Offer(self.product, self.groups, self.stock)
@@ -105,7 +106,7 @@ class _Drink:
             tuple(dict.fromkeys(self.stock[line.ingredient_id].name for line in made.recipe)),
             servings.left if servings is not None and servings.is_makeable else 0,
             label.is_incomplete,
-            None if recipe is None else cost_minor_of(made, self.details),
+            None if recipe is None else cost_minor_of(made, self.costs),
             label,
         )
 
@@ -199,7 +200,7 @@ class Choices:
     async def _kept(self, product: Product, intent: ReadIntent) -> KeptChoices:
         drink = await self._drink(product)
         await self._backend.settle_flushed(intent)
-        said = (await self._backend.queries.choices(product.bar_id)).contents
+        said = (await self._backend.queries.choices(product.bar_id)).declared
         contents = tuple(
             NamedContents(one.name, said[one.id].abv_permille, said[one.id].allergens)
             for one in await self._backend.queries.ingredients_all(product.bar_id)
@@ -220,13 +221,12 @@ class Choices:
 
     async def _drink(self, product: Product) -> _Drink:
         groups = await self._products.groups_of(product.id)
-        kinds = (Ingredient, IngredientContents, IngredientDetails)
-        keys = {kind.at(one) for one in ingredients_of(product, groups) for kind in kinds}
-        rows = (await self._backend.rows(keys)).values()
+        bar_id, ids = product.bar_id, set(ingredients_of(product, groups))
+        rows = await rows_within(self._backend, bar_id, ids, (*FOR_CONTENTS, *FOR_COSTS))
         return _Drink(
             product,
             groups,
-            {row.id: row for row in rows if isinstance(row, Ingredient)},
-            {row.ingredient_id: row for row in rows if isinstance(row, IngredientContents)},
-            {row.ingredient_id: row for row in rows if isinstance(row, IngredientDetails)},
+            {row.id: row for row in rows.rows.values() if isinstance(row, Ingredient)},
+            contents_in(rows, bar_id, ids),
+            costs_in(rows, bar_id, ids),
         )

@@ -62,7 +62,7 @@ class MenuReports:
             self._backend, await self._backend.queries.ingredients_all(bar.id)
         )
         ingredients = {one.ingredient.id: one.ingredient for one in kept}
-        details = {one.ingredient.id: one.details for one in kept if one.details is not None}
+        costs = {one.ingredient.id: one.cost for one in kept if one.cost is not None}
         reports = list[ProductReport]()
         choices = await self._backend.queries.choices(bar.id)
         for own in products:
@@ -71,7 +71,7 @@ class MenuReports:
             product = msgspec.structs.replace(as_it_comes(own, groups, {}), price_minor=price.minor)
             servings = servings_of(product, ingredients)
             replaced = stand_ins(product, servings.missing_ids, ingredients)
-            cost_minor = cost_minor_of(product, details)
+            cost_minor = cost_minor_of(product, costs)
             reports.append(ProductReport(product, servings, replaced, cost_minor))
         unlocks = unlocks_of({report.product.id: report.servings.missing_ids for report in reports})
         return At(MenuReport(bar, tuple(reports), unlocks, ingredients), index)

@@ -9,6 +9,7 @@ from fractions import Fraction
 
 import msgspec
 
+from bitebyte.domain.goods.costs import cost_of
 from bitebyte.domain.goods.ingredient import Tracking
 from bitebyte.domain.goods.ingredient_details import KeptMeasures
 from bitebyte.domain.goods.ingredients import ingredient_scope
@@ -18,7 +19,7 @@ from bitebyte.domain.measures.reading import NO_SIZES, Reading
 from bitebyte.domain.measures.units import KNOWN_UNITS, Quantity
 from bitebyte.domain.menu.products import RecipeLineInput
 from bitebyte.domain.menu.saving import RecipeIngredient
-from bitebyte.domain.menu.servings import cost_of, sum_minor
+from bitebyte.domain.menu.servings import sum_minor
 from bitebyte.domain.menu_files.lines import LineRefused, read_amount
 from bitebyte.service.goods.kept_ingredients import KeptIngredient, kept_ingredients
 from bitebyte.service.goods.prices import read_price
@@ -192,7 +193,7 @@ class _Page:
             is_garnish=entry.is_garnish,
             substitute_ids=(*entry.substitute_ids, *substitutes),
         )
-        cost = None if known is None else cost_of(quantity.base, known.details)
+        cost = None if known is None else cost_of(quantity.base, known.cost)
         return ReadLine(name, is_new, line, reading.notes, cost)
 
     def _amount(

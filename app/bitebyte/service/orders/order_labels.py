@@ -3,14 +3,16 @@
 They are not stored: a declaration that is corrected must reach the orders that are still open.
 """
 
+from collections import defaultdict
 from collections.abc import Sequence
 
-from bitebyte.domain.goods.contents import IngredientContents
+from bitebyte.domain.goods.batch_contents import AnyContents
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.variant_facts import UNDECLARED, Label, possible_ids
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.line_labels import label_of_line
 from bitebyte.domain.orders.order import Order, OrderLine
+from bitebyte.service.goods.ingredient_facts import contents_of
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.long_work import computed
 
@@ -30,13 +32,13 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
     for product_id in {line.product_id for line in lines if recipe_of(line) is None}:
         for revision in await backend.queries.recipe_revisions(product_id):
             recipes[product_id, revision.recipe_version] = revision.recipe
-    needed = {*filter(None, map(recipe_of, lines)), *(one.recipe for one in products.values())}
-    rows = await backend.rows(
-        {IngredientContents.at(one) for recipe in needed for one in possible_ids(recipe)}
-    )
-    contents = {
-        row.ingredient_id: row for row in rows.values() if isinstance(row, IngredientContents)
-    }
+    poured = defaultdict[str, set[str]](set)
+    for line in set(lines):
+        if (product := products.get(line.product_id)) is not None:
+            poured[product.bar_id] |= possible_ids((*product.recipe, *(recipe_of(line) or ())))
+    contents = dict[str, AnyContents]()
+    for bar_id, ids in poured.items():
+        contents |= await contents_of(backend, bar_id, ids)
     # A full board has few different lines.
     different = set(lines)
 

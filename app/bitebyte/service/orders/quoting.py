@@ -3,8 +3,6 @@
 from dataclasses import dataclass
 from functools import partial
 
-from bitebyte.domain.goods.contents import IngredientContents
-from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.kernel.view import find, find_or
 from bitebyte.domain.memory import MemoryState
@@ -14,6 +12,7 @@ from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.orders.quotes import Quote, quote_order
 from bitebyte.domain.orders.terms import LineChoices
 from bitebyte.domain.people.bar import Bar
+from bitebyte.service.goods.ingredient_facts import FOR_CONTENTS, rows_within
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.long_work import computed
@@ -58,12 +57,11 @@ class Quoting:
         ids = {line.product_id for line in lines}
         keys = {kind.at(one) for one in ids for kind in (Product, ProductChoices)}
         state.store(tuple((await self._backend.rows(keys)).values()))
-        keys.clear()
+        poured = set[str]()
         for product in filter(None, (find(state, Product, one) for one in ids)):
             groups = find_or(state, ProductChoices(product.id, bar.id)).groups
-            kinds = (Ingredient, IngredientContents)
-            keys.update(kind.at(one) for one in ingredients_of(product, groups) for kind in kinds)
-        state.store(tuple((await self._backend.rows(keys)).values()))
+            poured.update(ingredients_of(product, groups))
+        state.store((await rows_within(self._backend, bar.id, poured, FOR_CONTENTS)).rows.values())
         minute = minute_of_week(self._backend.now_ms(), bar.timezone)
         rules = (await in_force(self._backend, bar.id, minute, identify)).rules
         work = partial(

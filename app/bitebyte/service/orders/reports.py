@@ -11,7 +11,7 @@ from typing import Final, TypeVar
 
 import msgspec
 
-from bitebyte.domain.measures.units import divide_half_up
+from bitebyte.domain.goods.costs import UnitCost, value_minor
 from bitebyte.domain.orders.status import HOLDING, SOLD, OrderStatus
 from bitebyte.domain.people.bar import Bar
 from bitebyte.domain.people.business_days import BusinessDays
@@ -25,6 +25,7 @@ from bitebyte.repository.reports import (
     TermsRow,
     WasteRow,
 )
+from bitebyte.service.goods.ingredient_facts import costs_of
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
@@ -254,7 +255,9 @@ class Reports:
         bar, period, index, rows = await self._ask(
             caller, bar_ref, intent, period, lambda bar, span: query(bar.id, span)
         )
-        return At(StockUseReport(bar, period, tuple(map(_stock_use, rows))), index)
+        costs = await costs_of(self._backend, bar.id, {row.ingredient_id for row in rows})
+        items = tuple(_stock_use(row, costs.get(row.ingredient_id)) for row in rows)
+        return At(StockUseReport(bar, period, items), index)
 
     async def stock_levels(
         self,
@@ -290,7 +293,10 @@ class Reports:
         bar, period, index, rows = await self._ask(
             caller, bar_ref, intent, period, lambda bar, span: query(bar.id, span)
         )
-        items = tuple(Waste(row, _cost_minor(row.quantity, row)) for row in rows)
+        costs = await costs_of(self._backend, bar.id, {row.ingredient_id for row in rows})
+        items = tuple(
+            Waste(row, value_minor(row.quantity, costs.get(row.ingredient_id))) for row in rows
+        )
         return At(WasteReport(bar, period, items), index)
 
     async def _ask(
@@ -358,9 +364,9 @@ def _products(rows: Iterable[SalesRow]) -> tuple[ProductSales, ...]:
     return tuple(products.values())
 
 
-def _stock_use(row: StockUseRow) -> StockUse:
+def _stock_use(row: StockUseRow, cost: UnitCost | None) -> StockUse:
     came = row.received + row.adjusted + row.variance
-    cost_minor = _cost_minor(-row.variance, row) if row.counts else None
+    cost_minor = value_minor(-row.variance, cost) if row.counts else None
     return StockUse(row, row.closing - came + row.consumed + row.wasted, cost_minor)
 
 
@@ -379,10 +385,3 @@ def _stock_levels(rows: list[StockStepRow], from_ms: int, to_ms: int, now_ms: in
     if points[-1][0] < end_ms:
         points.append((end_ms, points[-1][1]))
     return StockLevels(last.ingredient_id, last.name, last.unit, last.base_unit, tuple(points))
-
-
-def _cost_minor(quantity: int, row: StockUseRow | WasteRow) -> int | None:
-    if not row.pack_base or row.pack_price_minor is None:
-        return None
-    cost_minor = divide_half_up(abs(quantity) * row.pack_price_minor, row.pack_base)
-    return -cost_minor if quantity < 0 else cost_minor

@@ -1,0 +1,1 @@
+"""House-made ingredients: saving their recipes, and making a batch."""

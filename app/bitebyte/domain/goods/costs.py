@@ -1,0 +1,70 @@
+"""What ingredients cost: by their recipe, their pack or the last purchase, in that order."""
+
+from collections.abc import Collection
+from fractions import Fraction
+from typing import Final
+
+import msgspec
+
+from bitebyte.domain.goods.batch_recipe import BatchRecipes, components_first, ids_within
+from bitebyte.domain.goods.delivery import PurchasePrice
+from bitebyte.domain.goods.ingredient_details import IngredientDetails
+from bitebyte.domain.kernel.view import View, find, find_or
+from bitebyte.domain.measures.units import divide_half_up
+
+_BATCHES_PRICED: Final = 1_000_000
+"""The cost of so many is rounded to a minor unit, so that fractions do not grow with each level."""
+
+
+class UnitCost(msgspec.Struct, frozen=True, gc=False):
+    """`pack_base` base units cost `pack_price_minor`, whether or not there is such a pack."""
+
+    pack_base: int
+    pack_price_minor: int
+
+
+Priced = UnitCost | IngredientDetails
+
+
+def cost_of(quantity_base: int, details: Priced | None) -> Fraction | None:
+    """What so much of an ingredient costs, in minor units; None if its price is not known."""
+    if details is None or details.pack_price_minor is None or not details.pack_base:
+        return None
+    return Fraction(quantity_base * details.pack_price_minor, details.pack_base)
+
+
+def value_minor(quantity_base: int, cost: Priced | None) -> int | None:
+    """The same in whole minor units. A loss rounds as a gain does."""
+    exact = cost_of(abs(quantity_base), cost)
+    if exact is None:
+        return None
+    value = divide_half_up(exact.numerator, exact.denominator)
+    return -value if quantity_base < 0 else value
+
+
+def costs_in(view: View, bar_id: str, ingredient_ids: Collection[str]) -> dict[str, UnitCost]:
+    """Of these ingredients and their components; without those whose cost is not known.
+
+    Reads the bar's recipes, and the details and purchase price of all `ids_within` them.
+    """
+    recipes = find_or(view, BatchRecipes(bar_id)).by_id()
+    costs = {
+        one: cost
+        for one in ids_within(recipes, ingredient_ids)
+        if (cost := _as_bought(view, one)) is not None
+    }
+    for made_id in components_first(recipes, ingredient_ids):
+        recipe = recipes[made_id]
+        parts = [cost_of(one.quantity_base, costs.get(one.ingredient_id)) for one in recipe.lines]
+        if None not in parts:
+            total = round(sum(filter(None, parts)) * _BATCHES_PRICED)
+            costs[made_id] = UnitCost(recipe.makes.quantity_base * _BATCHES_PRICED, total)
+    return costs
+
+
+def _as_bought(view: View, ingredient_id: str) -> UnitCost | None:
+    details = find_or(view, IngredientDetails(ingredient_id))
+    if details.pack_base and details.pack_price_minor is not None:
+        return UnitCost(details.pack_base, details.pack_price_minor)
+    paid = find(view, PurchasePrice, ingredient_id)
+    return None if paid is None else UnitCost(paid.quantity_base, paid.cost_minor)

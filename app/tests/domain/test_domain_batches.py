@@ -1,0 +1,209 @@
+"""House-made ingredients: what a batch takes, and what its label says."""
+
+from typing import Any
+
+import pytest
+from bar_scene import BarScene, base, takes
+
+from bitebyte.domain.batches.making import MakeBatch
+from bitebyte.domain.batches.recipes import RemoveBatchRecipe, SaveBatchRecipe
+from bitebyte.domain.goods.batch_contents import BatchContents, contents_in
+from bitebyte.domain.goods.batch_recipe import (
+    BATCH_DEPTH_MAX,
+    BATCH_LINES_MAX,
+    BATCH_RECIPES_MAX,
+    BATCH_SOURCES_MAX,
+    BatchLine,
+)
+from bitebyte.domain.goods.ingredients import UpdateIngredient
+from bitebyte.domain.kernel.results import Refused
+from bitebyte.domain.kernel.view import require
+from bitebyte.domain.menu.declaring import DeclareContents
+from bitebyte.domain.menu.variant_facts import label_of
+from bitebyte.domain.people.bar import Bar
+
+
+class Kitchen(BarScene):
+    """Quantities are in each ingredient's own unit."""
+
+    def line(self, ingredient_id: str, amount: int) -> BatchLine:
+        unit = self.the_ingredient(ingredient_id).unit
+        return BatchLine(ingredient_id, base(str(amount), unit), str(amount), unit)
+
+    def saving(self, made: str, makes: int, lines: dict[str, int], **fields: Any) -> Any:
+        parts = tuple(self.line(*one) for one in lines.items())
+        return self.say(SaveBatchRecipe, makes=self.line(made, makes), lines=parts, **fields)
+
+    def house_made(self, name: str, makes: int, lines: dict[str, int]) -> str:
+        made = self.ingredient(name)
+        self.accepted(self.saving(made, makes, lines))
+        return made
+
+    def making(self, made: str, batches: float = 1, *, key: str = "", **fields: Any) -> Any:
+        return self.say(
+            MakeBatch,
+            ingredient_id=made,
+            batches_millionths=round(batches * 10**6),
+            idempotency_key=key or self.new_id(),
+            request_hash="same",
+            **fields,
+        )
+
+    def declare(self, one: str, abv: int | None, *allergens: str) -> str:
+        self.accepted(
+            self.say(DeclareContents, ingredient_id=one, abv_permille=abv, allergens=allergens)
+        )
+        return one
+
+    def bought(self, name: str, abv: int | None, *allergens: str, unit: str = "ml") -> str:
+        return self.declare(self.ingredient(name, "1000", unit=unit), abv, *allergens)
+
+    def contents(self, one: str) -> Any:
+        return contents_in(self.state, self.bar_id, [one]).get(one)
+
+    def on_hand(self, *ids: str) -> list[int]:
+        return [self.the_ingredient(one).on_hand // 1000 for one in ids]
+
+
+@pytest.fixture(name="bar")
+def _bar() -> Kitchen:
+    return Kitchen()
+
+
+def test_a_batch_moves_stock_once_however_often_it_is_sent(bar: Kitchen) -> None:
+    sugar = bar.ingredient("Sugar", "1000", unit="g", threshold="300")
+    water = bar.ingredient("Water", tracking="ample")
+    syrup = bar.house_made("Syrup", 800, {sugar: 500, water: 500})
+    first = bar.accepted(bar.making(syrup, 1.5, key="k"))
+    again = bar.accepted(bar.making(syrup, 1.5, key="k"))
+    assert (again.is_replay, again.answer) == (True, first.answer)
+    assert bar.on_hand(sugar, water, syrup) == [250, 0, 1200]
+    assert bar.the_alert(sugar) is not None
+    bar.accepted(bar.making(syrup, 0.5, made_base=380_000))
+    assert bar.on_hand(sugar, syrup) == [0, 1580]
+
+
+def test_a_batch_takes_nothing_that_is_reserved_or_absent(bar: Kitchen) -> None:
+    gin, vermouth = bar.ingredient("Gin", "500"), bar.ingredient("Vermouth", "500")
+    water = bar.ingredient("Water", tracking="binary")
+    martini = bar.house_made("Martini", 700, {vermouth: 100, gin: 500, water: 100})
+    bar.order((bar.product(takes(gin, "1")), 1))
+    bar.accepted(bar.say(UpdateIngredient, ingredient_id=water, is_out=True))
+    refused = bar.refused(bar.making(martini))
+    assert refused.code == "insufficient_stock"
+    assert [(x.name, x.available) for x in refused.shortages] == [("Gin", 499_000), ("Water", 0)]
+    assert bar.on_hand(gin, vermouth, martini) == [500, 500, 0]
+
+
+def test_an_untracked_syrup_is_back_in_stock_after_a_batch(bar: Kitchen) -> None:
+    sugar, syrup = bar.bought("Sugar", 0), bar.ingredient("Syrup", tracking="binary")
+    bar.accepted(bar.say(UpdateIngredient, ingredient_id=syrup, is_out=True))
+    bar.accepted(bar.saving(syrup, 800, {sugar: 500}))
+    bar.accepted(bar.making(syrup))
+    assert (bar.the_ingredient(syrup).is_out, bar.on_hand(sugar, syrup)) == (False, [500, 0])
+
+
+def test_a_batch_is_not_made_by_a_recipe_that_its_maker_has_not_seen(bar: Kitchen) -> None:
+    sugar = bar.bought("Sugar", 0)
+    syrup = bar.house_made("Syrup", 800, {sugar: 500})
+    seen = bar.the_ingredient(syrup).version
+    bar.accepted(bar.saving(syrup, 800, {sugar: 900}))
+    assert bar.refused(bar.making(syrup, expected_version=seen)).code == "stale_version"
+    assert bar.refused(bar.making(sugar)).code == "not_house_made"
+    assert bar.refused(bar.making(syrup, 0)).code == "invalid_batch"
+
+
+def test_cycles_are_refused_and_shared_components_are_not(bar: Kitchen) -> None:
+    sugar = bar.bought("Sugar", 0)
+    syrup = bar.house_made("Syrup", 100, {sugar: 50})
+    cordial = bar.house_made("Cordial", 100, {syrup: 50})
+    punch = bar.house_made("Punch", 100, {cordial: 50, syrup: 10})
+    for component in (syrup, cordial, punch):
+        refused = bar.refused(bar.saving(syrup, 100, {sugar: 50, component: 1}))
+        assert (refused.code, refused.errors[0].pointer) == (
+            "batch_cycle",
+            "/lines/1/ingredient_id",
+        )
+
+
+def test_depth_is_bounded_from_either_end(bar: Kitchen) -> None:
+    chain = [bar.ingredient("Sugar")]
+    for level in range(BATCH_DEPTH_MAX):
+        chain.append(bar.house_made(f"Level {level}", 10, {chain[-1]: 10}))
+    other = bar.ingredient("Other")
+    assert bar.refused(bar.saving(other, 10, {chain[-1]: 10})).code == "batch_limit_reached"
+    assert bar.refused(bar.saving(chain[0], 10, {other: 10})).code == "batch_limit_reached"
+
+
+def test_the_number_of_recipes_and_of_their_ingredients_is_bounded(bar: Kitchen) -> None:
+    ids = [bar.ingredient(f"I {n}") for n in range(BATCH_SOURCES_MAX + 2)]
+
+    def outcome(made: str, lines: list[str]) -> str:
+        result = bar.state.execute(bar.saving(made, 10, dict.fromkeys(lines, 1))).result
+        return result.code if isinstance(result, Refused) else "saved"
+
+    assert outcome(ids[-1], ids[: BATCH_LINES_MAX + 1]) == "invalid_batch"
+    parts = [
+        bar.house_made(f"Part {at}", 10, dict.fromkeys(ids[at : at + BATCH_LINES_MAX], 1))
+        for at in range(0, BATCH_SOURCES_MAX, BATCH_LINES_MAX)
+    ]
+    assert outcome(ids[-1], [*parts, ids[-2]]) == "batch_limit_reached"
+    outcomes = [outcome(one, ids[:1]) for one in ids[1 : BATCH_RECIPES_MAX - len(parts) + 2]]
+    assert outcomes == ["saved"] * (BATCH_RECIPES_MAX - len(parts)) + ["batch_limit_reached"]
+
+
+def test_what_is_known_shows_while_the_rest_is_undeclared(bar: Kitchen) -> None:
+    almonds, brandy = bar.bought("Almonds", 0, "nuts", unit="g"), bar.bought("Brandy", 400)
+    water = bar.ingredient("Water")
+    orgeat = bar.house_made("Orgeat", 1000, {almonds: 200, brandy: 50, water: 700})
+    bar.declare(orgeat, 0)  # Its own word does not outweigh its components.
+    mix = bar.house_made("Mix", 100, {orgeat: 100})
+    assert bar.contents(mix) == BatchContents(None, None, ("nuts",), has_alcohol=True)
+    drink = bar.the_product(bar.product(takes(mix, "30")))
+    label = label_of(drink, drink.recipe, contents_in(bar.state, bar.bar_id, [mix]))
+    assert (label.allergens, label.is_incomplete) == (("nuts",), True)
+    assert (label.abv_permille, label.may_have_alcohol) == (None, True)
+
+    bar.declare(water, 0)
+    assert bar.contents(mix) == BatchContents(20, ("nuts",), ("nuts",), has_alcohol=True)
+
+
+@pytest.mark.parametrize(
+    ("vodka_ml", "makes_ml", "own", "abv"),
+    [(500, 800, None, 250), (500, 450, None, 400), (500, 800, 300, 300), (1, 9000, None, 1)],
+)
+def test_strength_is_diluted_by_the_yield_and_never_rounded_to_none(
+    bar: Kitchen, vodka_ml: int, makes_ml: int, own: int | None, abv: int
+) -> None:
+    lines = {bar.bought("Vodka", 400): vodka_ml, bar.bought("Sugar", 0, unit="g"): 500}
+    liqueur = bar.declare(bar.house_made("Liqueur", makes_ml, lines), own)
+    assert bar.contents(liqueur).abv_permille == abv
+
+
+def test_stock_keeps_the_allergens_of_the_recipe_that_it_was_made_by(bar: Kitchen) -> None:
+    almonds, seeds = bar.bought("Almonds", 0, "nuts"), bar.bought("Seeds", 0)
+    orgeat = bar.house_made("Orgeat", 100, {almonds: 50})
+    mix = bar.house_made("Mix", 100, {orgeat: 100})
+    bar.accepted(bar.making(orgeat))
+    bar.accepted(bar.saving(orgeat, 100, {seeds: 50}))
+    assert bar.contents(orgeat).allergens == ("nuts",)
+
+    bar.accepted(bar.making(mix))  # All of the old orgeat is now in the mix.
+    menu_version = require(bar.state, Bar, bar.bar_id).menu_version
+    bar.accepted(bar.making(orgeat))
+    assert (bar.contents(orgeat).allergens, bar.contents(mix).allergens) == ((), ("nuts",))
+    assert require(bar.state, Bar, bar.bar_id).menu_version > menu_version
+
+    bar.accepted(bar.saving(mix, 100, {orgeat: 100}, applies_to_stock=True))
+    assert bar.contents(mix).allergens == ()
+
+
+def test_stock_from_before_or_after_a_recipe_is_undeclared(bar: Kitchen) -> None:
+    syrup, almonds = bar.ingredient("Syrup", "200"), bar.bought("Almonds", 0, "nuts")
+    bar.accepted(bar.saving(syrup, 100, {bar.bought("Sugar", 0): 50}))
+    assert (bar.contents(syrup).allergens, bar.contents(syrup).abv_permille) == (None, None)
+    bar.declare(syrup, 0)
+    bar.accepted(bar.saving(syrup, 100, {almonds: 50}))
+    assert bar.contents(syrup).allergens == ("nuts",)
+    bar.accepted(bar.say(RemoveBatchRecipe, ingredient_id=syrup))
+    assert bar.contents(syrup).allergens is None

@@ -1,0 +1,55 @@
+"""A delivery adds all of its stock and prices, once, or nothing."""
+
+from typing import Any
+
+import pytest
+from bar_scene import BarScene
+
+from bitebyte.domain.goods.costs import UnitCost, costs_in
+from bitebyte.domain.goods.delivering import ReceiveDelivery
+from bitebyte.domain.goods.delivery import DeliveryLine
+from bitebyte.domain.goods.ingredients import UpdateIngredient
+from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
+
+
+def delivery(bar: BarScene, *lines: tuple[str, int, int | None], key: str = "key") -> Any:
+    return bar.say(
+        ReceiveDelivery,
+        bar_id=bar.bar_id,
+        lines=tuple(DeliveryLine(one, ml * 1000, str(ml), "ml", cost) for one, ml, cost in lines),
+        note="",
+        idempotency_key=key,
+        request_hash=repr(lines),
+    )
+
+
+def test_a_delivery_restocks_and_reprices_once() -> None:
+    bar = BarScene()
+    gin, milk = bar.ingredient("Gin", "50", threshold="100"), bar.ingredient("Milk")
+    ice = bar.ingredient("Ice", tracking="binary")
+    bar.accepted(bar.say(UpdateIngredient, ingredient_id=ice, is_out=True))
+    bar.accepted(bar.say(UpdateIngredient, ingredient_id=gin, pack_unit="l", pack_price_minor=9))
+    lines = [(gin, 700, 1400), (gin, 700, 2100), (gin, 100, None), (milk, 500, 80), (ice, 0, 300)]
+    bar.accepted(delivery(bar, *lines))
+    assert bar.accepted(delivery(bar, *lines)).is_replay
+    assert bar.refused(delivery(bar, *lines[1:])).code == "idempotency_key_reused"
+    assert [bar.the_ingredient(one).on_hand for one in (gin, milk, ice)] == [1_550_000, 500_000, 0]
+    assert (bar.the_alert(gin), bar.the_ingredient(ice).is_out) == (None, False)
+    assert costs_in(bar.state, bar.bar_id, [gin, milk, ice]) == {
+        gin: UnitCost(1_000_000, 2500),
+        milk: UnitCost(500_000, 80),
+    }
+
+
+@pytest.mark.parametrize(
+    ("ml", "cost", "pointer"),
+    [(0, None, "/lines/1/amount"), (1, -1, "/lines/1/cost"), (1, PRICE_MINOR_MAX, "/lines/1/cost")],
+)
+def test_one_bad_line_refuses_all(ml: int, cost: int | None, pointer: str) -> None:
+    bar = BarScene()
+    gin, rum = bar.ingredient("Gin"), bar.ingredient("Rum")
+    bar.accepted(bar.say(UpdateIngredient, ingredient_id=rum, pack_unit="l"))
+    refused = bar.refused(delivery(bar, (gin, 700, 1400), (rum, ml, cost)))
+    assert refused.errors[0].pointer == pointer
+    assert bar.the_ingredient(gin).on_hand == 0
+    assert costs_in(bar.state, bar.bar_id, [gin, rum]) == {}
