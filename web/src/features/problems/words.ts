@@ -8,6 +8,8 @@ const WORDS: Readonly<Record<string, () => string>> = {
   account_required: () => t`Create an account to join the staff.`,
   bar_not_found: () => t`Bar not found.`,
   bar_paused: () => t`The bar isn’t taking orders right now. Try again later.`,
+  batch_cycle: () => t`An ingredient can’t be made from itself, even indirectly.`,
+  batch_limit_reached: () => t`There are too many batch recipes, ingredients or nested levels.`,
   database_unavailable: () => t`The system has a storage problem. Nothing was changed. Try again in a moment.`,
   disposition_required: () => t`This order is in progress. Choose whether its ingredients were wasted or not used.`,
   email_taken: () => t`An account with this email already exists. Sign in instead.`,
@@ -19,6 +21,8 @@ const WORDS: Readonly<Record<string, () => string>> = {
   import_has_errors: () => t`The file has errors. Correct them and upload it again.`,
   ingredient_not_found: () => t`Ingredient not found.`,
   insufficient_stock: () => t`There isn’t enough unreserved stock of an ingredient.`,
+  invalid_batch: () => t`Some details aren’t valid. Check them and try again.`,
+  invalid_delivery: () => t`Some details aren’t valid. Check them and try again.`,
   invalid_credentials: () => t`Incorrect email or password.`,
   invalid_transition: () => t`This order’s status has changed, so you can no longer do that.`,
   invitation_not_found: () => t`This invitation has been used, was revoked or has expired. Ask the bar for a new one.`,
@@ -28,6 +32,7 @@ const WORDS: Readonly<Record<string, () => string>> = {
   no_leader: () => t`The system is switching servers. Nothing was changed. Try again in a moment.`,
   node_behind: () => t`The system is syncing. Nothing was changed. Try again in a moment.`,
   not_found: () => t`We couldn’t find that.`,
+  not_house_made: () => t`This ingredient has no batch recipe.`,
   not_tracked: () => t`Stock isn’t tracked for this ingredient.`,
   not_yet_supported: () => t`The system is being updated. Nothing was changed. Try again when the update is finished.`,
   open_orders_limit_reached: () =>
@@ -85,6 +90,8 @@ const WORDS: Readonly<Record<string, () => string>> = {
 
 /** Codes whose detail names a limit, an item or a cause. Other details are written for API clients, not for guests. */
 const DETAILED = new Set([
+  "batch_cycle",
+  "batch_limit_reached",
   "club_limit_reached",
   "guest_limit_reached",
   "image_limit_reached",

@@ -20,6 +20,8 @@ export function describeAction(action: string): string {
     commit_menu_import: t`imported a menu`,
     create_ingredient: t`added an ingredient`,
     declare_contents: t`declared an ingredient’s allergens and ABV`,
+    save_batch_recipe: t`changed a batch recipe`,
+    remove_batch_recipe: t`removed a batch recipe`,
     update_ingredient: t`changed an ingredient`,
     transition_order: t`updated an order`,
     recall_order: t`recalled an order`,

@@ -16,8 +16,9 @@ import styles from "./stock.module.css";
 
 const NONE = "none";
 
-export function describeIngredient({ allergens, abv_permille }: Ingredient): string {
-  return describeContents({ allergens: allergens ?? [], allergens_incomplete: !allergens, abv_permille });
+export function describeIngredient({ allergens, abv_permille, batch_recipe }: Ingredient): string {
+  const known = batch_recipe?.known_allergens ?? allergens ?? [];
+  return describeContents({ allergens: known, allergens_incomplete: !allergens, abv_permille });
 }
 
 /** "No allergens" is a declaration, and no mark at all is not. */
@@ -27,7 +28,7 @@ function declared(marked: readonly string[]): DeclarationRequest["allergens"] {
 
 /** The allergens and the alcohol of one ingredient, from which those of every drink with it follow. */
 export function ContentsForm({ bar, opened, onDone }: { bar: string; opened: Ingredient; onDone(): void }) {
-  const { abv_permille: permille = null, allergens } = opened;
+  const { abv_permille: permille = null, allergens } = opened.batch_recipe?.declared ?? opened;
   const [abv, setAbv] = useState(permille === null ? "" : String(permille / 10));
   const [marked, setMarked] = useState(allergens?.length === 0 ? [NONE] : (allergens ?? []));
   const declare = useDeclareContents(bar);
@@ -52,13 +53,20 @@ export function ContentsForm({ bar, opened, onDone }: { bar: string; opened: Ing
 
   return (
     <form className={styles.form} onSubmit={submit}>
+      {opened.batch_recipe && (
+        <p>
+          <strong>{describeIngredient(opened)}</strong>
+          <br />
+          {t`This follows from the batch recipe. Anything you declare below is added to it.`}
+        </p>
+      )}
       <ManyOf<string>
         legend={t`Allergens`}
         value={marked}
         options={[[NONE, t`No allergens`], ...ALLERGENS.map((one) => [one, nameAllergen(one)] as const)]}
         onChange={(now) => setMarked(now.at(-1) === NONE ? [NONE] : now.filter((one) => one !== NONE))}
       />
-      {marked.length === 0 && (
+      {marked.length === 0 && !opened.batch_recipe && (
         <p className={styles.detail}>
           {t`Until you choose, drinks with this ingredient show “Allergens not declared” and allergen filters hide them.`}
         </p>

@@ -5,8 +5,11 @@ import { Dialog } from "~/components/dialog";
 import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { describeError } from "~/lib/problem";
+import { useIsOwner } from "~/lib/session";
 import { AboutForm } from "./about-form";
 import { useChangeIngredient, type Ingredient } from "./api";
+import { BatchForm } from "./batch-form";
+import { BatchRecipeForm, EarlierStock } from "./batch-recipe-form";
 import { ContentsForm } from "./contents-form";
 import { MovementForm } from "./movement-form";
 import { PackForm } from "./pack-form";
@@ -22,9 +25,32 @@ interface IngredientDialogProps {
 export function IngredientDialog({ bar, ingredient, onClose }: IngredientDialogProps) {
   const [opened] = useState(ingredient); // The list goes on following what others do; the forms do not.
   const isCounted = ingredient.tracking === "exact";
+  const isOwner = useIsOwner(bar);
+  const [isEditingRecipe, setIsEditingRecipe] = useState(false);
+  const recipe = ingredient.batch_recipe;
+  const editRecipe = isOwner && (
+    <Button look="quiet" onClick={() => setIsEditingRecipe(true)}>
+      {recipe ? t`Edit batch recipe` : t`Add batch recipe`}
+    </Button>
+  );
+  if (isEditingRecipe) {
+    return (
+      <Dialog title={ingredient.name} onClose={onClose}>
+        <BatchRecipeForm bar={bar} ingredient={ingredient} onDone={onClose} />
+      </Dialog>
+    );
+  }
   return (
     <Dialog title={ingredient.name} onClose={onClose}>
       <div className={styles.forms}>
+        {recipe && (
+          <>
+            <BatchForm bar={bar} ingredient={ingredient} recipe={recipe} onDone={onClose} />
+            <EarlierStock bar={bar} ingredient={ingredient} />
+            {editRecipe}
+            <hr className={styles.rule} />
+          </>
+        )}
         {isCounted ? (
           <MovementForm bar={bar} ingredient={ingredient} onDone={onClose} />
         ) : (
@@ -33,6 +59,7 @@ export function IngredientDialog({ bar, ingredient, onClose }: IngredientDialogP
         <ButtonLink look="quiet" to="/work/$bar/stock/$ingredientId" params={{ bar, ingredientId: ingredient.id }}>
           {t`Stock history`}
         </ButtonLink>
+        {!recipe && editRecipe}
         {isCounted && (
           <>
             <hr className={styles.rule} />

@@ -30,7 +30,10 @@ export function IngredientRow({ ingredient, onOpen }: IngredientRowProps) {
         <span className={`${styles.detail} number`}>
           {isCounted ? describeOnHand(onHand, reserved) : t`Available until marked out of stock`}
         </span>
-        <span className={styles.detail}>{describeIngredient(ingredient)}</span>
+        <span className={styles.detail}>
+          {ingredient.batch_recipe && `${t`House-made`} · `}
+          {describeIngredient(ingredient)}
+        </span>
         {isCounted && (
           <svg className={styles.gauge} viewBox="0 0 100 6" preserveAspectRatio="none" aria-hidden="true">
             <rect width="100" height="6" className={styles.gaugeBack} />

@@ -18,13 +18,17 @@ export function describeMovement({
       return t`Counted: ${formatQuantity({ amount, unit })}`;
     case "adjust":
       return t`Adjusted`;
+    case "batch_yield":
+      return t`Batch made`;
+    case "batch_use":
+      return t`Used in a batch`;
     default:
       return order === null ? t`Used` : t`Used, order #${order}`;
   }
 }
 
 /** Plus or minus, as a typographer writes it. */
-export function signOf({ delta }: Pick<LedgerLine, "delta">): string {
+export function signOf({ delta }: { delta: { base: number } }): string {
   if (delta.base === 0) return "±";
   return delta.base > 0 ? "+" : "−";
 }

@@ -13,6 +13,8 @@ const CHANGES: Readonly<Record<string, (amount: string) => string>> = {
   adjust: (amount) => t`${amount} adjusted`,
   count: (amount) => t`${amount} counted`,
   consume: (amount) => t`${amount} served`,
+  batch_yield: (amount) => t`${amount} made`,
+  batch_use: (amount) => t`${amount} used in a batch`,
 };
 
 /** What happened last; of kinds that this page does not know, how much. */

@@ -7,6 +7,7 @@ import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { fold } from "~/lib/fold";
 import { AboutForm } from "./about-form";
 import { useIngredients } from "./api";
+import { DeliveryButton } from "./delivery-dialog";
 import { IngredientDialog } from "./ingredient-dialog";
 import { IngredientRow } from "./ingredient-row";
 import { levelOf } from "./level";
@@ -80,7 +81,10 @@ export function StockView({ bar }: { bar: string }) {
           ]}
         />
       </div>
-      <div className={styles.add}>{add("secondary")}</div>
+      <div className={`cluster ${styles.add}`}>
+        {add("secondary")}
+        <DeliveryButton bar={bar} />
+      </div>
       {shown.length === 0 && (
         <p className={styles.none}>{query === "" ? nothing : t`No ingredients match “${query}”.`}</p>
       )}

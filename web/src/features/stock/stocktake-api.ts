@@ -27,6 +27,18 @@ export function useOpenStocktake(bar: string) {
   });
 }
 
+/** The last ones in which something was counted, newest first. */
+export function useFinishedStocktakes(bar: string) {
+  return useQuery({
+    queryKey: [...stocktakeKey(bar), "finished"],
+    queryFn: async () => {
+      const { items } = await unwrap(listStocktakes({ path: { bar }, query: { limit: 10 } }));
+      return items.filter(({ finished_at, lines }) => finished_at !== null && lines.length > 0);
+    },
+    gcTime: 0, // Right after a stocktake, the one before must not show in its place.
+  });
+}
+
 export function useStartStocktake(bar: string) {
   const queryClient = useQueryClient();
   return useMutation({

@@ -6,6 +6,7 @@ import { useIngredients } from "./api";
 import { countLeftBehind } from "./kept-counts";
 import { Shelf } from "./shelf";
 import { useOpenStocktake, useStartStocktake } from "./stocktake-api";
+import { VarianceView } from "./variance-view";
 
 /** A stocktake, from its start to the shelf. */
 export function StocktakeView({ bar }: { bar: string }) {
@@ -39,27 +40,30 @@ export function StocktakeView({ bar }: { bar: string }) {
   if (stocktake.data === null) {
     const leftBehind = countLeftBehind(bar);
     return (
-      <EmptyState
-        title={t`Count stock`}
-        action={
-          <Button look="primary" large disabled={start.isPending} onClick={() => start.mutate()}>
-            {t`Start counting`}
-          </Button>
-        }
-      >
-        <p>
-          {t`Enter the number of full bottles and the level of the open one. You can keep serving, and several people can count at once.`}
-        </p>
-        {leftBehind > 0 && (
-          <Notice tone="warn">
-            {plural(leftBehind, {
-              one: "The last stocktake was finished before # of your counts synced. It wasn’t recorded.",
-              other: "The last stocktake was finished before # of your counts synced. They weren’t recorded.",
-            })}
-          </Notice>
-        )}
-        {start.isError && <Notice tone="bad">{describeError(start.error)}</Notice>}
-      </EmptyState>
+      <>
+        <VarianceView bar={bar} />
+        <EmptyState
+          title={t`Count stock`}
+          action={
+            <Button look="primary" large disabled={start.isPending} onClick={() => start.mutate()}>
+              {t`Start counting`}
+            </Button>
+          }
+        >
+          <p>
+            {t`Enter the number of full bottles and the level of the open one. You can keep serving, and several people can count at once.`}
+          </p>
+          {leftBehind > 0 && (
+            <Notice tone="warn">
+              {plural(leftBehind, {
+                one: "The last stocktake was finished before # of your counts synced. It wasn’t recorded.",
+                other: "The last stocktake was finished before # of your counts synced. They weren’t recorded.",
+              })}
+            </Notice>
+          )}
+          {start.isError && <Notice tone="bad">{describeError(start.error)}</Notice>}
+        </EmptyState>
+      </>
     );
   }
   return <Shelf key={stocktake.data.id} bar={bar} stocktake={stocktake.data} shelf={counted} />;

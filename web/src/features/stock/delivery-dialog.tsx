@@ -1,0 +1,207 @@
+import { plural, t } from "@lingui/core/macro";
+import { useState, type FormEvent } from "react";
+import type { DeliveryRequest } from "~/client/types.gen";
+import { Button } from "~/components/button";
+import { Dialog } from "~/components/dialog";
+import { Field } from "~/components/field";
+import { ErrorState, Notice, Skeleton } from "~/components/states";
+import { showToast } from "~/components/toasts";
+import { createIdempotencyKey } from "~/lib/idempotency";
+import { formatMoney } from "~/lib/money";
+import { ApiProblem, describeError } from "~/lib/problem";
+import { formatQuantity } from "~/lib/quantity";
+import { formatClock, formatDay, useNow } from "~/lib/time";
+import { useCurrency, useIngredients, type Ingredient } from "./api";
+import {
+  canSendAgain,
+  costOf,
+  emptyDraft,
+  isRefusedForGood,
+  requestLine,
+  unitOf,
+  useDeliveryDraft,
+  type DraftLine,
+  type DraftState,
+} from "./delivery-draft";
+import { AddIngredient, AmountFields, IngredientLine } from "./ingredient-lines";
+import { useReceiveDelivery, useRecentDeliveries } from "./restocking-api";
+import styles from "./restocking.module.css";
+
+/** Opens the delivery. A page that ticks items off passes its `state` of the draft. */
+export function DeliveryButton({ bar, state }: { bar: string; state?: DraftState }) {
+  const own = useDeliveryDraft(bar);
+  const [isOpen, setIsOpen] = useState(false);
+  const count = (state ?? own)[0].lines.length;
+  const close = () => setIsOpen(false);
+  return (
+    <>
+      <Button look={count > 0 ? "primary" : "secondary"} aria-haspopup="dialog" onClick={() => setIsOpen(true)}>
+        {count > 0 ? t`Receive delivery (${count})` : t`Receive delivery`}
+      </Button>
+      {isOpen && (
+        <Dialog title={t`Receive delivery`} onClose={close}>
+          <DeliverySheet bar={bar} state={state ?? own} onDone={close} />
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+interface SheetProps {
+  bar: string;
+  state: DraftState;
+  onDone(): void;
+}
+
+function DeliverySheet(props: SheetProps) {
+  const ingredients = useIngredients(props.bar);
+  const currency = useCurrency(props.bar);
+  if (ingredients.data === undefined && ingredients.isError)
+    return <ErrorState error={ingredients.error} onRetry={() => void ingredients.refetch()} />;
+  if (ingredients.data === undefined || currency === undefined) return <Skeleton rows={3} label={t`Loading stock`} />;
+  return (
+    <div className={styles.stack}>
+      <DeliveryForm {...props} all={ingredients.data} currency={currency} />
+      <RecentDeliveries bar={props.bar} />
+    </div>
+  );
+}
+
+function DeliveryForm({ bar, state, onDone, all, currency }: SheetProps & { all: Ingredient[]; currency: string }) {
+  const [draft, save] = state;
+  const receive = useReceiveDelivery(bar);
+  const now = useNow(60_000);
+  const problem = receive.error instanceof ApiProblem ? receive.error : undefined;
+  const rows = draft.lines.flatMap((line) => all.filter(({ id }) => id === line.id).map((one) => [line, one] as const));
+  const setLines = (lines: DraftLine[]) => {
+    receive.reset(); // Its errors name lines by their position.
+    save({ ...draft, lines });
+  };
+  const change = (line: DraftLine, changed: Partial<DraftLine>) =>
+    setLines(draft.lines.map((one) => (one === line ? { ...line, ...changed } : one)));
+
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    const body: DeliveryRequest = draft.sent?.body ?? {
+      lines: rows.map(([line, ingredient]) => requestLine(line, ingredient, currency)),
+      note: draft.note.trim(),
+    };
+    save({ ...draft, sent: draft.sent ?? { body, atMs: now } });
+    receive.mutateAsync({ body, key: draft.key }).then(
+      ({ cost_minor: minor }) => {
+        save(emptyDraft());
+        const total = formatMoney(minor, currency);
+        showToast(minor > 0 ? t`Delivery received. Total: ${total}` : t`Delivery received.`);
+        onDone();
+      },
+      (error: unknown) => isRefusedForGood(error) && save({ ...draft, key: createIdempotencyKey(), sent: null }),
+    );
+  };
+
+  const isUnconfirmed = draft.sent !== null && !receive.isPending;
+  const maySend = canSendAgain(draft, now);
+  return (
+    <form className={styles.stack} onSubmit={submit}>
+      <fieldset className={styles.plain} disabled={draft.sent !== null}>
+        {rows.map(([line, ingredient], at) => (
+          <IngredientLine
+            key={line.id}
+            name={ingredient.name}
+            onRemove={() => setLines(draft.lines.filter((one) => one !== line))}
+          >
+            <AmountFields
+              ingredient={ingredient}
+              label={t`Quantity`}
+              amount={line.amount}
+              unit={unitOf(line, ingredient)}
+              isRequired={ingredient.tracking === "exact"}
+              pointer={`/lines/${at}`}
+              problem={problem}
+              onChange={(changed) => change(line, changed)}
+            >
+              <Field
+                label={t`Total (${currency})`}
+                inputMode="decimal"
+                placeholder={t`Optional`}
+                maxLength={32}
+                value={costOf(line, ingredient, currency)}
+                autoComplete="off"
+                error={problem?.messageAt(`/lines/${at}/cost`)}
+                onChange={(event) => change(line, { cost: event.currentTarget.value })}
+              />
+            </AmountFields>
+          </IngredientLine>
+        ))}
+        <AddIngredient
+          choices={all.filter(({ id }) => !draft.lines.some((line) => line.id === id))}
+          onAdd={({ id, pack }) => setLines([...draft.lines, { id, amount: pack ? "1" : "", unit: "", cost: null }])}
+        />
+        <Field
+          label={t`Supplier or note`}
+          maxLength={280}
+          placeholder={t`Optional`}
+          value={draft.note}
+          onChange={(event) => save({ ...draft, note: event.currentTarget.value })}
+        />
+      </fieldset>
+      <p className={styles.detail}>{t`The totals you enter update each ingredient’s cost.`}</p>
+      {receive.isError && <Notice tone="bad">{describeError(receive.error)}</Notice>}
+      {isUnconfirmed && (
+        <Notice tone="warn">
+          {maySend
+            ? t`This delivery isn’t confirmed yet. Try again: it won’t be counted twice.`
+            : t`This delivery was never confirmed. Check the recent deliveries before you enter it again.`}
+        </Notice>
+      )}
+      {maySend && (
+        <Button type="submit" look="primary" large wide disabled={receive.isPending || rows.length === 0}>
+          {receive.isPending ? t`Saving…` : isUnconfirmed ? t`Try again` : t`Add to stock`}
+        </Button>
+      )}
+      {isUnconfirmed && (
+        <Button
+          look="quiet"
+          wide
+          onClick={() => {
+            receive.reset();
+            save(emptyDraft());
+          }}
+        >
+          {t`Discard draft`}
+        </Button>
+      )}
+    </form>
+  );
+}
+
+function RecentDeliveries({ bar }: { bar: string }) {
+  const deliveries = useRecentDeliveries(bar).data?.items ?? [];
+  if (deliveries.length === 0) return null;
+  return (
+    <section>
+      <h3>{t({ message: "Recent deliveries", context: "stock" })}</h3>
+      {deliveries.map(({ id, received_at: at, note, lines, cost_minor: total, currency }) => (
+        <details key={id} className={styles.past}>
+          <summary>
+            {[
+              `${formatDay(at)}, ${formatClock(at)}`,
+              note,
+              plural(lines.length, { one: "# item", other: "# items" }),
+              total > 0 && formatMoney(total, currency),
+            ]
+              .filter(Boolean)
+              .join(" · ")}
+          </summary>
+          <ul>
+            {[...lines.entries()].map(([place, { name, quantity, cost_minor: minor }]) => (
+              <li key={place} className={styles.spread}>
+                <span>{quantity === null ? name : `${name}, ${formatQuantity(quantity)}`}</span>
+                <span className="number">{minor === null ? "–" : formatMoney(minor, currency)}</span>
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </section>
+  );
+}

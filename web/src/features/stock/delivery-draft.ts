@@ -1,0 +1,75 @@
+import { useState } from "react";
+import type { DeliveryRequest, PurchaseAnswer } from "~/client/types.gen";
+import { createIdempotencyKey } from "~/lib/idempotency";
+import { moneyForField } from "~/lib/money";
+import { ApiProblem } from "~/lib/problem";
+import { useAccount } from "~/lib/session";
+import { readStored, writeStored } from "~/lib/storage";
+import type { Ingredient } from "./api";
+import { readAmount } from "./typed-amount";
+
+export interface DraftLine {
+  id: string;
+  amount: string;
+  unit: string;
+  /** As typed; null until somebody types. */
+  cost: string | null;
+}
+
+/** What is ticked off the shopping list is the next delivery. It stays on this device until the bar has it. */
+export interface Draft {
+  lines: DraftLine[];
+  note: string;
+  /** Made with the draft, so that two tabs that show it cannot both count. */
+  key: string;
+  /** A request without a definite response. Only this very one may be sent again. */
+  sent: { body: DeliveryRequest; atMs: number } | null;
+}
+
+export const emptyDraft = (): Draft => ({ lines: [], note: "", key: createIdempotencyKey(), sent: null });
+
+export type DraftState = readonly [Draft, (draft: Draft) => void];
+
+export function useDeliveryDraft(bar: string): DraftState {
+  const name = `delivery.${useAccount()?.id}.${bar}`; // The server knows a key only for the account that sent it.
+  const [draft, setDraft] = useState(() => readStored(name, (value) => value as Draft | null) ?? emptyDraft());
+  const save = (next: Draft) => {
+    writeStored(name, next.lines.length === 0 ? null : next);
+    setDraft(next);
+  };
+  return [draft, save];
+}
+
+export function lineOfPurchase({ ingredient_id: id, packs, pack_unit, quantity }: PurchaseAnswer): DraftLine {
+  if (packs !== null && pack_unit !== null) return { id, amount: String(packs), unit: pack_unit, cost: null };
+  return { id, amount: quantity?.amount ?? "", unit: quantity?.unit ?? "", cost: null };
+}
+
+export const unitOf = (line: DraftLine, { pack, unit }: Ingredient) => line.unit || (pack?.unit ?? unit);
+
+/** What was typed, or else so many packs at their last price. */
+export function costOf(line: DraftLine, ingredient: Ingredient, currency: string): string {
+  if (line.cost !== null) return line.cost;
+  const { pack } = ingredient;
+  const packs = Number(readAmount(line.amount));
+  if (pack === null || pack.price_minor === null || pack.unit !== unitOf(line, ingredient) || !(packs > 0)) return "";
+  return moneyForField(Math.round(packs * pack.price_minor), currency);
+}
+
+export function requestLine(line: DraftLine, ingredient: Ingredient, currency: string): DeliveryRequest["lines"][0] {
+  const [amount, cost] = [readAmount(line.amount), costOf(line, ingredient, currency).trim()];
+  return {
+    ingredient_id: line.id,
+    ...(amount !== "" && { amount, unit: unitOf(line, ingredient) }),
+    ...(cost !== "" && { cost }),
+  };
+}
+
+const KEY_KEPT_MS = 23 * 3_600_000; // By the server for 24 hours; clocks differ.
+
+export const canSendAgain = ({ sent }: Draft, nowMs: number) =>
+  sent === null || Math.abs(nowMs - sent.atMs) < KEY_KEPT_MS;
+
+/** Whether no attempt with this key has gone through. A 401 or 429 for a retry says nothing of the first attempt. */
+export const isRefusedForGood = (error: unknown) =>
+  error instanceof ApiProblem && [404, 409, 412, 422].includes(error.status) && error.code !== "idempotency_key_reused";
