@@ -43,6 +43,7 @@ nav:
       - Modifiers and happy hours: docs/running-a-bar/choices-and-prices.md
       - Allergens and alcohol content: docs/running-a-bar/allergens.md
       - Stock and low-stock alerts: docs/running-a-bar/stock.md
+      - House-made syrups and batches: docs/running-a-bar/batches.md
       - Tables and staff: docs/running-a-bar/tables-and-staff.md
       - Reports: docs/running-a-bar/reports.md
       - Personal data: docs/running-a-bar/personal-data.md
