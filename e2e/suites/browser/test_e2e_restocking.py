@@ -1,0 +1,143 @@
+"""From a batch recipe through the shopping list to a stocktake, on a phone over plain HTTP."""
+
+from collections.abc import Iterator
+from pathlib import Path
+from urllib.parse import urlsplit
+
+import pytest
+from playwright.sync_api import Route, expect
+
+from bitebyte_e2e.bar import PASSWORD, Bar, IngredientPlan, open_bar
+from bitebyte_e2e.browser import PHONE, Person, running_chromium
+from bitebyte_e2e.client import Client
+from bitebyte_e2e.cluster import Cluster
+
+HOST = "bar.test"
+"""Unlike a loopback address, it is no secure context."""
+TABLET = (820, 1180)
+PAGE_TIMEOUT_MS = 30_000
+SHELF = (
+    IngredientPlan("Almond milk", "ml", "100", "0"),
+    IngredientPlan("Brandy", "ml", "50", "100"),
+    IngredientPlan("Orgeat", "ml", "20", "50"),
+)
+
+
+@pytest.fixture
+def owner(cluster: Cluster) -> Iterator[Client]:
+    with Client(cluster.urls["node-1"]) as client:
+        yield client
+
+
+@pytest.fixture
+def bar(owner: Client) -> Bar:
+    bar = open_bar(owner, slug="kitchen", ingredients=SHELF, products=())
+    for name, abv, allergens in (("Almond milk", 0, ["nuts"]), ("Brandy", 400, [])):
+        body = {"abv_permille": abv, "allergens": allergens}
+        owner.expect(200, "PUT", f"/ingredients/{bar.ingredients[name]}/contents", json=body)
+    bottle = {"unit": "bottle", "equals": {"amount": "700", "unit": "ml"}}
+    body = {"conversions": [bottle], "pack": {"unit": "bottle", "price": "21"}}
+    owner.expect(200, "PATCH", f"/ingredients/{bar.ingredients['Brandy']}", json=body)
+    return bar
+
+
+@pytest.fixture
+def person(cluster: Cluster, bar: Bar, artifacts_dir: Path) -> Iterator[Person]:
+    node = urlsplit(cluster.urls["node-1"])
+    with running_chromium(f"--host-resolver-rules=MAP {HOST} {node.hostname}") as chromium:
+        url, screenshots = f"http://{HOST}:{node.port}", artifacts_dir.parent / "screenshots"
+        person = Person(chromium, url, size=PHONE, scheme="light", screenshots=screenshots)
+        page = person.page
+        page.set_default_timeout(PAGE_TIMEOUT_MS)
+        page.goto("/sign-in")
+        page.get_by_label("Email").fill(bar.merchant_email)
+        page.get_by_label("Password").fill(PASSWORD)
+        page.get_by_role("button", name="Sign in").click()
+        page.wait_for_url(lambda url: "/sign-in" not in url)
+        yield person
+        person.close()
+
+
+def sees(person: Person, text: str) -> None:
+    expect(person.page.get_by_text(text).first).to_be_visible(timeout=PAGE_TIMEOUT_MS)
+
+
+def check_layout(person: Person, name: str) -> None:
+    for suffix, (width, height) in (("-tablet", TABLET), ("", PHONE)):
+        person.page.set_viewport_size({"width": width, "height": height})
+        person.shoot(name + suffix)
+        # A dialog's "Dismiss" is for screen readers only.
+        small = [one for one in person.small_targets() if "Dismiss" not in one]
+        assert (person.overflows_sideways(), small) == (False, [])
+
+
+def test_a_syrup_is_shopped_for_received_once_made_and_counted(
+    person: Person, owner: Client, bar: Bar
+) -> None:
+    page = person.page
+    page.goto(f"/work/{bar.slug}/stock")
+    assert not page.evaluate("isSecureContext")
+    page.get_by_role("button", name="Edit Orgeat").click()
+    page.get_by_role("button", name="Add batch recipe").click()
+    page.get_by_label("One batch makes").fill("500")
+    for name, ml in (("Almond milk", "450"), ("Brandy", "50")):
+        page.get_by_label("Add ingredient").select_option(label=name)
+        page.get_by_role("group", name=name).get_by_label("Quantity").fill(ml)
+    page.get_by_label("All stock on hand was made with this recipe").check()
+    check_layout(person, "batch-recipe")
+    page.get_by_role("button", name="Save recipe").click()
+    sees(person, "House-made · Contains nuts · 4% ABV")
+
+    page.get_by_role("link", name="Shopping list").click()
+    page.get_by_role("checkbox", name="Brandy").check()
+    page.get_by_role("button", name="Share list").click()
+    expect(page.get_by_label("Still to buy")).to_have_value("Shopping list\n- Almond milk: 350 ml")
+    page.get_by_role("button", name="Copy list").click()
+    sees(person, "List copied.")
+    check_layout(person, "share-list")
+    page.reload()
+    page.get_by_role("checkbox", name="Almond milk").check()
+    check_layout(person, "shopping-list")
+    page.get_by_role("button", name="Receive delivery (2)").click()
+    expect(page.get_by_role("group", name="Brandy").get_by_label("Total")).to_have_value("21.00")
+    milk = page.get_by_role("group", name="Almond milk")
+    milk.get_by_label("Quantity").fill("1")
+    milk.get_by_label("Unit").select_option("l")
+    milk.get_by_label("Total").fill("3,00")
+    check_layout(person, "delivery")
+
+    def lose_the_response(route: Route) -> None:
+        key = {"Idempotency-Key": route.request.headers["idempotency-key"]}
+        body = route.request.post_data_json
+        owner.expect(201, "POST", f"/bars/{bar.slug}/deliveries", json=body, headers=key)
+        route.abort()
+
+    page.route("**/deliveries", lose_the_response)
+    page.get_by_role("button", name="Add to stock").click()
+    sees(person, "This delivery isn’t confirmed yet.")
+    page.unroute("**/deliveries")
+    page.reload()
+    page.get_by_role("button", name="Receive delivery (2)").click()
+    page.get_by_role("button", name="Try again").click()
+    sees(person, "Delivery received. Total: €24.00")
+    assert len(list(owner.every(f"/bars/{bar.slug}/deliveries"))) == 1
+
+    page.get_by_role("button", name="Open recipe for Orgeat").click()
+    page.get_by_label("Number of batches").fill("3")
+    sees(person, "Only 1,100 ml available")
+    check_layout(person, "make-batch")
+    page.get_by_label("Number of batches").fill("2")
+    sees(person, "Cost: €5.70")
+    page.get_by_role("button", name="Make batch").click()
+    sees(person, "Orgeat: 1,000 ml added to stock.")
+
+    page.goto(f"/work/{bar.slug}/stocktake")
+    page.get_by_role("button", name="Start counting").click()
+    sees(person, "Almond milk. 0 of 3 counted.")
+    page.get_by_role("textbox").fill("100")
+    page.get_by_role("button", name="Save and next").click()
+    page.get_by_text("All ingredients").click()
+    page.get_by_role("button", name="Skip the rest and finish").click()
+    variance = page.get_by_test_id("variance")
+    expect(variance).to_contain_text("−100 ml−€0.30", timeout=PAGE_TIMEOUT_MS)
+    check_layout(person, "variance")
