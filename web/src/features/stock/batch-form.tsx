@@ -13,7 +13,7 @@ import { useCurrency, useIngredients, type Ingredient } from "./api";
 import { isRefusedForGood } from "./delivery-draft";
 import { useMakeBatch } from "./restocking-api";
 import styles from "./restocking.module.css";
-import { AMOUNT_PATTERN, readAmount } from "./typed-amount";
+import { amountInput, readAmount } from "./typed-amount";
 
 interface BatchFormProps {
   bar: string;
@@ -67,21 +67,17 @@ export function BatchForm({ bar, ingredient, recipe, onDone }: BatchFormProps) {
       <div className={styles.fields}>
         <Field
           label={t`Number of batches`}
-          inputMode="decimal"
-          pattern={AMOUNT_PATTERN}
+          {...amountInput()}
           required
           value={batches}
-          autoComplete="off"
           error={problem?.messageAt("/batches")}
           onChange={(event) => setBatches(event.currentTarget.value)}
         />
         <Field
           label={t`Actual yield (${unit})`}
-          inputMode="decimal"
-          pattern={AMOUNT_PATTERN}
-          placeholder={scaled(recipe.makes)}
+          {...amountInput(unit)}
+          placeholder={String(Number((Number(recipe.makes.amount) * times).toFixed(2)))}
           value={made}
-          autoComplete="off"
           error={problem?.messageAt("/made/amount")}
           onChange={(event) => setMade(event.currentTarget.value)}
         />

@@ -5,7 +5,7 @@ import { Field, Select } from "~/components/field";
 import type { ApiProblem } from "~/lib/problem";
 import type { Ingredient } from "./api";
 import styles from "./restocking.module.css";
-import { AMOUNT_PATTERN } from "./typed-amount";
+import { amountInput } from "./typed-amount";
 
 const COMMON_UNITS: Readonly<Record<string, readonly string[]>> = {
   ul: ["ml", "cl", "l", "oz"],
@@ -41,12 +41,10 @@ export function AmountFields(props: AmountFieldsProps) {
     <div className={styles.fields}>
       <Field
         label={label}
-        inputMode="decimal"
-        pattern={AMOUNT_PATTERN}
+        {...amountInput(unit)}
         required={isRequired}
         placeholder={isRequired ? undefined : t`Optional`}
         value={amount}
-        autoComplete="off"
         error={error.find(Boolean)}
         onChange={(event) => onChange({ amount: event.currentTarget.value })}
       />

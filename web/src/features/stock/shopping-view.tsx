@@ -115,7 +115,7 @@ export function ShoppingView({ bar }: { bar: string }) {
         <table className={styles.table}>
           <thead>
             <tr>
-              <th scope="col" className={restocking.buy}>{t`Buy`}</th>
+              <th scope="col" className={restocking.nameColumn}>{t`Buy`}</th>
               <th scope="col">{t`Reason`}</th>
               <th scope="col">{t`Cost`}</th>
             </tr>

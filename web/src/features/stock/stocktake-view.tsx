@@ -1,4 +1,5 @@
 import { plural, t } from "@lingui/core/macro";
+import { useState } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { EmptyState, ErrorState, Notice, Skeleton } from "~/components/states";
 import { describeError } from "~/lib/problem";
@@ -13,6 +14,9 @@ export function StocktakeView({ bar }: { bar: string }) {
   const stocktake = useOpenStocktake(bar);
   const ingredients = useIngredients(bar);
   const start = useStartStocktake(bar);
+  // Who has just finished sees the result first; who comes to count, the button.
+  const [wasCounting, setWasCounting] = useState(false);
+  if (stocktake.data && !wasCounting) setWasCounting(true);
   if (stocktake.isPending || ingredients.isPending) return <Skeleton rows={6} label={t`Loading stock`} />;
   if (stocktake.data === undefined)
     return <ErrorState error={stocktake.error} onRetry={() => void stocktake.refetch()} />;
@@ -41,7 +45,7 @@ export function StocktakeView({ bar }: { bar: string }) {
     const leftBehind = countLeftBehind(bar);
     return (
       <>
-        <VarianceView bar={bar} />
+        {wasCounting && <VarianceView bar={bar} />}
         <EmptyState
           title={t`Count stock`}
           action={
@@ -63,6 +67,7 @@ export function StocktakeView({ bar }: { bar: string }) {
           )}
           {start.isError && <Notice tone="bad">{describeError(start.error)}</Notice>}
         </EmptyState>
+        {!wasCounting && <VarianceView bar={bar} />}
       </>
     );
   }

@@ -39,7 +39,7 @@ export function VarianceView({ bar }: { bar: string }) {
         <table className={table.table}>
           <thead>
             <tr>
-              <th scope="col">{t`Ingredient`}</th>
+              <th scope="col" className={styles.nameColumn}>{t`Ingredient`}</th>
               <th scope="col">{t`Variance`}</th>
               <th scope="col">{t`Value`}</th>
             </tr>

@@ -1,0 +1,13 @@
+import { expect, it } from "vitest";
+import { amountInput } from "./typed-amount";
+
+it.each([
+  ["1,500", "ml", false],
+  ["1.500", "g", false],
+  ["1500", "ml", true],
+  ["22,5", "ml", true],
+  ["0.125", "g", true],
+  ["1.125", "kg", true],
+])("accepts %s %s: %s", (typed, unit, isAccepted) => {
+  expect(new RegExp(`^(?:${amountInput(unit).pattern})$`, "u").test(typed)).toBe(isAccepted);
+});
