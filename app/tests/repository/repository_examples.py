@@ -328,6 +328,25 @@ ONE_OF_EACH: tuple[Entity, ...] = (
         1_700_000_000_002,
         3,
     ),
+    Delivery(
+        ORDER_ID,
+        BAR_ID,
+        BAR_ID,
+        1_764_000_000_000,
+        "Märkte",
+        (DeliveryLine(BAR_ID, 700_000, "1", "bottle", 1_890),),
+    ),
+    PurchasePrice(BAR_ID, 1_000_000, 129),
+    BatchRecipes(
+        BAR_ID,
+        (
+            BatchRecipe(
+                BatchLine(BAR_ID, 800_000, "0.8", "l"),
+                (BatchLine(ORDER_ID, 500_000, "500", "g"),),
+                (ORDER_ID,),
+            ),
+        ),
+    ),
     RecipeRevision(
         numbered_id(11),
         NEGRONI_ID,
@@ -350,25 +369,6 @@ ONE_OF_EACH: tuple[Entity, ...] = (
         ),
     ),
     IngredientContents(BAR_ID, BAR_ID, 400, None),
-    Delivery(
-        ORDER_ID,
-        BAR_ID,
-        BAR_ID,
-        1_764_000_000_000,
-        "Märkte",
-        (DeliveryLine(BAR_ID, 700_000, "1", "bottle", 1_890),),
-    ),
-    PurchasePrice(BAR_ID, 1_000_000, 129),
-    BatchRecipes(
-        BAR_ID,
-        (
-            BatchRecipe(
-                BatchLine(BAR_ID, 800_000, "0.8", "l"),
-                (BatchLine(ORDER_ID, 500_000, "500", "g"),),
-                (ORDER_ID,),
-            ),
-        ),
-    ),
     ImportChoices(
         BAR_ID,
         1_764_000_000_000,
