@@ -9,6 +9,7 @@ from urllib.parse import urlsplit
 import typer
 
 from bitebyte.cli.admin_client import check_url
+from bitebyte.cli.bar_delivery import delivery
 from bitebyte.cli.bar_menu import export_menu, import_menu
 from bitebyte.cli.bar_stocktake import stocktake
 from bitebyte.cli.errors import USAGE, fail
@@ -28,7 +29,7 @@ from bitebyte.cli.status import URLS_DEFAULT, URLS_MAX
 from bitebyte.config import Address
 
 bar = typer.Typer(
-    help="Import and export menus, and run stocktakes.",
+    help="Import and export menus, run stocktakes and receive deliveries.",
     no_args_is_help=True,
     rich_markup_mode="markdown",
 )
@@ -41,6 +42,7 @@ def register(app: typer.Typer) -> None:
     bar.command("import")(import_menu)
     bar.command("export")(export_menu)
     bar.command("stocktake")(stocktake)
+    bar.command("delivery")(delivery)
     app.add_typer(bar, name="bar")
 
 

@@ -1,5 +1,6 @@
 """`bitebyte bar import` and `bitebyte bar export`: a bar's menu as a file."""
 
+import shlex
 import sys
 from collections import Counter
 from collections.abc import Iterable
@@ -10,6 +11,14 @@ from urllib.parse import urlencode
 import msgspec
 import typer
 
+from bitebyte.cli.bar_stocktake import record_pieces
+from bitebyte.cli.column_mappings import (
+    Columns,
+    Decimal,
+    ShownMapping,
+    mapping_lines,
+    mapping_query,
+)
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.merchant_session import (
     BarSlug,
@@ -79,6 +88,21 @@ class Change(msgspec.Struct, frozen=True):
     fields: tuple[FieldChange, ...]
 
 
+class Incomplete(msgspec.Struct, frozen=True):
+    """A drink whose recipe could not be read whole."""
+
+    product: str
+    reasons: tuple[str, ...]
+    confirmed: bool
+
+
+class Pieces(msgspec.Struct, frozen=True):
+    """What a stock column says."""
+
+    ingredient: str
+    pieces: int
+
+
 class Preview(msgspec.Struct, frozen=True):
     """The part of an uploaded menu that is shown."""
 
@@ -91,6 +115,9 @@ class Preview(msgspec.Struct, frozen=True):
     products_left_out: tuple[str, ...]
     notes: tuple[str, ...] = ()
     without_price: tuple[str, ...] = ()
+    mapping: ShownMapping | None = None
+    incomplete: tuple[Incomplete, ...] = ()
+    stock: tuple[Pieces, ...] = ()
 
 
 def import_menu(
@@ -117,6 +144,15 @@ def import_menu(
     encoding: Encoding = None,
     bar: BarSlug = None,
     session: SignInFile = None,
+    column: Columns = None,
+    decimal: Decimal = None,
+    confirm: Annotated[
+        list[str] | None,
+        typer.Option(
+            metavar="DRINK",
+            help="Import this drink although its recipe is incomplete, or `*` for all. Repeatable.",
+        ),
+    ] = None,
 ) -> None:
     """Import a menu from a file, all or nothing.
 
@@ -125,10 +161,16 @@ def import_menu(
     Exit codes: 0 done, or dry run passed; 1 refused, nothing changed; 2 usage error; 3 outcome
     unknown (safe to retry).
     """
-    content = _content(file)
+    content = file_content(file)
     merchant = open_merchant(session, bar)
     preview = _upload(
-        merchant, file, content, sizes=sizes, leaves_out_faulty=leave_out, encoding=encoding
+        merchant,
+        file,
+        content,
+        sizes=sizes,
+        leaves_out_faulty=leave_out,
+        encoding=encoding,
+        more=mapping_query(column, decimal) + [("confirm", name) for name in confirm or ()],
     )
     for line in preview_lines(preview, is_complete=dry_run):
         typer.echo(line)
@@ -142,6 +184,8 @@ def import_menu(
     answer = merchant.ask("POST", f"/bars/{{bar}}/menu-imports/{preview.id}/commit", decides=True)
     accepted(answer, f"import {file}")
     typer.echo(f"Imported {file} into the menu of {merchant.bar.name}.")
+    if preview.stock:
+        record_pieces(merchant, {one.ingredient: one.pieces for one in preview.stock})
 
 
 def export_menu(
@@ -180,6 +224,8 @@ def export_menu(
 
 def preview_lines(preview: Preview, *, is_complete: bool) -> Iterable[str]:
     """The preview for people; `is_complete`: with notes on lines that were read."""
+    if preview.mapping is not None:
+        yield from mapping_lines(preview.mapping, is_complete=is_complete)
     yield from (f"? {note}" for note in preview.notes)
     for fault in preview.errors:
         yield f"! {_place(fault)}: {fault.message}"
@@ -187,6 +233,10 @@ def preview_lines(preview: Preview, *, is_complete: bool) -> Iterable[str]:
         yield f"! {_unsized(measure)}"
     for fault in preview.left_out:
         yield f"- left out, {_place(fault)}: {fault.message}"
+    for drink in preview.incomplete:
+        if not drink.confirmed:
+            yield f"! {drink.product} is incomplete: {'; '.join(drink.reasons)}"
+            yield f"    --confirm {shlex.quote(drink.product)}"
     if not preview.errors and not preview.left_out:
         for line in preview.lines:
             if line.reading is None:
@@ -215,14 +265,15 @@ def preview_lines(preview: Preview, *, is_complete: bool) -> Iterable[str]:
     )
 
 
-def _content(file: Path) -> bytes:
+def file_content(file: Path, kind: str = "menu") -> bytes:
+    """Ends the program if the file cannot be read or is too large to upload."""
     try:
         with file.open("rb") as opened:
             content = opened.read(FILE_BYTES_MAX + 1)
     except OSError as error:
         fail(f"{file}: {error.strerror}", exit_code=USAGE)
     if len(content) > FILE_BYTES_MAX:
-        fail(f"{file}: a menu file can be at most {FILE_BYTES_MAX // 2**20} MiB")
+        fail(f"{file}: a {kind} file can be at most {FILE_BYTES_MAX // 2**20} MiB")
     return content
 
 
@@ -234,12 +285,16 @@ def _upload(
     sizes: str,
     leaves_out_faulty: bool,
     encoding: CodePage | None,
+    more: list[tuple[str, str]],
 ) -> Preview:
     options = {"sizes": sizes, "faulty": "leave_out" if leaves_out_faulty else "refuse"}
-    query = urlencode(options | ({"encoding": encoding} if encoding else {}))
+    query = urlencode([*(options | ({"encoding": encoding} if encoding else {})).items(), *more])
     # Called a CSV, whatever it is: nodes tell by what is in it.
     answer = merchant.ask("POST", f"/bars/{{bar}}/menu-imports?{query}", csv=content)
     if answer.status == 422:
+        if mapping := answer.field("mapping"):
+            for line in mapping_lines(msgspec.convert(mapping, ShownMapping), is_complete=False):
+                typer.echo(line)
         fail(f"{file}: {describe_refusal(answer)}")
     return msgspec.convert(accepted(answer, f"upload {file}").body, type=Preview)
 

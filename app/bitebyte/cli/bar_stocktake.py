@@ -8,6 +8,7 @@ from typing import Annotated, Final
 import msgspec
 import typer
 
+from bitebyte.cli.column_mappings import Columns, Decimal, mapping_lines, shown
 from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.merchant_session import (
     BarSlug,
@@ -21,14 +22,18 @@ from bitebyte.cli.merchant_session import (
 from bitebyte.cli.stocktake_sheet import (
     Count,
     Shelved,
+    counts_of,
     read_count,
-    read_sheet,
+    stock_item,
     write_sheet,
 )
 from bitebyte.demo.public_api import Answer
+from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.measures.units import QuantityError
 from bitebyte.domain.menu_files.code_pages import CodePage
+from bitebyte.domain.menu_files.mapping import Stated
 from bitebyte.domain.menu_files.sheets import SheetError
+from bitebyte.domain.menu_files.stock_tables import read_stock_file
 from bitebyte.service.menu_files.workbooks import WorkbookRefused, plain_cells
 
 SHEET_BYTES_MAX: Final = 1024 * 1024
@@ -65,6 +70,8 @@ def stocktake(
     encoding: Encoding = None,
     bar: BarSlug = None,
     session: SignInFile = None,
+    column: Columns = None,
+    decimal: Decimal = None,
 ) -> None:
     """Record a stock count and update stock levels, all or nothing.
 
@@ -87,8 +94,11 @@ def stocktake(
     if sheet:
         sys.stdout.buffer.write(write_sheet(shelf).encode())
         return
+    stated = Stated(tuple(column or ()), decimal)
     counts = (
-        _ask_along_the_shelf(shelf) if content is None else _read(file, content, shelf, encoding)
+        _ask_along_the_shelf(shelf)
+        if content is None
+        else _read(file, content, shelf, encoding, stated, shows_columns=dry_run)
     )
     if not counts:
         fail("nothing was counted")
@@ -135,18 +145,30 @@ def _shelf(merchant: Merchant) -> tuple[Shelved, ...]:
 
 
 def _read(
-    file: Path | None, content: bytes, shelf: Sequence[Shelved], encoding: CodePage | None
+    file: Path | None,
+    content: bytes,
+    shelf: Sequence[Shelved],
+    encoding: CodePage | None,
+    stated: Stated,
+    *,
+    shows_columns: bool,
 ) -> Sequence[Count]:
     try:
-        counts, faults = read_sheet(content, shelf, encoding=encoding)
+        items = list(map(stock_item, shelf))
+        read = read_stock_file(content, "stocktake", items, stated, encoding=encoding)
     except SheetError as error:
         fail(f"{file}, row {error.row}: {error}")
+    for line in mapping_lines(shown(read.mapping), is_complete=shows_columns):
+        typer.echo(line)
+    if read.mapping.is_blocked:
+        fail(f"{file} needs a column mapping; stock was not changed")
+    faults = read.errors
     for fault in faults:
-        typer.echo(f"! {fault}")
+        typer.echo(f"! row {fault.row}: {fault.message}")
     if faults:
         rows = "a bad row" if len(faults) == 1 else f"{len(faults):,} bad rows"
         fail(f"{file} has {rows}; stock was not changed")
-    return counts
+    return counts_of(read, shelf)
 
 
 def _ask_along_the_shelf(shelf: Sequence[Shelved]) -> Sequence[Count]:
@@ -166,6 +188,19 @@ def _ask_along_the_shelf(shelf: Sequence[Shelved]) -> Sequence[Count]:
         if typed == STOP:
             break
     return counts
+
+
+def record_pieces(merchant: Merchant, pieces: dict[str, int]) -> None:
+    """Counts ingredients by name, as a stocktake of its own."""
+    by_name = {fold(one.name): one for one in _shelf(merchant)}
+    counts = [
+        read_count(by_name[fold(name)], str(count), "piece")
+        for name, count in pieces.items()
+        if fold(name) in by_name
+    ]
+    if counts:
+        _commit(merchant, counts)
+    typer.echo(f"Recorded the stock of {len(counts):,} of {len(pieces):,} items.")
 
 
 def _commit(merchant: Merchant, counts: Sequence[Count]) -> None:

@@ -79,6 +79,7 @@ class Merchant(msgspec.Struct, frozen=True):
         json: object = None,
         csv: bytes | None = None,
         if_match: str | None = None,
+        idempotency_key: str | None = None,
         decides: bool = False,
     ) -> Answer:
         """The answer to a call that is safe to repeat. Ends the program if no node gives one, and
@@ -88,7 +89,14 @@ class Merchant(msgspec.Struct, frozen=True):
         """
         whole = path.replace("{bar}", self.bar.slug)
         try:
-            return self.api.request(method, whole, json=json, csv=csv, if_match=if_match)
+            return self.api.request(
+                method,
+                whole,
+                json=json,
+                csv=csv,
+                if_match=if_match,
+                idempotency_key=idempotency_key,
+            )
         except Unreachable as error:
             if not decides:
                 fail(str(error))

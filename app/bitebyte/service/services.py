@@ -22,7 +22,9 @@ from bitebyte.service.menu.prices import Prices
 from bitebyte.service.menu.products import Products
 from bitebyte.service.menu.recipes import Recipes
 from bitebyte.service.menu.translations import Translations
+from bitebyte.service.menu_files.file_thread import FileThread
 from bitebyte.service.menu_files.menu_imports import MenuImports
+from bitebyte.service.menu_files.stock_files import StockFiles
 from bitebyte.service.orders.order_meter import OrderMeter
 from bitebyte.service.orders.ordering import Ordering
 from bitebyte.service.orders.placing import Placing
@@ -66,6 +68,7 @@ class Services:
     inventory: Inventory
     looks: BarLooks
     menu_imports: MenuImports
+    stock_files: StockFiles
     menu_reports: MenuReports
     menu_search: MenuSearch
     menus: Menus
@@ -104,6 +107,7 @@ def build_services(
     recipes = Recipes(backend, bars)
     products = Products(backend, bars, recipes)
     menu_search = MenuSearch(backend, bars)
+    file_thread = FileThread()
     looks = BarLooks(backend, bars)
     inventory = Inventory(backend, bars, metrics.stock)
     return Services(
@@ -120,7 +124,8 @@ def build_services(
         inbox=Inbox(backend),
         inventory=inventory,
         looks=looks,
-        menu_imports=MenuImports(backend, bars),
+        menu_imports=MenuImports(backend, bars, file_thread),
+        stock_files=StockFiles(backend, bars, file_thread),
         menu_reports=MenuReports(backend, bars),
         menu_search=menu_search,
         menus=Menus(backend, bars, looks, menu_search),

@@ -186,6 +186,7 @@ MATRIX: Final[dict[str, Access]] = {
     "remove_batch_recipe": Access(OWNER, refusals=BARTENDER_REFUSED),
     "make_batch": Access(STAFF, {"batches": "none"}, NEW_KEY, status=422),
     "list_stocktakes": Access(STAFF),
+    "read_stock_file": Access(STAFF, {}, status=422),  # JSON is no table
     "start_stocktake": Access(STAFF),
     "get_stocktake": Access(STAFF),
     "count_stock": Access(

@@ -276,7 +276,7 @@ async def test_a_size_that_is_none_is_refused(query: str, scene: BarScene) -> No
     [
         (b"", "empty"),
         (HEADER.encode(), "no products"),
-        (b"section,product,description,ingredient,amount,unit\nA,B,,Gin,1,ml\n", "price"),
+        (b"section,product,description\nA,B,\n", "price"),
         (b"\xff\xfe\x00", "utf-16"),
         (b"just some text\n", "column"),
         (b",".join([b"x"] * 100_000), "column"),

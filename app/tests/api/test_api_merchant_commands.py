@@ -114,6 +114,25 @@ def terminal(new_terminal: Terminal, merchant: Http) -> Terminal:
     return new_terminal
 
 
+async def test_a_question_about_columns_comes_with_the_option_that_answers_it(
+    terminal: Terminal,
+) -> None:
+    terminal.write("till.csv", "Name,Cost,Quantity\nPils,4.50,24\n")
+    assert "--column '#2=price'" in await terminal.run("bitebyte bar import till.csv", status=1)
+    said = await terminal.run(
+        "bitebyte bar import till.csv --column '#2=price' --column '#3=stock'"
+    )
+    assert "Recorded the stock of 1 of 1" in said
+    terminal.write("note.csv", "Item,Qty,Price\nPils,6,0.90\n")
+    assert "+ Pils: 6 → 6 piece for 5.40" in await terminal.run(
+        "bitebyte bar delivery note.csv --column Price=price"
+    )
+    terminal.write("count.csv", "Item,Fridge,Cellar\nPils,10,20\n")
+    assert "Pils: 30 piece (as expected)" in await terminal.run(
+        "bitebyte bar stocktake count.csv --column Fridge=amount --column Cellar=amount"
+    )
+
+
 async def test_every_command_of_the_page_works_as_it_stands(new_terminal: Terminal) -> None:
     shells = [block for block in blocks(PAGE) if block.language == "sh"]
     shown = [await new_terminal.run("\n".join(line for _, line in block.lines)) for block in shells]

@@ -9,6 +9,7 @@ from typing_extensions import TypedDict
 
 from bitebyte.api.http.errors import Problem
 from bitebyte.api.http.headers import Header
+from bitebyte.api.schemas.column_mappings import MappingAnswer
 from bitebyte.api.schemas.shortages import ShortageAnswer
 
 INDEX_HEADER: Final = "BiteByte-Index"
@@ -51,6 +52,7 @@ class ProblemAnswer(TypedDict):
     shortages: NotRequired[list[ShortageAnswer]]
     orders: NotRequired[list[AffectedOrderAnswer]]
     current_version: NotRequired[int]
+    mapping: NotRequired[MappingAnswer]
 
 
 class JsonAnswer(Response, Generic[Content]):

@@ -28,7 +28,7 @@ from bitebyte.telemetry.tracing import Span
 PATH_BYTES_MAX: Final = 2_048
 QUERY_BYTES_MAX: Final = 4_096
 PARAMETERS_MAX: Final = 32
-LIST_PARAMETERS: Final = frozenset({"tag", "without"})
+LIST_PARAMETERS: Final = frozenset({"tag", "without", "column", "confirm"})
 """The only ones that may be there more than once. How often is up to their routes."""
 
 API_PREFIX: Final = "/api/"

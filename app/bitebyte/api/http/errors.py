@@ -10,6 +10,7 @@ from typing import Any, Final
 import msgspec
 
 from bitebyte.api.http.refusal_details import user_detail
+from bitebyte.api.schemas.column_mappings import mapping_answer
 from bitebyte.api.schemas.faults import field_fault
 from bitebyte.api.schemas.shortages import shortage_answer
 from bitebyte.node.types import (
@@ -26,6 +27,7 @@ from bitebyte.node.types import (
 )
 from bitebyte.repository.errors import DatabaseUnavailable, InvalidCursor
 from bitebyte.service.kernel.errors import Busy, Denied
+from bitebyte.service.menu_files.unmapped import Unmapped
 
 PROBLEM_TYPE: Final = b"application/problem+json"
 
@@ -232,6 +234,8 @@ def problem_of_denied(denied: Denied, request_id: str) -> Problem:
             {"id": order.id, "number": order.number, "status": order.status}
             for order in denied.orders
         ]
+    if isinstance(denied, Unmapped):
+        members["mapping"] = mapping_answer(denied.mapping)
     if denied.current_version is not None:
         members["current_version"] = denied.current_version
         headers.append((b"etag", b'"%d"' % denied.current_version))

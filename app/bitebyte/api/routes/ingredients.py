@@ -17,7 +17,11 @@ from bitebyte.api.schemas.product_details import AllergenName
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
 from bitebyte.domain.goods.barcodes import BARCODES_MAX, parse_barcode
 from bitebyte.domain.goods.ingredient import Ingredient
-from bitebyte.domain.goods.ingredient_details import CONVERSIONS_MAX, IngredientDetails
+from bitebyte.domain.goods.ingredient_details import (
+    CONVERSIONS_MAX,
+    IngredientDetails,
+    spelled_unit,
+)
 from bitebyte.domain.menu.product_details import ABV_PERMILLE_MAX
 from bitebyte.domain.people.allergens import ALLERGENS
 from bitebyte.service.goods.inventory import IngredientUpdate, TypedConversion, TypedPack
@@ -355,7 +359,7 @@ def ingredient_answer(kept: KeptIngredient) -> IngredientAnswer:
         "conversions": [
             {
                 "amount": conversion.amount,
-                "unit": conversion.unit,
+                "unit": spelled_unit(conversion.unit),
                 "equals": {
                     "amount": conversion.equals_amount,
                     "unit": conversion.equals_unit,
@@ -382,7 +386,7 @@ def _pack_answer(details: IngredientDetails, ingredient: Ingredient) -> PackAnsw
     if details.pack_unit is None or details.pack_base is None:
         return None
     return {
-        "unit": details.pack_unit,
+        "unit": spelled_unit(details.pack_unit),
         "holds": quantity_answer(details.pack_base, ingredient.base_unit, ingredient.unit),
         "price_minor": details.pack_price_minor,
     }

@@ -10,8 +10,10 @@ from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices, limit_rate
 from bitebyte.api.http.route import UploadRoute
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
+from bitebyte.api.schemas.column_mappings import StatedMapping
 from bitebyte.api.schemas.fields import Id
 from bitebyte.api.schemas.menu_import_answers import ImportAnswer, import_answer
+from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.measures.reading import parse_stated_sizes
 from bitebyte.domain.menu_files.code_pages import CodePage
 from bitebyte.service.kernel.reading import At
@@ -23,6 +25,8 @@ ImportId = Annotated[Id, Path(description="Id of the import.")]
 
 SIZES_LENGTH_MAX: Final = 1_000
 """Characters of what an upload states; all measures without a size take half as many."""
+CONFIRMED_MAX: Final = 200
+"""Names that fit a request line."""
 
 
 def _check_sizes(text: str) -> str:
@@ -112,6 +116,16 @@ async def upload_menu(
     caller: SignedIn,
     intent: OwnRead,
     services: WithServices,
+    stated: StatedMapping,
+    confirm: Annotated[
+        list[Annotated[str, StringConstraints(max_length=NAME_LENGTH_MAX)]],
+        Query(
+            default_factory=list[str],
+            max_length=CONFIRMED_MAX,
+            description="A drink to import although its recipe is `incomplete`, or `*` for all."
+            " Repeatable.",
+        ),
+    ],
     sizes: Annotated[
         StatedSizes,
         Query(
@@ -131,7 +145,8 @@ async def upload_menu(
     """Returns a preview: how each recipe line was parsed or why it was rejected, and what would
     change.
 
-    Lists up to 5,000 invalid rows. 422 if the file is not a menu.
+    Lists up to 5,000 invalid rows. 422 if the file is not a menu, or if a required question about
+    its columns is open; the problem then has a `mapping`.
     """
     limit_rate(request, "uploads", caller)
     content = await request.body()
@@ -143,6 +158,8 @@ async def upload_menu(
         sizes=parse_stated_sizes(sizes),
         leaves_out_faulty=faulty == "leave_out",
         encoding=encoding,
+        stated=stated,
+        confirmed=tuple(confirm),
     )
     return uploaded.to(import_answer)
 

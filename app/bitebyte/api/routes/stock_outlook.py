@@ -13,6 +13,7 @@ from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars import BarRef
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
 from bitebyte.domain.goods.forecast import WEEK
+from bitebyte.domain.goods.ingredient_details import spelled_unit
 from bitebyte.repository.types import PastStock
 from bitebyte.service.goods.stock_outlook import Prospect, StockThen
 from bitebyte.service.kernel.reading import At
@@ -269,6 +270,8 @@ def _purchase_answer(item: Prospect) -> PurchaseAnswer | None:
         if purchase.quantity_base is None
         else quantity_answer(purchase.quantity_base, base_unit, unit),
         "packs": purchase.packs,
-        "pack_unit": None if details is None else details.pack_unit,
+        "pack_unit": None
+        if details is None
+        else details.pack_unit and spelled_unit(details.pack_unit),
         "cost_minor": purchase.cost_minor,
     }

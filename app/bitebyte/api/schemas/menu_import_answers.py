@@ -5,6 +5,7 @@ from typing import Literal
 
 from typing_extensions import TypedDict
 
+from bitebyte.api.schemas.column_mappings import MappingAnswer, mapping_answer
 from bitebyte.api.schemas.quantities import QuantityAnswer, time_answer
 from bitebyte.domain.measures.reading import describe_quantity, suggested_size
 from bitebyte.domain.menu_files.lines import LineReading
@@ -86,12 +87,30 @@ class ProductChangeAnswer(TypedDict):
     fields: list[FieldChangeAnswer]
 
 
+class IncompleteRecipeAnswer(TypedDict):
+    """A drink whose recipe could not be read whole. It is left out unless the upload has
+    `confirm={product}`."""
+
+    product: str
+    reasons: list[str]
+    confirmed: bool
+
+
+class OpeningStockAnswer(TypedDict):
+    """Pieces on hand, from a column mapped to `stock`. The commit creates the ingredient; record
+    the count afterwards."""
+
+    ingredient: str
+    pieces: int
+
+
 class ImportAnswer(TypedDict):
     """An uploaded menu.
 
     `errors` lists everything that blocks a commit, including errors without a row. Only the upload
     response has `left_out` and `products_left_out` (skipped by `faulty=leave_out`), `unsized`
-    (measures that need a size) and `notes` (how the file was parsed).
+    (measures that need a size), `notes` (how the file was parsed), `mapping` (of a table),
+    `incomplete` and `stock`.
     """
 
     id: str
@@ -108,6 +127,9 @@ class ImportAnswer(TypedDict):
     left_out: list[ImportErrorAnswer]
     products_left_out: list[str]
     notes: list[str]
+    mapping: MappingAnswer | None
+    incomplete: list[IncompleteRecipeAnswer]
+    stock: list[OpeningStockAnswer]
     created_at: str
 
 
@@ -132,20 +154,27 @@ def import_answer(outcome: ImportOutcome) -> ImportAnswer:
             "lines_read": len(outcome.lines) - refused,
             "lines_refused": refused,
         },
-        "errors": _error_answers(errors),
+        "errors": error_answers(errors),
         "lines": [_line_answer(line) for line in outcome.lines],
         "unsized": [_unsized_answer(name, lines) for name, lines in outcome.unsized],
         "changes": [_change_answer(change) for change in preview.products],
         "new_ingredients": list(preview.new_ingredients),
         "without_price": list(preview.unpriced),
-        "left_out": _error_answers(outcome.left_out),
+        "left_out": error_answers(outcome.left_out),
         "products_left_out": list(outcome.products_left_out),
         "notes": list(outcome.notes),
+        "mapping": None if outcome.columns is None else mapping_answer(outcome.columns),
+        "incomplete": [
+            {"product": one.product, "reasons": list(one.reasons), "confirmed": one.is_confirmed}
+            for one in outcome.incomplete
+        ],
+        "stock": [{"ingredient": name, "pieces": pieces} for name, pieces in outcome.stock],
         "created_at": time_answer(menu_import.created_at_ms),
     }
 
 
-def _error_answers(errors: Sequence[ImportRowError]) -> list[ImportErrorAnswer]:
+def error_answers(errors: Sequence[ImportRowError]) -> list[ImportErrorAnswer]:
+    """In their order."""
     return [
         {"row": error.row, "column": error.column, "message": error.message} for error in errors
     ]

@@ -85,6 +85,18 @@ def fold_unit(unit: str) -> str:
     return folded[:-1] if len(folded) > 2 and folded.endswith("s") else folded
 
 
+def spelled_unit(kept: str) -> str:
+    """The spelling that `fold_unit` turns into this kept name. A name that still ends in `s` lost
+    another, as `Fass` and `glass` do, and folding it twice would lose that too. Released commands
+    fold that way, so whatever shows or reuses a kept name spells it out first."""
+    return f"{kept}s" if len(kept) > 2 and kept.endswith("s") else kept
+
+
+def as_stated(unit: str, conversions: Iterable[UnitConversion]) -> str:
+    """A unit for `convert_kept`, which may be a kept name out of a recipe line or a movement."""
+    return spelled_unit(unit) if any(one.unit == unit for one in conversions) else unit
+
+
 def parse_conversion(
     amount: str, unit: str, equals_amount: str, equals_unit: str, *, base_unit: str
 ) -> UnitConversion:
@@ -183,7 +195,10 @@ class KeptMeasures(msgspec.Struct, frozen=True, gc=False):
         """The quantity by these conversions; None where they have nothing to say."""
         try:
             return convert_kept(
-                amount, unit, base_unit=self.base_unit, conversions=self.conversions
+                amount,
+                as_stated(unit, self.conversions),
+                base_unit=self.base_unit,
+                conversions=self.conversions,
             )
         except QuantityError:
             return None

@@ -55,7 +55,8 @@ WEB_ARCHIVE: Final = FileKind("a web archive", "In the browser: Save page as > W
 SOUND_OR_FILM: Final = FileKind("an audio or video file", _TYPE_IT)
 RICH_TEXT: Final = FileKind("a text document (RTF)", _SAVE_TABLE)
 STOCKTAKE: Final = FileKind(
-    "a stocktake", "Count the shelf on the site, or run `bitebyte bar stocktake` with this file"
+    "a stocktake",
+    "Count the shelf or upload it under Stock on the site, or run `bitebyte bar stocktake`",
 )
 MENU: Final = FileKind(
     "a menu", "Upload it as the menu on the site, or run `bitebyte bar import` with this file"

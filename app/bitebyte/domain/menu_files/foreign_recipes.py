@@ -1,8 +1,8 @@
 """Recipes of other programs on their way to the menu.
 
-Such a recipe has no price, and its amounts are prose. So a drink that the bar does not have yet
-comes without a price, one that it has keeps its own, and a line that cannot be read is set aside
-with its reason instead of holding up the rest.
+Such a recipe seldom has a price, and its amounts are prose. So a drink that the bar does not have
+yet comes without a price, and one that it has keeps its own. A line that cannot be read holds back
+its drink until somebody confirms it, but not the rest of the file.
 """
 
 import html
@@ -35,7 +35,9 @@ from bitebyte.domain.menu_files.details_text import DetailsError, read_cells
 from bitebyte.domain.menu_files.lines import PendingLine, ReadOptions
 from bitebyte.domain.menu_files.reader import MenuReader
 from bitebyte.domain.menu_files.saved_menu import SECTION_WITHOUT_A_NAME
+from bitebyte.domain.menu_files.servings import read_servings
 from bitebyte.domain.menu_files.upload import UNPRICED, ImportProduct
+from bitebyte.domain.money.currencies import PriceError, parse_price
 
 GARNISH_LENGTH_MAX: Final = 40
 """What is longer is a sentence, and no ingredient."""
@@ -70,6 +72,9 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     tags: tuple[str, ...] = ()
     abv: str = ""
     """Percent."""
+    servings: tuple[str, ...] = ()
+    """All that it says of how much it makes."""
+    price: str = ""
 
 
 def _line_of(text: str) -> ForeignLine:
@@ -88,7 +93,7 @@ def _plain_line(line: ForeignLine) -> ForeignLine:
 
 
 def take_recipes(
-    reader: MenuReader, recipes: Iterable[ForeignRecipe], options: ReadOptions
+    reader: MenuReader, recipes: Iterable[ForeignRecipe], options: ReadOptions, currency: str
 ) -> None:
     """Reads them as products of a menu. The same recipe twice, as pages have it, is one."""
     seen: set[ForeignRecipe] = set()
@@ -102,19 +107,31 @@ def take_recipes(
             reader.fault_of_file(f"there are more than {MENU_FILE_ROWS_MAX} recipe lines")
             return
         reader.row = number
-        _take(reader, recipe, options)
+        _take(reader, recipe, options, currency)
 
 
-def _take(reader: MenuReader, recipe: ForeignRecipe, options: ReadOptions) -> None:
+def _take(reader: MenuReader, recipe: ForeignRecipe, options: ReadOptions, currency: str) -> None:
     title = plain_text(recipe.name, NAME_LENGTH_MAX)
     reader.begin_product(title)
     name = reader.product_name("name", title)
     today = options.products.get(fold(title), _NEW)
-    said = (
+    servings = _servings(reader, recipe)
+    said = [
         _line_of(one) if isinstance(one, str) else _plain_line(one)
         for one in recipe.lines[:RECIPE_LINES_MAX]
-    )
-    lines = [_line(reader, line) for line in said if line.ingredient]
+    ]
+    lines = [_line(reader, line, servings) for line in said if line.ingredient]
+    if len(recipe.lines) > RECIPE_LINES_MAX:
+        reader.loss(f"only its first {RECIPE_LINES_MAX} lines can be kept")
+    if any(line.amount and not line.ingredient for line in said) or (said and not lines):
+        reader.loss("a line names no ingredient")
+    if not said and today.lines:
+        reader.loss("it lists no ingredients, but the drink on the menu has a recipe")
+    price_minor = today.price_minor
+    try:
+        price_minor = parse_price(recipe.price, currency) if recipe.price else price_minor
+    except PriceError as error:
+        reader.fault("price", str(error))
     garnish = plain_text(recipe.garnish, DESCRIPTION_LENGTH_MAX)
     description = plain_text(recipe.description, DESCRIPTION_LENGTH_MAX) or today.description
     if garnish and len(garnish) <= GARNISH_LENGTH_MAX and len(lines) < RECIPE_LINES_MAX:
@@ -126,12 +143,24 @@ def _take(reader: MenuReader, recipe: ForeignRecipe, options: ReadOptions) -> No
     )
     section = reader.section("section", section)
     if name is not None and section is not None:
-        reader.product(
-            reader.row, section, name, description, today.price_minor, lines, _details(recipe)
+        reader.product(reader.row, section, name, description, price_minor, lines, _details(recipe))
+
+
+def _servings(reader: MenuReader, recipe: ForeignRecipe) -> int:
+    """`["4", "4 glasses"]` is four. So is `["4", "1 pitcher"]`, but not `["1", "1 pitcher"]`."""
+    counts = {read_servings(text) for text in recipe.servings}
+    known = [count for count in counts if count is not None]
+    if len(known) == 1 and (known[0] > 1 or len(counts) == 1):
+        return known[0]
+    if counts:
+        said = plain_text(", ".join(recipe.servings), NAME_LENGTH_MAX)
+        reader.loss(
+            f"it makes `{said}`, which is no number of drinks; all of it would be one drink"
         )
+    return 1
 
 
-def _line(reader: MenuReader, line: ForeignLine) -> PendingLine:
+def _line(reader: MenuReader, line: ForeignLine, servings: int = 1) -> PendingLine:
     """Ingredient and amount are plain text already: nothing is unescaped twice."""
     return reader.recipe_line(
         _cut(line.ingredient, NAME_LENGTH_MAX),
@@ -145,6 +174,7 @@ def _line(reader: MenuReader, line: ForeignLine) -> PendingLine:
             if (name := plain_text(substitute, NAME_LENGTH_MAX))
         ],
         is_spare=True,
+        servings=servings,
     )
 
 

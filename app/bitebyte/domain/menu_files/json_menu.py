@@ -30,6 +30,7 @@ from bitebyte.domain.goods.ingredient_details import (
     UnitConversion,
     convert_kept,
     parse_conversion,
+    spelled_unit,
 )
 from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX, PRICE_MINOR_MAX, SUBSTITUTES_MAX
 from bitebyte.domain.measures.numbers import Number
@@ -56,8 +57,13 @@ from bitebyte.domain.menu_files.foreign_recipes import take_recipes
 from bitebyte.domain.menu_files.json_text import TOO_DEEP, Object, Unreadable, load_json
 from bitebyte.domain.menu_files.lines import PendingLine, ReadOptions
 from bitebyte.domain.menu_files.reader import MenuReader, ParsedMenu
-from bitebyte.domain.menu_files.recipe_documents import find_recipes, has_nameless_recipe
+from bitebyte.domain.menu_files.recipe_documents import (
+    find_recipes,
+    has_nameless_recipe,
+    servings_in,
+)
 from bitebyte.domain.menu_files.saved_menu import FORMAT, VERSION, tidy_menu
+from bitebyte.domain.menu_files.servings import SERVINGS_MAX, read_servings
 from bitebyte.domain.menu_files.upload import ImportIngredient
 from bitebyte.domain.money.currencies import PriceError, parse_price
 from bitebyte.domain.people.bar import Bar
@@ -92,7 +98,7 @@ def parse_json(data: bytes, *, currency: str, options: ReadOptions = NO_OPTIONS)
     if menu is not None:
         _read_document(reader, menu, currency)
     elif recipes := list(find_recipes(document)):
-        take_recipes(reader, recipes, options)
+        take_recipes(reader, recipes, options, currency)
     elif document is not None:
         reader.path = "/"
         reader.fault("", _describe(document))
@@ -280,11 +286,12 @@ def _read_sections(reader: MenuReader, sections: list[Any], currency: str) -> No
 
 def _read_product(reader: MenuReader, section: str | None, item: Any, currency: str) -> int:
     """Reads a product, and tells how many recipe lines it has."""
+    said = servings_in(cast("Object", item)) if isinstance(item, dict) else {}
     fields = _fields(
         reader,
         item,
         required=("name",) if _has_price_as_text(item) else ("name", "price_minor"),
-        allowed=("price", "price_minor", "description", "recipe", "choices", *DETAIL_FIELDS),
+        allowed=("price", "price_minor", "description", "recipe", "choices", *DETAIL_FIELDS, *said),
         strings=("name", "description", "price"),
     )
     if fields is None:
@@ -303,9 +310,19 @@ def _read_product(reader: MenuReader, section: str | None, item: Any, currency: 
     path = reader.path
     lines: list[PendingLine] = []
     recipe = _list(reader, "recipe", fields.get("recipe", []))
+    servings = 1
+    for field, text in said.items():
+        servings = read_servings(text) or 0
+        if not servings:
+            reader.fault(field, f"must be one number of drinks, from 1 to {SERVINGS_MAX}")
+    if "ingredients" in fields:
+        reader.loss("`ingredients` is not read; the format has a list `recipe`")
+    says_what_is_poured = "recipe" in fields or "choices" in fields
+    if not says_what_is_poured and (today := reader.today(fields["name"])) is not None:
+        lines = reader.lines_of(today)
     for index, recipe_item in enumerate(recipe):
         reader.path = f"{path}recipe/{index}/"
-        line = _read_recipe_line(reader, recipe_item)
+        line = _read_recipe_line(reader, recipe_item, servings or 1)
         if line is not None:
             lines.append(line)
     reader.path = path
@@ -338,7 +355,7 @@ def _read_price(reader: MenuReader, fields: Object, currency: str) -> int | None
     return None
 
 
-def _read_recipe_line(reader: MenuReader, item: Any) -> PendingLine | None:
+def _read_recipe_line(reader: MenuReader, item: Any, servings: int) -> PendingLine | None:
     fields = _fields(
         reader,
         item,
@@ -365,6 +382,7 @@ def _read_recipe_line(reader: MenuReader, item: Any) -> PendingLine | None:
         is_optional=is_optional is True,
         is_garnish=is_garnish is True,
         substitutes=substitutes,
+        servings=servings,
     )
 
 
@@ -459,13 +477,16 @@ def _ingredient_document(ingredient: Ingredient, details: IngredientDetails | No
         document["conversions"] = [
             {
                 "amount": conversion.amount,
-                "unit": conversion.unit,
+                "unit": spelled_unit(conversion.unit),
                 "equals": {"amount": conversion.equals_amount, "unit": conversion.equals_unit},
             }
             for conversion in details.conversions
         ]
     if details is not None and details.pack_unit is not None:
-        document["pack"] = {"unit": details.pack_unit, "price_minor": details.pack_price_minor}
+        document["pack"] = {
+            "unit": spelled_unit(details.pack_unit),
+            "price_minor": details.pack_price_minor,
+        }
     return document
 
 
@@ -488,7 +509,7 @@ def _line_document(line: RecipeLine, names: dict[str, str]) -> Object:
     document: Object = {
         "ingredient": names[line.ingredient_id],
         "amount": line.amount,
-        "unit": line.unit,
+        "unit": spelled_unit(line.unit),
         "optional": line.is_optional,
     }
     if line.is_garnish:

@@ -7,6 +7,7 @@ one text, as recipe collections have it (`1 1/2`, `oz`; `Juice of 1/2`, nothing)
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from typing import Final
 
 import msgspec
@@ -22,11 +23,22 @@ from bitebyte.domain.measures.units import (
     QuantityError,
     parse_quantity,
 )
+from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu_files.code_pages import CodePage
+from bitebyte.domain.menu_files.headers import phrases, words_of
+from bitebyte.domain.menu_files.mapping import Stated
+from bitebyte.domain.menu_files.printable import printable
+from bitebyte.domain.menu_files.typed_cells import without_grouping
 from bitebyte.domain.menu_files.upload import ImportProduct
+from bitebyte.domain.money.typed_numbers import AmbiguousNumber
 
 TYPED_LENGTH_MAX: Final = 80
 """Characters of a typed amount that are kept to show it again."""
+
+_NEVER_STOCKED: Final = phrases(
+    "ice, ice cubes, crushed ice, cracked ice, water, cold water, hot water, eis, eiswürfel,"
+    " wasser, glace, glaçons, glace pilée, eau, hielo, hielo picado, agua, 冰, 冰块, 碎冰, 水"
+)
 
 
 class KeptLine(msgspec.Struct, frozen=True, gc=False):
@@ -58,6 +70,12 @@ class ReadOptions(msgspec.Struct, frozen=True, gc=False):
     """Of a text, as a person states it; None: the file tells."""
     code_page: str = "cp1252"
     """The codec that is usual where the bar is, for text that does not tell."""
+    stated: Stated = Stated()
+    """Which column of a table is which field, as a person says."""
+    confirmed: frozenset[str] = frozenset()
+    """Folded names of drinks to import although their recipes are incomplete; `*` is all."""
+    choices: Mapping[str, Groups] = msgspec.field(default_factory=dict[str, Groups])
+    """The choices of today with ingredients by name, by the folded name of the product."""
 
 
 class LineReading(msgspec.Struct, frozen=True, gc=False):
@@ -126,6 +144,8 @@ def read_amount(
 ) -> Reading:
     """The amount of a recipe line. What `kept` says of the ingredient goes before all that holds
     for everything. Raises LineRefused."""
+    with suppress(AmbiguousNumber):  # Only a whole table can tell.
+        amount = without_grouping(amount)
     if kept is None:
         return _read_amount(amount, unit, ingredient, sizes)
     quantity = kept.convert(amount, unit)
@@ -154,11 +174,9 @@ def typed_text(amount: str, unit: str) -> str:
     return f"{amount.strip()} {unit.strip()}".strip()
 
 
-def printable(text: str) -> str:
-    """What is quoted from a file may hold anything; what is shown must be fit to store."""
-    return "".join(
-        character if character.isprintable() else "\N{REPLACEMENT CHARACTER}" for character in text
-    )
+def is_never_stocked(ingredient: str) -> bool:
+    """Ice and water: a recipe that names them without an amount is whole without them."""
+    return words_of(ingredient) in _NEVER_STOCKED
 
 
 class Dimensions:

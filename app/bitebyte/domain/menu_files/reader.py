@@ -45,10 +45,13 @@ from bitebyte.domain.menu_files.lines import (
     LineRefused,
     PendingLine,
     ReadOptions,
-    printable,
+    is_never_stocked,
     read_amount,
     typed_text,
 )
+from bitebyte.domain.menu_files.mapping import Mapping, MappingReport
+from bitebyte.domain.menu_files.printable import printable
+from bitebyte.domain.menu_files.servings import per_serving
 from bitebyte.domain.menu_files.upload import (
     ImportIngredient,
     ImportProduct,
@@ -63,6 +66,14 @@ _OVERLOOKED_MAX: Final = 10
 """Fields that a note lists."""
 _LINE_BREAKS: Final = re.compile(r"(?<!\s)\s*?[\t-\r\u2028\u2029]\s*")
 """In names they are what made a long one fit into its cell."""
+
+
+class Incomplete(msgspec.Struct, frozen=True, gc=False):
+    """A drink whose recipe could not be read whole. It is left out until somebody confirms it."""
+
+    product: str
+    reasons: tuple[str, ...]
+    is_confirmed: bool
 
 
 class ParsedMenu(msgspec.Struct, frozen=True, gc=False):
@@ -89,6 +100,11 @@ class ParsedMenu(msgspec.Struct, frozen=True, gc=False):
     choices: tuple[NamedChoices, ...] = ()
     """Of the products for which the file says them."""
     contents: tuple[NamedContents, ...] = ()
+    mapping: MappingReport | None = None
+    """Of a table."""
+    incomplete: tuple[Incomplete, ...] = ()
+    stock: tuple[tuple[str, int], ...] = ()
+    """Pieces on hand by the name of the ingredient, if the table has a column for that."""
 
 
 class _Fault(msgspec.Struct, frozen=True, gc=False):
@@ -110,6 +126,9 @@ class MenuReader:
         self.path = ""
         self.notes: list[str] = []
         self.header_row = 1
+        self.mapping: Mapping | None = None
+        self._losses: dict[int, list[str]] = {}
+        self._stock: list[tuple[int, str, int]] = []
         self._options = options
         self._products: list[tuple[int, ImportProduct, list[PendingLine]]] = []
         self._ingredients: list[ImportIngredient] = []
@@ -154,6 +173,14 @@ class MenuReader:
         self._fault_at(
             self.row if row is None else row, self.path + column, message, self._product_number
         )
+
+    def loss(self, reason: str) -> None:
+        """Something of the recipe at hand cannot be read, beside its lines."""
+        self._losses.setdefault(self._product_number, []).append(printable(reason))
+
+    def stock(self, ingredient: str, pieces: int) -> None:
+        """What is on hand of an ingredient of the product at hand."""
+        self._stock.append((self._product_number, ingredient, pieces))
 
     def fault_of_file(self, message: str) -> None:
         """The file cannot be read on from here."""
@@ -247,10 +274,12 @@ class MenuReader:
         is_garnish: bool | None = False,
         substitutes: Iterable[str] | None = (),
         is_spare: bool = False,
+        servings: int = 1,
     ) -> PendingLine:
         """One line of a recipe, read or refused; what is wrong with it is noted. None: the file
         has no place for that, so it is as in the recipe of today. The recipe of a file that nobody
-        here has written goes without a line that cannot be read (`is_spare`)."""
+        here has written goes without a line that cannot be read (`is_spare`), once somebody
+        confirms that. The amount is for so many `servings`."""
         name = self.name("ingredient", ingredient)
         today = self._options.recipes.get((fold(self._product_title), fold(ingredient)), KeptLine())
         line = PendingLine(
@@ -287,9 +316,30 @@ class MenuReader:
             line.notes = (*line.notes, "optional, as its name says")
         if name is None:
             line.reason = "the name of the ingredient cannot be used"
+        elif servings > 1:
+            line.quantity = per_serving(reading.quantity, servings)
+            line.notes = (*line.notes, f"divided by the recipe's {servings} servings")
         else:
             line.quantity = reading.quantity
         return line
+
+    def lines_of(self, today: ImportProduct) -> list[PendingLine]:
+        """The recipe of today, for a file that says none: a price list leaves it as it is."""
+        return [
+            self.recipe_line(
+                line.ingredient,
+                line.amount,
+                line.unit,
+                is_optional=line.is_optional,
+                is_garnish=line.is_garnish,
+                substitutes=line.substitutes,
+            )
+            for line in today.lines
+        ]
+
+    def today(self, name: str) -> ImportProduct | None:
+        """The product of that name on the menu."""
+        return self._options.products.get(fold(name))
 
     def product(
         self,
@@ -330,6 +380,14 @@ class MenuReader:
         except DetailsError as error:
             self.fault(error.field, str(error))
 
+    def choices_read(self) -> Groups:
+        """Those that the file has said of the product at hand."""
+        return self._choices.get(self._product_number, ())
+
+    def put_choices(self, groups: Groups) -> None:
+        """Those of the product at hand."""
+        self._choices[self._product_number] = groups
+
     def contents(self, ingredient: str, written: object) -> None:
         """What an ingredient contains; what is wrong with it is noted."""
         try:
@@ -340,6 +398,7 @@ class MenuReader:
     def finish(self) -> ParsedMenu:
         """All that was read."""
         self._judge_dimensions()
+        incomplete = self._hold_back_incomplete()
         products = [
             msgspec.structs.replace(
                 product, lines=tuple(_line_of(line) for line in lines if not line.reason)
@@ -355,7 +414,9 @@ class MenuReader:
         if not products and not self._fault_count:
             self.fault(
                 "",
-                "no product of the file can be read"
+                "every recipe is incomplete: correct the file, or confirm the drinks"
+                if incomplete
+                else "no product of the file can be read"
                 if self._faulty
                 else "the file has no products",
                 row=1 if self._faulty else None,
@@ -380,7 +441,34 @@ class MenuReader:
             self.header_row,
             choices,
             tuple(self._contents),
+            None if self.mapping is None else self.mapping.report(),
+            incomplete,
+            tuple((name, n) for number, name, n in self._stock if number not in self._faulty),
         )
+
+    def _hold_back_incomplete(self) -> tuple[Incomplete, ...]:
+        """Leaves out the drinks that would be sold without an ingredient, unless confirmed."""
+        found: list[Incomplete] = []
+        confirmed = self._options.confirmed
+        for number, product, lines in self._products:
+            reasons = self._losses.get(number, []) + [
+                f"{line.ingredient}: {line.reason}"
+                for line in lines
+                if line.is_spare and line.reason and not is_never_stocked(line.ingredient)
+            ]
+            if not reasons or number in self._faulty:
+                continue
+            is_confirmed = "*" in confirmed or fold(product.name) in confirmed
+            found.append(Incomplete(product.name, tuple(reasons), is_confirmed))
+            if not is_confirmed:
+                self._faulty[number] = ""
+                message = (
+                    f"the recipe of {product.name} is incomplete until confirmed. {reasons[0]}"
+                )
+                row = self._product_rows[fold(product.name)]
+                error = ImportRowError(row, "recipe", message[:_FAULT_LENGTH_MAX])
+                self._faults.append(_Fault(error, number))
+        return tuple(found)
 
     def _judge_dimensions(self) -> None:
         self._dimensions.use(self._lines)

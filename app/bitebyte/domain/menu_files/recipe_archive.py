@@ -44,12 +44,11 @@ def is_recipe_archive(data: bytes) -> bool:
 
 def parse_archive(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMenu:
     """Reads the recipes of an archive of at most 2 MiB, which may hold up to 32 MiB of them."""
-    del currency
     reader = MenuReader(options)
     recipes = _recipes(reader, data)
     first = next(recipes, None)
     if first is not None:
-        take_recipes(reader, chain((first,), recipes), options)
+        take_recipes(reader, chain((first,), recipes), options, currency)
     else:
         reader.fault(
             "",

@@ -6,7 +6,8 @@
   [...]}` of its recipe schema `cocktail-02.schema.json`, where lines name ingredients by `_id`; and
   `data.json` of its data pack, where they have a `name`.
 - TheCocktailDB: objects with `strDrink`, `strIngredient1`…`15` and `strMeasure1`…`15`.
-- Any other object with a `name` and a list of `ingredients` that have a name, an amount and a unit.
+- Any other object with a `name` and a list of `ingredients` that have a name, an amount and a unit,
+  under any of their usual keys (Mealie's `food` and `quantity`, for example).
 """
 
 from collections.abc import Iterator
@@ -17,6 +18,14 @@ from bitebyte.domain.menu_files.foreign_recipes import ForeignLine, ForeignRecip
 
 COCKTAILDB_LINES: Final = 15
 _UNITS: Final = {"topup": "top up"}
+_AMOUNTS: Final = ("amount", "quantity", "qty", "measure", "measurement", "value", "volume")
+_UNIT_KEYS: Final = ("units", "unit", "unitText", "uom")
+_AMOUNTS_IN: Final = ("ml", "cl", "oz", "g")
+_SERVINGS: Final = frozenset(
+    {"recipeyield", "yield", "yields", "servings", "recipeservings", "serves", "makes", "portions",
+     "portionen", "numberofservings", "numservings", "servingcount", "servingscount", "batchsize",
+     "recipeyieldquantity", "persons", "people"}
+)  # fmt: skip
 
 Object = dict[str, Any]
 
@@ -62,18 +71,70 @@ def _recipe(fields: Object) -> ForeignRecipe | None:
             if isinstance(one, dict)
         }
         return _mixed(cast("Object", nested), names)
-    if isinstance(ingredients, list) and ingredients and _text(fields.get("name")):
+    ingredients = ingredients or fields.get("recipeIngredient")
+    if isinstance(ingredients, list | dict) and ingredients and _title(fields):
         return _mixed(fields, {})
     return None
 
 
-def _schema_org(fields: Object) -> ForeignRecipe:
-    lines = [
-        line
-        for item in _items(fields.get("recipeIngredient") or fields.get("ingredients"))
-        for line in _text(item).splitlines()
-        if line.strip()
+def servings_in(fields: Object) -> dict[str, str]:
+    """What a recipe says of how much it makes, by key. Programs write 0 for nothing."""
+    return {
+        key: text
+        for key, value in fields.items()
+        if key.replace("_", "").casefold() in _SERVINGS
+        and (text := ", ".join(_yields(value))).strip("0.")
+    }
+
+
+def _yields(value: Any) -> list[str]:
+    """Of a schema.org `QuantitativeValue`, its number and unit."""
+    return [
+        " ".join(_text(cast("Object", item).get(key)) for key in _OF_A_YIELD).strip()
+        if isinstance(item, dict)
+        else _text(item)
+        for item in _items(value)
     ]
+
+
+_OF_A_YIELD: Final = ("value", "minValue", "maxValue", "amount", "quantity", "unitText", "unit")
+
+
+def _servings(fields: Object) -> tuple[str, ...]:
+    return tuple(text for key in servings_in(fields) for text in _yields(fields[key]) if text)
+
+
+def _title(fields: Object) -> str:
+    return _text(fields.get("name")) or _text(fields.get("title"))
+
+
+def _lines(value: Any, names: dict[str, str]) -> Iterator[ForeignLine | str]:
+    """Texts, objects, groups of them, `["Gin", "50 ml"]` or `{"Gin": "50 ml"}`."""
+    if isinstance(value, dict) and not {"name", "itemListElement"} & value.keys():
+        pairs = cast("Object", value).items()
+        yield from (ForeignLine(name, _text(amount)) for name, amount in pairs)
+        return
+    stack = _items(value)[::-1]
+    while stack:
+        item = stack.pop()
+        if isinstance(item, dict):
+            fields = cast("Object", item)
+            group = fields.get("itemListElement") or fields.get("ingredients")
+            if isinstance(group, list):
+                stack += reversed(cast("list[Any]", group))
+            else:
+                yield _mixed_line(fields, names)
+        elif isinstance(item, list):
+            parts = [_text(part) for part in cast("list[Any]", item)]
+            is_name_first = bool(parts) and not parts[0][:1].isdecimal()
+            yield " ".join(parts[1:] + parts[:1] if is_name_first else parts)
+        else:
+            yield from filter(str.strip, _text(item).splitlines())
+
+
+def _schema_org(fields: Object) -> ForeignRecipe:
+    keys = ("recipeIngredient", "ingredients", "recipeIngredients", "supply")
+    lines = _lines(next(filter(None, map(fields.get, keys)), None), {})
     return ForeignRecipe(
         name=_text(fields.get("name")) or _text(fields.get("headline")),
         lines=tuple(lines),
@@ -81,6 +142,7 @@ def _schema_org(fields: Object) -> ForeignRecipe:
         description=_text(fields.get("description")),
         method=_first(fields.get("cookingMethod")),
         tags=_words(fields.get("keywords")),
+        servings=_servings(fields),
     )
 
 
@@ -105,12 +167,10 @@ def _cocktaildb(fields: Object) -> ForeignRecipe:
 def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
     """A drink whose ingredients are objects, or lines of text."""
     return ForeignRecipe(
-        name=_text(fields.get("name")),
-        lines=tuple(
-            _text(item) if isinstance(item, str) else _mixed_line(cast("Object", item), names)
-            for item in _items(fields.get("ingredients"))
-            if isinstance(item, str | dict)
-        ),
+        name=_title(fields),
+        lines=tuple(_lines(fields.get("ingredients") or fields.get("recipeIngredient"), names)),
+        servings=_servings(fields),
+        price=_text(fields.get("price")),
         section=_first(fields.get("category")),
         description=_text(fields.get("description")),
         garnish=_text(fields.get("garnish")),
@@ -125,15 +185,23 @@ def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
     special = _text(fields.get("special"))
     if special:
         return special
-    amount, most = _text(fields.get("amount")), _text(fields.get("amount_max"))
+    amount, most = _any_of(fields, _AMOUNTS), _text(fields.get("amount_max"))
+    unit = _any_of(fields, _UNIT_KEYS)
+    for key in _AMOUNTS_IN:
+        if not amount and (amount := _any_of(fields, (key, f"amount_{key}", f"quantity_{key}"))):
+            unit = key
+    name = _name(fields, names)
+    if not name:
+        return _any_of(fields, ("text", "display", "note", "original")) or ForeignLine("", "?")
+    if not amount and not unit and name[0].isdecimal():
+        return name
     if most not in {"", "0", amount}:
         amount = f"{amount}-{most}"
-    unit = _text(fields.get("units")) or _text(fields.get("unit"))
     unit = _UNITS.get(unit.casefold(), unit)
     if amount.strip("0.,") == "":
         amount = ""  # `0` stands for what is not measured.
     return ForeignLine(
-        _name(fields, names),
+        name,
         f"{amount} {unit}".strip(),
         is_optional=fields.get("optional") is True,
         substitutes=tuple(
@@ -145,11 +213,14 @@ def _mixed_line(fields: Object, names: dict[str, str]) -> ForeignLine | str:
 
 def _name(fields: Object, names: dict[str, str]) -> str:
     return (
-        _text(fields.get("name"))
-        or _text(fields.get("ingredient"))
+        _any_of(fields, ("name", "ingredient", "food", "item", "ingredient_name"))
         or names.get(_text(fields.get("_id")), "")
         or _text(fields.get("_id")).replace("-", " ").capitalize()
     )
+
+
+def _any_of(fields: Object, keys: tuple[str, ...]) -> str:
+    return next(filter(None, (_text(fields.get(key)) for key in keys)), "")
 
 
 def _items(value: Any) -> list[Any]:

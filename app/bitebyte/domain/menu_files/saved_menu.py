@@ -51,7 +51,10 @@ def _is_section(item: Any) -> bool:
 
 
 def _is_product(item: Any) -> bool:
-    return isinstance(item, dict) and "name" in item and ("price_minor" in item or "price" in item)
+    if not isinstance(item, dict) or "name" not in item:
+        return False
+    is_foreign = isinstance(cast("Object", item).get("ingredients"), list | dict)
+    return "price_minor" in item or ("price" in item and not is_foreign)
 
 
 def _sections_of(products: list[Any]) -> list[Object]:

@@ -96,7 +96,6 @@ class _Page(HTMLParser):
 
 def parse_page(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMenu:
     """Reads the recipes of a saved page. Prices are not looked for."""
-    del currency
     reader = MenuReader(options)
     declared = _CHARSET.search(data[:CHARSET_WITHIN_BYTES])
     text = reader.decode(data, declared=declared[1].decode() if declared else "")
@@ -113,7 +112,7 @@ def parse_page(data: bytes, *, currency: str, options: ReadOptions) -> ParsedMen
             "recipe, or type the drink in",
         )
         return reader.finish()
-    take_recipes(reader, recipes, options)
+    take_recipes(reader, recipes, options, currency)
     return reader.finish()
 
 

@@ -40,7 +40,10 @@ def read_text(
     quote = "'" if first.lstrip().startswith("'") else '"'
     if first.lstrip().startswith(("“", "„")):
         text = text.translate(_CURLY)
-    return tuple(Sheet(partial(_rows, text, sign, quote), reading.notes) for sign in delimiters)
+    return tuple(
+        Sheet(partial(_rows, text, sign, quote), reading.notes, delimiter=sign)
+        for sign in delimiters
+    )
 
 
 def _rows(text: str, delimiter: str, quote: str) -> Iterator[Row]:

@@ -4,7 +4,12 @@ import msgspec
 
 from bitebyte.domain.goods.barcodes import barcode_scope
 from bitebyte.domain.goods.ingredient import Ingredient
-from bitebyte.domain.goods.ingredient_details import UnitConversion, parse_conversion
+from bitebyte.domain.goods.ingredient_details import (
+    IngredientDetails,
+    UnitConversion,
+    parse_conversion,
+    spelled_unit,
+)
 from bitebyte.domain.goods.ingredients import CreateIngredient, UpdateIngredient
 from bitebyte.domain.goods.labelling import SaveIngredient
 from bitebyte.domain.goods.ledger import MovementKind, StockMovement
@@ -167,6 +172,16 @@ class Inventory:
             if limit is not None and limit.base_unit != before.base_unit:
                 raise _threshold_mismatch(before.unit)
             conversions = _conversions(update.conversions, before.base_unit)
+        pack_unit = None if update.pack is None else update.pack.unit
+        if update.pack is None and not update.clears_pack:
+            # The command would fold the kept name of a `Fass` again, and not find it.
+            details = await self._backend.row(IngredientDetails, (ingredient_id,), intent)
+            if (
+                details
+                and details.pack_unit
+                and spelled_unit(details.pack_unit) != details.pack_unit
+            ):
+                pack_unit, pack_price = spelled_unit(details.pack_unit), details.pack_price_minor
         updated = await self._save(
             caller,
             UpdateIngredient(
@@ -182,7 +197,7 @@ class Inventory:
                 threshold_unit=None if limit is None else limit.unit,
                 clears_threshold=update.clears_threshold,
                 conversions=conversions,
-                pack_unit=None if update.pack is None else update.pack.unit,
+                pack_unit=pack_unit,
                 pack_price_minor=pack_price,
                 clears_pack=update.clears_pack,
             ),

@@ -3,7 +3,7 @@
 import msgspec
 
 from bitebyte.domain.goods.ingredient import Ingredient
-from bitebyte.domain.goods.ingredient_details import IngredientDetails, convert_kept
+from bitebyte.domain.goods.ingredient_details import IngredientDetails, as_stated, convert_kept
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.measures.units import Quantity, QuantityError, find_unit, parse_quantity
 from bitebyte.service.kernel.errors import Denied
@@ -49,12 +49,13 @@ def convert_for(
     Raises Denied `validation_failed`; `unit_mismatch` for a unit that everybody knows but that
     does not convert to the one in which the ingredient is kept.
     """
+    conversions = () if details is None else details.conversions
     try:
         return convert_kept(
             typed.amount,
-            typed.unit,
+            as_stated(typed.unit, conversions),
             base_unit=ingredient.base_unit,
-            conversions=() if details is None else details.conversions,
+            conversions=conversions,
             allows_zero=allows_zero,
             allows_negative=allows_negative,
         )

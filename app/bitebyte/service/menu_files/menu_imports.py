@@ -1,10 +1,8 @@
 """Menu upload in two steps (parsed and shown, then made the menu), and export."""
 
-import asyncio
 from collections import Counter
 from collections.abc import Callable, Mapping
-from concurrent.futures import ThreadPoolExecutor
-from typing import Final, Literal, TypeVar
+from typing import Final, Literal
 
 import msgspec
 
@@ -14,6 +12,7 @@ from bitebyte.domain.goods.ingredient_details import IngredientDetails
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.measures.units import Quantity
+from bitebyte.domain.menu.choices import BarChoices, Groups, with_ingredients
 from bitebyte.domain.menu.product import Product, ProductStatus
 from bitebyte.domain.menu_files.code_pages import CodePage, usual_code_page
 from bitebyte.domain.menu_files.commit import (
@@ -24,8 +23,9 @@ from bitebyte.domain.menu_files.commit import (
 )
 from bitebyte.domain.menu_files.json_menu import to_json
 from bitebyte.domain.menu_files.lines import KeptLine, LineReading, ReadOptions
+from bitebyte.domain.menu_files.mapping import MappingReport, Stated
 from bitebyte.domain.menu_files.preview import MenuPreview, preview_commit
-from bitebyte.domain.menu_files.reader import MIB, ParsedMenu
+from bitebyte.domain.menu_files.reader import MIB, Incomplete, ParsedMenu
 from bitebyte.domain.menu_files.reading import TABLE, choose_format
 from bitebyte.domain.menu_files.tables import to_csv, to_rows
 from bitebyte.domain.menu_files.upload import (
@@ -42,13 +42,10 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reading import At, ReadIntent
-from bitebyte.service.kernel.turns import Turns
+from bitebyte.service.menu_files.file_thread import FileThread
+from bitebyte.service.menu_files.unmapped import Unmapped
 from bitebyte.service.menu_files.workbooks import WorkbookRefused, plain_cells, write_workbook
 from bitebyte.service.people.bars import Bars
-
-WAITING_EACH_MAX: Final = 8
-"""Files of one account that wait to be read, 2 MiB each. One thread reads them, so that a large
-file takes no more than every other turn from the event loop."""
 
 IMPORT_BYTES_MAX: Final = 6 * MIB
 """Of what a file says, as an entry of the log: archives and workbooks unpack to many times their
@@ -56,8 +53,6 @@ size. A frame between members holds 16 MiB, of which 8 may be the entries before
 
 FileFormat = Literal["json", "csv", "xlsx"]
 """In which a menu goes out."""
-
-T = TypeVar("T")
 
 
 class ImportSummary(msgspec.Struct, frozen=True):
@@ -88,6 +83,10 @@ class ImportOutcome(msgspec.Struct, frozen=True):
     products_left_out: tuple[str, ...] = ()
     notes: tuple[str, ...] = ()
     """What to know of how the file was read; with the upload only."""
+    columns: MappingReport | None = None
+    """Of a table. This and the following: with the upload only."""
+    incomplete: tuple[Incomplete, ...] = ()
+    stock: tuple[tuple[str, int], ...] = ()
 
 
 class Exported(msgspec.Struct, frozen=True):
@@ -100,11 +99,10 @@ class Exported(msgspec.Struct, frozen=True):
 class MenuImports:
     """Menus in and out."""
 
-    def __init__(self, backend: Backend, bars: Bars) -> None:
+    def __init__(self, backend: Backend, bars: Bars, thread: FileThread) -> None:
         self._backend = backend
         self._bars = bars
-        self._pool = ThreadPoolExecutor(1, thread_name_prefix="menu-file")
-        self._turns = Turns(WAITING_EACH_MAX)
+        self._thread = thread
 
     async def upload(
         self,
@@ -116,11 +114,14 @@ class MenuImports:
         sizes: Mapping[str, Quantity],
         leaves_out_faulty: bool,
         encoding: CodePage | None = None,
+        stated: Stated = Stated(),  # noqa: B008  It is frozen.
+        confirmed: tuple[str, ...] = (),
     ) -> At[ImportOutcome]:
         """Keeps what the file says; the menu stays as it is.
 
         `sizes` are what the bar states for measures that have none, `encoding` what it says of the
-        text. Bad rows are part of the outcome; with `leaves_out_faulty` their products are not part
+        text, `stated` of the columns. Incomplete recipes are left out unless `confirmed` by name.
+        Bad rows are part of the outcome; with `leaves_out_faulty` their products are not part
         of the import. Raises Denied `bar_not_found`, or `validation_failed` for a file that is no
         menu at all, or Busy.
         """
@@ -139,8 +140,11 @@ class MenuImports:
             menu_of_today(products, kept),
             encoding,
             usual_code_page(bar.currency, bar.timezone),
+            stated,
+            frozenset(map(fold, confirmed)),
+            _choices_by_name(await self._backend.queries.choices(bar.id), products, kept),
         )
-        parsed, command = await self._in_pool(caller, lambda: _read(content, bar, options))
+        parsed, command = await self._thread.run(caller, lambda: _read(content, bar, options))
         created = await self._backend.propose(caller, command)
         outcome = msgspec.structs.replace(
             await self._outcome(caller, created.value, bar),
@@ -149,6 +153,9 @@ class MenuImports:
             left_out=parsed.left_out,
             products_left_out=parsed.products_left_out,
             notes=parsed.notes,
+            columns=parsed.mapping,
+            incomplete=parsed.incomplete,
+            stock=parsed.stock,
         )
         return At(outcome, created.index)
 
@@ -198,7 +205,7 @@ class MenuImports:
             "json": lambda: to_json(bar, products, ingredients, details, choices).encode(),
             "xlsx": lambda: write_workbook("Menu", to_rows(bar, products, ingredients, choices)),
         }
-        return At(Exported(bar, await self._in_pool(caller, write[file_format])), index)
+        return At(Exported(bar, await self._thread.run(caller, write[file_format])), index)
 
     async def _details(self, ingredients: tuple[Ingredient, ...]) -> list[IngredientDetails]:
         kept = await with_details(self._backend, ingredients)
@@ -221,11 +228,7 @@ class MenuImports:
                 menu_import, summarise(menu_import, preview), preview, lines_of(menu_import)
             )
 
-        return await self._in_pool(caller, explain)
-
-    async def _in_pool(self, caller: Caller, work: Callable[[], T]) -> T:
-        async with self._turns.of(caller):
-            return await asyncio.get_running_loop().run_in_executor(self._pool, work)
+        return await self._thread.run(caller, explain)
 
 
 def _read(content: bytes, bar: Bar, options: ReadOptions) -> tuple[ParsedMenu, CreateMenuImport]:
@@ -271,6 +274,17 @@ def _recipes(
         )
         for product in products
         for line in product.recipe
+    }
+
+
+def _choices_by_name(
+    choices: BarChoices, products: tuple[Product, ...], ingredients: tuple[Ingredient, ...]
+) -> dict[str, Groups]:
+    names = {ingredient.id: ingredient.name for ingredient in ingredients}
+    return {
+        fold(product.name): with_ingredients(groups, lambda one: names.get(one, one))
+        for product in products
+        if (groups := choices.of(product.id))
     }
 
 
@@ -351,16 +365,18 @@ def refuse_unusable(parsed: ParsedMenu) -> None:
         return
     if any(_is_fault_of_row(error, parsed.header_row) for error in parsed.errors):
         return
-    raise _unusable(
-        parsed.errors[0].message,
-        tuple(
-            FieldError(
-                pointer=error.column if error.column.startswith("/") else f"/{error.column}",
-                message=f"row {error.row}: {error.message}",
-            )
-            for error in parsed.errors
-        ),
+    errors = tuple(
+        FieldError(
+            pointer=error.column if error.column.startswith("/") else f"/{error.column}",
+            message=f"row {error.row}: {error.message}",
+        )
+        for error in parsed.errors
     )
+    reason, columns = parsed.errors[0].message, parsed.mapping
+    if columns is None:
+        raise _unusable(reason, errors)
+    detail = f"The file cannot be imported as it is: {reason.removesuffix('.')}"
+    raise Unmapped(detail if detail.endswith("?") else f"{detail}.", errors, columns)
 
 
 def _is_fault_of_row(error: ImportRowError, header_row: int) -> bool:

@@ -1,0 +1,118 @@
+"""Stocktakes and deliveries out of files; for those who work at the bar."""
+
+from typing import Annotated
+
+from fastapi import Query, Request
+from typing_extensions import TypedDict
+
+from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices, limit_rate
+from bitebyte.api.http.route import UploadRoute
+from bitebyte.api.http.routing import Routes
+from bitebyte.api.routes.bars import BarRef
+from bitebyte.api.schemas.column_mappings import MappingAnswer, StatedMapping, mapping_answer
+from bitebyte.api.schemas.menu_import_answers import ImportErrorAnswer, error_answers
+from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer
+from bitebyte.domain.goods.ingredient import Ingredient
+from bitebyte.domain.goods.ingredient_details import spelled_unit
+from bitebyte.domain.menu_files.code_pages import CodePage
+from bitebyte.domain.menu_files.stock_tables import StockFileKind, StockLine
+from bitebyte.service.kernel.reading import At
+from bitebyte.service.menu_files.stock_files import StockPreview
+
+router = Routes("stock", route_class=UploadRoute)
+
+_FILE_DOC = {
+    "required": True,
+    "description": "CSV or a workbook, at most 2 MiB and 5,000 rows.",
+    "content": {
+        "text/csv": {"schema": {"type": "string"}, "example": "ingredient,amount,unit\nGin,2,l\n"}
+    },
+}
+
+
+class StockFileLineAnswer(TypedDict):
+    """What the file says of one ingredient. `ingredient_id`, `amount`, `unit` and `cost_minor`
+    (the line total) can be sent as a count or as a delivery line."""
+
+    row: int
+    ingredient_id: str
+    name: str
+    typed: str
+    amount: str
+    unit: str
+    cost_minor: int | None
+    quantity: QuantityAnswer
+    on_hand: QuantityAnswer
+
+
+class StockFileAnswer(TypedDict):
+    """A stocktake or delivery file as it was read. `lines` is empty while `mapping` has a required
+    question, and lacks the rows in `errors`."""
+
+    mapping: MappingAnswer
+    lines: list[StockFileLineAnswer]
+    errors: list[ImportErrorAnswer]
+    notes: list[str]
+    currency: str
+
+
+@router.on(
+    "POST /bars/{bar}/stock-files",
+    "Read a stocktake or delivery file",
+    "The file's columns and lines; stock is not changed",
+    429,
+    body=_FILE_DOC,
+)
+async def read_stock_file(
+    bar: BarRef,
+    request: Request,
+    caller: SignedIn,
+    intent: OwnRead,
+    services: WithServices,
+    stated: StatedMapping,
+    kind: Annotated[StockFileKind, Query(description="What the file is.")] = "stocktake",
+    encoding: Annotated[
+        CodePage | None,
+        Query(description="IANA name of a CSV file's encoding, if it cannot be detected."),
+    ] = None,
+) -> At[StockFileAnswer]:
+    """Rows are matched to ingredients by name or barcode. Record the lines as stock counts or as a
+    delivery to apply them. 422 if the file is no table."""
+    limit_rate(request, "uploads", caller)
+    read = await services.stock_files.read(
+        caller,
+        bar,
+        intent,
+        content=await request.body(),
+        kind=kind,
+        stated=stated,
+        encoding=encoding,
+    )
+    return read.to(_file_answer)
+
+
+def _file_answer(preview: StockPreview) -> StockFileAnswer:
+    file = preview.file
+    return {
+        "mapping": mapping_answer(file.mapping.report()),
+        "lines": [
+            _line_answer(line, preview.ingredients[line.item.id].ingredient) for line in file.lines
+        ],
+        "errors": error_answers(file.errors),
+        "notes": list(file.notes),
+        "currency": preview.currency,
+    }
+
+
+def _line_answer(line: StockLine, ingredient: Ingredient) -> StockFileLineAnswer:
+    return {
+        "row": line.row,
+        "ingredient_id": ingredient.id,
+        "name": ingredient.name,
+        "typed": line.typed,
+        "amount": line.quantity.amount,
+        "unit": spelled_unit(line.quantity.unit),
+        "cost_minor": line.cost_minor,
+        "quantity": quantity_answer(line.quantity.base, ingredient.base_unit, ingredient.unit),
+        "on_hand": quantity_answer(ingredient.on_hand, ingredient.base_unit, ingredient.unit),
+    }

@@ -1,0 +1,116 @@
+"""Which column of a table is which field: as it is stated with an upload, and as it is answered."""
+
+from typing import Annotated, Final
+
+from fastapi import Depends, Query
+from pydantic import StringConstraints
+from typing_extensions import TypedDict
+
+from bitebyte.domain.menu_files.mapping import (
+    COLUMNS_MAX,
+    DecimalSign,
+    MappingReport,
+    Question,
+    QuestionKind,
+    Stated,
+)
+
+STATEMENT_LENGTH_MAX: Final = 200
+
+
+async def _stated(
+    column: Annotated[
+        list[Annotated[str, StringConstraints(max_length=STATEMENT_LENGTH_MAX)]],
+        Query(
+            default_factory=list[str],
+            max_length=COLUMNS_MAX,
+            description="Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or"
+            " `HEADER=ignore`. `#3` stands for the third column. Repeatable.",
+            examples=[["Sales Price=price"]],
+        ),
+    ],
+    decimal: Annotated[
+        DecimalSign | None,
+        Query(description="A table's decimal separator, if numbers such as `1.500` are ambiguous."),
+    ] = None,
+) -> Stated:
+    return Stated(tuple(column), decimal)
+
+
+StatedMapping = Annotated[Stated, Depends(_stated)]
+
+
+class MappedColumnAnswer(TypedDict):
+    """A column of the file. `field` is null if it is ignored; `unit` applies to all its values."""
+
+    number: int
+    header: str
+    field: str | None
+    unit: str | None
+    samples: list[str]
+
+
+class MappingOptionAnswer(TypedDict):
+    """One way to answer: upload again with these `column` and `decimal` parameters added. It makes
+    the columns `numbers` that `field`."""
+
+    field: str
+    numbers: list[int]
+    column: list[str]
+    decimal: DecimalSign | None
+
+
+class MappingQuestionAnswer(TypedDict):
+    """Something about the columns `numbers` that only a person can decide."""
+
+    kind: QuestionKind
+    field: str
+    numbers: list[int]
+    message: str
+    required: bool
+    options: list[MappingOptionAnswer]
+
+
+class MappingAnswer(TypedDict):
+    """How the columns of a table were read. `fields` are those that a column can be mapped to."""
+
+    columns: list[MappedColumnAnswer]
+    fields: list[str]
+    questions: list[MappingQuestionAnswer]
+
+
+def mapping_answer(mapping: MappingReport) -> MappingAnswer:
+    """With the questions that are left."""
+    return {
+        "columns": [
+            {
+                "number": column.number,
+                "header": column.header,
+                "field": column.field or None,
+                "unit": column.unit or None,
+                "samples": list(column.samples),
+            }
+            for column in mapping.columns
+        ],
+        "fields": list(mapping.fields),
+        "questions": [_question_answer(question) for question in mapping.questions],
+    }
+
+
+def _question_answer(question: Question) -> MappingQuestionAnswer:
+    return {
+        "kind": question.kind,
+        "field": question.field,
+        "numbers": list(question.numbers),
+        "message": question.message,
+        "required": question.blocks,
+        "options": [
+            {
+                "field": answer.field,
+                "numbers": list(answer.numbers),
+                "column": list(answer.stated.columns),
+                "decimal": answer.stated.decimal,
+            }
+            for answer in question.answers
+        ],
+    }

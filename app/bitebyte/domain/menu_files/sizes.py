@@ -1,0 +1,108 @@
+"""The sizes or variations of a drink in a table, as one group of choices.
+
+The drink gets the price and recipe of its cheapest size, which is the default. The others add to
+that price, and change the amounts in which their recipes differ.
+"""
+
+from typing import Final
+
+import msgspec
+
+from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.measures.units import Quantity
+from bitebyte.domain.menu.choices import ChoiceGroup, Groups, Option, RecipeChange
+from bitebyte.domain.menu_files.lines import PendingLine
+from bitebyte.domain.menu_files.upload import UNPRICED
+
+GROUP: Final = "Size"
+"""Unless the file has a name for it."""
+_NEW: Final = Option("")
+
+
+class Size(msgspec.Struct):
+    """A size, or the drink itself if it has none."""
+
+    name: str
+    row: int
+    price_minor: int | None = None
+    price: str = ""
+    """As typed."""
+    stock: str = ""
+    lines: list[PendingLine] = msgspec.field(default_factory=list[PendingLine])
+
+
+def with_sizes(today: Groups, name: str, sizes: list[Size], default: Size) -> Groups:
+    """The drink's groups with these sizes. Its other groups stay, and so does what an option of
+    the same name does to the recipe, unless the file has a recipe for it."""
+    names = {fold(size.name) for size in sizes}
+    before = next((group for group in today if fold(group.name) == fold(name)), None) or next(
+        (
+            group
+            for group in today
+            if group.chosen_max == 1 and names & {fold(option.name) for option in group.options}
+        ),
+        None,
+    )
+    kept = {} if before is None else {fold(one.name): one for one in before.options}
+    has_recipes = sum(bool(size.lines) for size in sizes) > 1
+    options = tuple(
+        Option(
+            size.name,
+            kept.get(fold(size.name), _NEW).price_minor
+            if default.price_minor == UNPRICED
+            else (size.price_minor or 0) - (default.price_minor or 0),
+            size is default,
+            _changes(default.lines, size.lines)
+            if has_recipes
+            else kept.get(fold(size.name), _NEW).changes,
+        )
+        for size in sizes
+    )
+    group = ChoiceGroup(name if before is None else before.name, 1, 1, options)
+    others = tuple(one for one in today if one is not before)
+    at = 0 if before is None else today.index(before)
+    return (*others[:at], group, *others[at:])
+
+
+def without_sizes(today: Groups, only: Size) -> Groups:
+    """The drink's groups where one size is left. Its price is the drink's now, and what it does to
+    the recipe stays."""
+    groups: list[ChoiceGroup] = []
+    for group in today:
+        left = [one for one in group.options if fold(one.name) == fold(only.name)]
+        if not left or (group.chosen_min, group.chosen_max) != (1, 1):
+            groups.append(group)
+        elif left[0].changes and not only.lines:
+            groups.append(
+                ChoiceGroup(group.name, 1, 1, (Option(only.name, 0, True, left[0].changes),))
+            )
+    return tuple(groups)
+
+
+def _changes(base: list[PendingLine], lines: list[PendingLine]) -> tuple[RecipeChange, ...]:
+    if not lines:
+        return ()
+    before, after = _amounts(base), _amounts(lines)
+    percents = {
+        divmod(100 * after[name][1].base, before[name][1].base) for name in before if name in after
+    }
+    if before.keys() == after.keys() and len(percents) == 1:
+        percent, rest = percents.pop()
+        if not rest:
+            return () if percent == 100 else (RecipeChange("scale", "", percent=percent),)
+    changes = [RecipeChange("remove", before[name][0]) for name in before if name not in after]
+    for folded, (name, quantity) in after.items():
+        amount = (0, quantity.amount, quantity.unit, quantity.base_unit, quantity.base)
+        if folded not in before:
+            changes.append(RecipeChange("add", name, "", *amount))
+        elif before[folded][1].base != quantity.base:
+            changes.append(RecipeChange("replace", name, name, *amount))
+    return tuple(changes)
+
+
+def _amounts(lines: list[PendingLine]) -> dict[str, tuple[str, Quantity]]:
+    return {
+        fold(line.ingredient): (line.ingredient, line.quantity)
+        for line in lines
+        if line.quantity is not None
+    }

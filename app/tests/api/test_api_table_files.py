@@ -1,0 +1,107 @@
+"""Menus, stocktakes and deliveries out of files, through the API: asked, answered and applied."""
+
+import json
+from typing import Any
+
+import pytest
+from api_scene import Bar, Http, open_bar, sign_up
+
+pytestmark = pytest.mark.anyio
+
+FASS = {
+    "name": "Helles",
+    "unit": "l",
+    "conversions": [{"amount": "1", "unit": "Fass", "equals": {"amount": "30", "unit": "l"}}],
+    "pack": {"unit": "Fass", "price_minor": 9000},
+}
+
+
+async def owner_and_bar(http: Http) -> tuple[Http, Bar]:
+    owner = await sign_up(http, "merchant")
+    return owner, await open_bar(owner)
+
+
+async def publish(owner: Http, bar: Bar, content: str, query: str = "") -> dict[str, Any]:
+    path = f"/bars/{bar.slug}/menu-imports"
+    preview = await owner.post(f"{path}?{query}", content=content.encode())
+    await owner.post(f"{path}/{preview['id']}/commit", status=200)
+    return preview
+
+
+async def product(owner: Http, bar: Bar, name: str) -> dict[str, Any]:
+    items = (await owner.get(f"/bars/{bar.slug}/products"))["items"]
+    return next(one for one in items if one["name"] == name)
+
+
+async def test_a_refusal_carries_the_question_and_its_answer_imports(http: Http) -> None:
+    owner, bar = await owner_and_bar(http)
+    table = "Name,Size,Price bar,Price terrace,Stock\nPils,0.3,3,3.5,24\nPils,0.5,4.5,5,12\n"
+    refused = await owner.post(f"/bars/{bar.slug}/menu-imports", content=table.encode(), status=422)
+    assert "“Price bar” and “Price terrace”" in refused["detail"]
+    columns, (asked,) = refused["mapping"]["columns"], refused["mapping"]["questions"]
+    assert [column["field"] for column in columns] == ["product", "size", None, None, None]
+    assert (columns[3]["samples"], asked["options"][1]["column"]) == (["3.5", "5"], ["#4=price"])
+    preview = await publish(owner, bar, table, "column=%234=price&column=Stock=stock")
+    assert [one["pieces"] for one in preview["stock"]] == [24, 12]
+    assert (await product(owner, bar, "Pils"))["price_minor"] == 350
+    again = await publish(owner, bar, table, "column=%234=price&column=Stock=stock")
+    assert [one["change"] for one in again["changes"] if one["product"] == "Pils"] == ["unchanged"]
+
+
+async def test_sizes_with_their_own_recipes_can_be_published(http: Http) -> None:
+    owner, bar = await owner_and_bar(http)
+    table = "Name,Size,Price,Ingredient,Amount\nRye,S,7,Rye,4 cl\n,,,Soda,9 cl\n"
+    await publish(owner, bar, table + ",L,10,Rye,8 cl\n,,,Soda,9 cl\n")
+    exported = await owner.get(f"/bars/{bar.slug}/menu-export")
+    (rye,) = exported["sections"][-1]["products"]
+    assert rye["choices"][0]["options"][1]["changes"][0]["amount"] == "8"
+
+
+async def test_an_incomplete_recipe_replaces_a_whole_one_only_when_confirmed(http: Http) -> None:
+    owner, bar = await owner_and_bar(http)
+    await publish(owner, bar, "Name,Price,Ingredient,Amount\nManhattan,9,Rye,5 cl\n,,Vermouth,2 cl")
+    recipes = [
+        {"name": "Manhattan", "ingredients": ["some rye", "30 ml vermouth"]},
+        {"name": "Neat", "ingredients": ["40 ml rye"]},
+    ]
+    preview = await publish(owner, bar, json.dumps(recipes))
+    assert [(one["product"], one["confirmed"]) for one in preview["incomplete"]] == [
+        ("Manhattan", False)
+    ]
+    assert len((await product(owner, bar, "Manhattan"))["recipe"]) == 2
+    await publish(owner, bar, json.dumps(recipes), "confirm=manhattan")
+    assert len((await product(owner, bar, "Manhattan"))["recipe"]) == 1
+
+
+async def test_an_ingredient_bought_by_the_fass_can_be_renamed_and_exported(http: Http) -> None:
+    owner, bar = await owner_and_bar(http)
+    made = await owner.post(f"/bars/{bar.slug}/ingredients", FASS)
+    renamed = await owner.send("PATCH", f"/ingredients/{made['id']}", {"name": "Lager"})
+    assert renamed.status_code == 200, renamed.text
+    assert renamed.json()["pack"] == made["pack"]
+    assert (made["pack"]["unit"], made["pack"]["price_minor"]) == ("fass", 9000)
+    await publish(owner, bar, "Name,Price,Ingredient,Amount,Unit\nKeg,200,Lager,1,Fass")
+    await publish(owner, bar, "Name,Price\nKeg,210")
+    await publish(owner, bar, json.dumps(await owner.get(f"/bars/{bar.slug}/menu-export")))
+    (line,) = (await product(owner, bar, "Keg"))["recipe"]
+    assert line["base"] == 30_000_000
+
+
+async def test_the_lines_of_a_stock_file_are_what_a_delivery_takes(http: Http) -> None:
+    owner, bar = await owner_and_bar(http)
+    made = await owner.post(f"/bars/{bar.slug}/ingredients", FASS)
+    path = f"/bars/{bar.slug}/stock-files?kind=delivery"
+    note = "Artikel;Fässer;Preis\nHelles;2;95,00\nPfand;2;30,00\n".encode()
+    asked = await owner.post(path, content=note, status=200)
+    assert (asked["lines"], asked["mapping"]["questions"][0]["required"]) == ([], True)
+    read = await owner.post(f"{path}&column=Preis=price", content=note, status=200)
+    assert [(error["row"], error["column"]) for error in read["errors"]] == [(3, "ingredient")]
+    fields = ("ingredient_id", "amount", "unit", "cost_minor")
+    lines = [{name: line[name] for name in fields} for line in read["lines"]]
+    key = {"Idempotency-Key": "delivery-note-0001"}
+    received = await owner.post(f"/bars/{bar.slug}/deliveries", {"lines": lines}, headers=key)
+    assert received["cost_minor"] == 19_000
+    stock = (await owner.get(f"/ingredients/{made['id']}"))["stock"]
+    assert stock["on_hand"]["amount"] == "60"
+    wrong = await owner.post(f"{path}&column=Preis=colour", content=note, status=422)
+    assert "one of ingredient" in wrong["detail"]

@@ -1,0 +1,90 @@
+"""A recipe of another program arrives whole and for one drink, or waits to be confirmed."""
+
+import json
+from typing import Any
+
+import pytest
+
+from bitebyte.domain.menu_files.json_menu import parse_json
+from bitebyte.domain.menu_files.lines import ReadOptions
+from bitebyte.domain.menu_files.reader import ParsedMenu
+
+
+def read(fields: dict[str, Any], **options: Any) -> ParsedMenu:
+    data = json.dumps([{"name": "Manhattan"} | fields]).encode()
+    return parse_json(data, currency="EUR", options=ReadOptions(**options))
+
+
+def page(made: Any, line: Any = "200 ml rye") -> dict[str, Any]:
+    return {"@type": "Recipe", "recipeYield": made, "recipeIngredient": [line]}
+
+
+@pytest.mark.parametrize(
+    "fields",
+    [
+        {"ingredients": [{"quantity": "50", "unit": "ml", "ingredient": "Rye"}]},
+        {"ingredients": [{"qty": 5, "uom": "cl", "item": "Rye"}], "price": 9},
+        {"ingredients": [{"name": "Rye", "measure": "50 ml"}]},
+        {"ingredients": [{"name": "Rye", "ml": 50}]},
+        {"ingredients": [{"name": "Base", "ingredients": ["50 ml rye"]}]},
+        {"ingredients": [["Rye", 50, "ml"]]},
+        {"ingredients": {"Rye": "50 ml"}},
+        {"ingredients": ["50 ml rye", "Ice"], "servings": 1},
+        {"ingredients": ["1 500 ml rye"], "Serves": "30"},
+        {
+            "recipeServings": 2,
+            "recipeYieldQuantity": 0,
+            "recipeIngredient": [
+                {"quantity": 100, "unit": {"name": "ml"}, "food": {"name": "Rye"}}
+            ],
+        },
+        {
+            "price": "9",
+            "servings": 4,
+            "recipe": [{"ingredient": "Rye", "amount": 20, "unit": "cl"}],
+        },
+        page(4),
+        page("Serves four"),
+        page("4 Gläser"),
+        page("4人份"),
+        page(["4", "4 cocktails"]),
+        page({"@type": "QuantitativeValue", "value": 4, "unitText": "servings"}),
+        page("1", {"@type": "PropertyValue", "name": "Rye", "value": 50, "unitText": "ml"}),
+    ],
+)
+def test_one_drink_has_fifty_millilitres(fields: dict[str, Any]) -> None:
+    parsed = read(fields)
+    assert (parsed.errors, parsed.incomplete) == ((), ())
+    lines = parsed.products[0].lines
+    assert [(line.ingredient, line.quantity_base) for line in lines] == [("Rye", 50_000)]
+
+
+@pytest.mark.parametrize(
+    ("fields", "reason"),
+    [
+        ({"ingredients": ["50 ml rye", "Vermouth"]}, "Vermouth: no amount"),
+        ({"ingredients": [{"name": "Rye", "howMuch": 50, "unit": "ml"}]}, "Rye: `ml`"),
+        ({"ingredients": ["50 ml rye", {"what": "Vermouth", "amount": 2}]}, "names no ingredient"),
+        ({"ingredients": [f"1 ml rye {n}" for n in range(99)]}, "only its first"),
+        ({"price": "9", "ingredients": "rye, vermouth"}, "`ingredients` is not read"),
+        (page("4-6"), "`4-6`"),
+        (page("1 pitcher"), "`1 pitcher`"),
+        (page("750 ml"), "`750 ml`"),
+        (page(["1", "1 litre"]), "1 litre"),
+    ],
+)
+def test_a_drink_that_lost_something_waits_to_be_confirmed(
+    fields: dict[str, Any], reason: str
+) -> None:
+    parsed = read(fields)
+    assert (parsed.products, parsed.products_left_out) == ((), ("Manhattan",))
+    assert reason in parsed.incomplete[0].reasons[0]
+    confirmed = read(fields, confirmed=frozenset({"manhattan"}))
+    assert (len(confirmed.products), confirmed.errors) == (1, ())
+
+
+def test_a_price_in_json_leaves_the_recipe_of_today() -> None:
+    (today,) = read(page(4)).products
+    (priced,) = read({"price": "9"}, products={"manhattan": today}).products
+    assert (priced.price_minor, priced.lines) == (900, today.lines)
+    assert read({"@type": "Recipe"}, products={"manhattan": today}).products == ()
