@@ -99,6 +99,9 @@ const stocktakeRoute = createRoute({
   component: page(() => import("~/app/routes/stock-route"), "StocktakeRoute"),
 });
 
+const importPage = page(() => import("~/app/routes/stock-upload-route"), "StockUploadRoute");
+const importRoute = createRoute({ getParentRoute: () => workBarRoute, path: "/import/$kind", component: importPage });
+
 const shoppingRoute = createRoute({
   getParentRoute: () => workBarRoute,
   path: "/shopping",
@@ -209,6 +212,7 @@ const routeTree = rootRoute.addChildren([
     boardRoute,
     stockRoute,
     stocktakeRoute,
+    importRoute,
     shoppingRoute,
     pastStockRoute,
     uploadRoute,

@@ -46,7 +46,7 @@ export function MovementsRoute() {
 export function StocktakeRoute() {
   const { bar } = route.useParams();
   return (
-    <Page title={t`Stocktake`} width="middle" actions={<ToStock bar={bar} />}>
+    <Page title={t`Stocktake`} width="middle" actions={<WithImport bar={bar} kind="stocktake" />}>
       <StocktakeView bar={bar} />
     </Page>
   );
@@ -55,7 +55,7 @@ export function StocktakeRoute() {
 export function ShoppingRoute() {
   const { bar } = route.useParams();
   return (
-    <Page title={t`Shopping list`} width="middle" actions={<ToStock bar={bar} />}>
+    <Page title={t`Shopping list`} width="middle" actions={<WithImport bar={bar} kind="delivery" />}>
       <ShoppingView bar={bar} />
     </Page>
   );
@@ -67,6 +67,17 @@ export function PastStockRoute() {
     <Page title={t`Stock by date`} width="middle" actions={<ToStock bar={bar} />}>
       <PastView bar={bar} />
     </Page>
+  );
+}
+
+function WithImport({ bar, kind }: { bar: string; kind: "stocktake" | "delivery" }) {
+  return (
+    <div className="cluster">
+      <ButtonLink to="/work/$bar/import/$kind" params={{ bar, kind }}>
+        {kind === "stocktake" ? t`Import a stocktake` : t`Import a delivery`}
+      </ButtonLink>
+      <ToStock bar={bar} />
+    </div>
   );
 }
 

@@ -4,6 +4,7 @@ import { commitMenuImport, uploadMenu } from "~/client/sdk.gen";
 import type { ImportAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import type { CodePage } from "./letters";
+import { NOTHING_STATED, statedQuery, type Stated } from "./mapping";
 
 export type MenuImport = ImportAnswer;
 
@@ -14,9 +15,18 @@ export interface ReadingOptions {
   leavesOutFaulty: boolean;
   /** What somebody says of its letters; null: the file tells, or is asked. */
   codePage: CodePage | null;
+  stated: Stated;
+  /** Drinks to import although their recipes are incomplete. */
+  confirmed: string[];
 }
 
-export const AS_IT_IS: ReadingOptions = { sizes: {}, leavesOutFaulty: false, codePage: null };
+export const AS_IT_IS: ReadingOptions = {
+  sizes: {},
+  leavesOutFaulty: false,
+  codePage: null,
+  stated: NOTHING_STATED,
+  confirmed: [],
+};
 
 /** What the API takes for stated sizes: `shot:4 cl;part:1 oz`. Undefined: none are stated. */
 export function sizesParameter(sizes: ReadingOptions["sizes"]): string | undefined {
@@ -36,6 +46,11 @@ export function describeUnfit(file: Pick<File, "size">): string | null {
   return file.size === 0 ? t`That file is empty.` : null;
 }
 
+/** A file's bytes, untouched: a browser would take any text for UTF-8. */
+export function asBody(file: File) {
+  return { body: file as never, bodySerializer: null, headers: { "Content-Type": "application/octet-stream" } };
+}
+
 /** Sends a file and gets back what it would do. Nothing changes yet. */
 export function usePreview(bar: string) {
   return useMutation({
@@ -47,10 +62,10 @@ export function usePreview(bar: string) {
             sizes: sizesParameter(options.sizes),
             faulty: options.leavesOutFaulty ? "leave_out" : "refuse",
             encoding: options.codePage ?? undefined,
+            ...statedQuery(options.stated),
+            confirm: options.confirmed,
           },
-          body: file as never, // Its bytes, untouched: a browser would take any text for UTF-8.
-          bodySerializer: null,
-          headers: { "Content-Type": "application/octet-stream" },
+          ...asBody(file),
         }),
       ),
   });

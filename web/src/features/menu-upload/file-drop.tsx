@@ -6,11 +6,13 @@ import styles from "./upload.module.css";
 
 interface FileDropProps {
   isBusy: boolean;
+  /** Whether a stocktake or a delivery is wanted, not a menu. */
+  isStock?: boolean;
   onFile(file: File): void;
 }
 
 /** A place to drop the file on, which is also the button to choose it. */
-export function FileDrop({ isBusy, onFile }: FileDropProps) {
+export function FileDrop({ isBusy, isStock = false, onFile }: FileDropProps) {
   const id = useId();
   const [isOver, setIsOver] = useState(false);
   return (
@@ -34,16 +36,18 @@ export function FileDrop({ isBusy, onFile }: FileDropProps) {
       }}
     >
       <Icon name="upload" sizePx={36} />
-      <strong>{isBusy ? t`Reading file…` : t`Choose a menu file`}</strong>
+      <strong>{isBusy ? t`Reading file…` : isStock ? t`Choose a file` : t`Choose a menu file`}</strong>
       <span>
-        {t`Or drop a spreadsheet, CSV, JSON or recipe file here. You’ll see a preview before anything changes.`}
+        {isStock
+          ? t`Or drop a spreadsheet or CSV file here, with a row for each ingredient. You’ll see a preview before anything changes.`
+          : t`Or drop a spreadsheet, CSV, JSON or recipe file here. You’ll see a preview before anything changes.`}
       </span>
       <input
         id={id}
         type="file"
         className="visually-hidden"
         accept={FILE_KINDS}
-        aria-label={t`Menu file`}
+        aria-label={isStock ? t`Choose a file` : t`Menu file`}
         disabled={isBusy}
         onChange={(event) => {
           const input = event.currentTarget;

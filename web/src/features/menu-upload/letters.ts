@@ -31,6 +31,7 @@ export function listCodePages(): [CodePage, string][] {
 
 // With a word out of the file behind it, unless somebody has stated the code page.
 const READ_AS = /^read as ([\w-]+)(?:[^`]*`([^`]+)`)?/;
+const IGNORED_COLUMNS = /^un(known|used) columns were ignored/; // The mapping shows them.
 const SAMPLES_MAX = 6;
 
 /** In which code page the file was read; null where it said that itself. */
@@ -41,7 +42,7 @@ export function codePageOf({ notes }: Pick<ImportAnswer, "notes">): CodePage | n
 
 /** The notes that say something else. */
 export function otherNotes({ notes }: Pick<ImportAnswer, "notes">): string[] {
-  return notes.filter((note) => !READ_AS.test(note));
+  return notes.filter((note) => !READ_AS.test(note) && !IGNORED_COLUMNS.test(note));
 }
 
 /** Names out of the file that show whether its letters were read right: those with others than a to z. */

@@ -9,6 +9,8 @@ import { Changes } from "./changes";
 import { FaultsTable } from "./faults-table";
 import { codePageOf, lettersOf, otherNotes } from "./letters";
 import { LettersForm } from "./letters-form";
+import { IncompleteForm } from "./incomplete-form";
+import { MappingForm } from "./mapping-form";
 import { LinesTable } from "./lines-table";
 import { SizesForm } from "./sizes-form";
 import styles from "./upload.module.css";
@@ -41,7 +43,9 @@ export function Preview({
   onDiscard,
 }: PreviewProps) {
   const { summary, errors, lines, left_out: leftOut, products_left_out: productsLeftOut } = preview;
+  const { incomplete = [] } = preview; // A node of an earlier release has none.
   const isSound = summary.errors === 0;
+  const isHeldBack = summary.products === 0 && summary.errors === 1 && incomplete.length > 0;
   const codePage = codePageOf(preview);
   const names = lettersOf(preview);
   const notes = otherNotes(preview);
@@ -58,6 +62,19 @@ export function Preview({
         <Figure label={t`New ingredients`} value={summary.ingredients_created} />
       </dl>
       {summary.sections.length > 0 && <p className={styles.sections}>{t`Sections: ${joinNames(summary.sections)}`}</p>}
+      {preview.mapping && (
+        <MappingForm
+          mapping={preview.mapping}
+          stated={options.stated}
+          isBusy={isReading}
+          onChange={(stated) => onReadAgain({ ...options, stated })}
+        />
+      )}
+      <IncompleteForm
+        drinks={incomplete}
+        isBusy={isReading}
+        onConfirm={(confirmed) => onReadAgain({ ...options, confirmed })}
+      />
       {notes.length > 0 && (
         <ul className={styles.sections}>
           {notes.map((note) => (
@@ -79,7 +96,7 @@ export function Preview({
           onSubmit={(sizes) => onReadAgain({ ...options, sizes })}
         />
       )}
-      {!isSound && (
+      {!isSound && !isHeldBack && (
         <>
           <Notice tone="bad">
             <Trans>
@@ -92,7 +109,7 @@ export function Preview({
           <FaultsTable caption={t`Rows with errors`} faults={errors} testId="import-errors" />
         </>
       )}
-      {leftOut.length > 0 && (
+      {leftOut.some(({ column }) => column !== "recipe") && (
         <details className={styles.details} data-testid="import-left-out">
           <summary>{t`Skipped because of errors (${productsLeftOut.length})`}</summary>
           <p>{joinNames(productsLeftOut)}</p>
@@ -128,7 +145,7 @@ export function Preview({
             {isCommitting ? t`Publishing…` : isReading ? t`Reading file…` : t`Publish menu`}
           </Button>
         )}
-        {!isSound && !options.leavesOutFaulty && (
+        {!isSound && !isHeldBack && !options.leavesOutFaulty && (
           <Button onClick={() => onReadAgain({ ...options, leavesOutFaulty: true })}>
             {t`Skip drinks with errors`}
           </Button>

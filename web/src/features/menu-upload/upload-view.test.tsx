@@ -24,6 +24,9 @@ const EMPTY = {
   unsized: [],
   changes: [],
   without_price: [],
+  mapping: null,
+  incomplete: [],
+  stock: [],
   left_out: [],
   products_left_out: [],
 };

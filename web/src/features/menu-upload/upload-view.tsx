@@ -1,6 +1,8 @@
 import { t } from "@lingui/core/macro";
 import { useState, type ReactNode } from "react";
+import { Button } from "~/components/button";
 import { Notice } from "~/components/states";
+import { describeError } from "~/lib/problem";
 import {
   AS_IT_IS,
   describeUnfit,
@@ -13,9 +15,12 @@ import {
 import { FileDrop } from "./file-drop";
 import { isInDoubt } from "./letters";
 import { LettersForm } from "./letters-form";
+import { isBlocked, mappingOf, type Mapping } from "./mapping";
+import { MappingForm } from "./mapping-form";
 import { Preview } from "./preview";
 import { Published } from "./published";
 import { describeRefusal } from "./refusal";
+import { useOpeningStock } from "./stock-api";
 import { TEMPLATE_CSV } from "./template";
 import styles from "./upload.module.css";
 
@@ -26,37 +31,69 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
   const [file, setFile] = useState<File | null>(null);
   const [options, setOptions] = useState<ReadingOptions>(AS_IT_IS);
   const [shown, setShown] = useState<MenuImport | null>(null); // Stays while the file is read again.
+  const [unmapped, setUnmapped] = useState<Mapping | null>(null); // Of a table that has no preview yet.
   const preview = usePreview(bar);
+  const stock = useOpeningStock(bar);
   const commit = useCommit(bar);
   const unfit = file === null ? null : describeUnfit(file);
 
+  const read = (chosen: File, changed: ReadingOptions) =>
+    preview.mutate(
+      { file: chosen, options: changed },
+      {
+        onSuccess: (menu) => {
+          setShown(menu);
+          setUnmapped(null);
+        },
+        onError: (error) => {
+          // What was read with other letters, columns or drinks must not be published instead.
+          if (changed.sizes !== options.sizes && chosen === file && changed !== AS_IT_IS) return;
+          setUnmapped(mappingOf(error) ?? (changed === AS_IT_IS ? null : (shown?.mapping ?? unmapped)));
+          setShown(null);
+        },
+      },
+    );
   const choose = (chosen: File) => {
     setFile(chosen);
     commit.reset();
     preview.reset();
     setOptions(AS_IT_IS);
+    stock.reset();
     setShown(null);
-    if (describeUnfit(chosen) === null) preview.mutate({ file: chosen, options: AS_IT_IS }, { onSuccess: setShown });
+    setUnmapped(null);
+    if (describeUnfit(chosen) === null) read(chosen, AS_IT_IS);
   };
   const readAgain = (changed: ReadingOptions) => {
     setOptions(changed);
-    // What was read with other letters must not be published instead.
-    const onError = () => changed.codePage !== options.codePage && setShown(null);
-    if (file !== null) preview.mutate({ file, options: changed }, { onSuccess: setShown, onError });
+    if (file !== null) read(file, changed);
   };
   const discard = () => {
     setFile(null);
+    setUnmapped(null);
     setShown(null);
     preview.reset();
     commit.reset();
   };
+  const recordStock = () => {
+    if (shown?.stock?.length) stock.mutate(shown.stock);
+  };
   const isDoubtful = isInDoubt(preview.error);
+  const isAsking = isBlocked(mappingOf(preview.error));
   const isPreviewing = shown !== null && !commit.isSuccess;
 
   return (
     <div className={styles.upload}>
       {commit.isSuccess && <Published bar={bar} menu={commit.data} />}
-      {commit.isSuccess && next}
+      {stock.isSuccess && <Notice tone="good">{t`Stock levels updated.`}</Notice>}
+      {stock.isError && (
+        <Notice tone="bad">
+          <p>
+            {t`Stock levels were not updated.`} {describeError(stock.error)}
+          </p>
+          <Button onClick={recordStock}>{t`Try again`}</Button>
+        </Notice>
+      )}
+      {commit.isSuccess && !stock.isPending && next}
       {isPreviewing && file !== null ? (
         <Preview
           fileName={file.name}
@@ -66,14 +103,27 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
           isCommitting={commit.isPending}
           error={commit.error}
           onReadAgain={readAgain}
-          onCommit={() => commit.mutate(shown)}
+          onCommit={() => commit.mutate(shown, { onSuccess: recordStock })}
           onDiscard={discard}
         />
+      ) : unmapped !== null && file !== null ? (
+        <section className={styles.preview} aria-label={t`Preview`}>
+          <h2>{file.name}</h2>
+          <MappingForm
+            mapping={unmapped}
+            stated={options.stated}
+            isBusy={preview.isPending}
+            onChange={(stated) => readAgain({ ...options, stated })}
+          />
+          <div className={styles.actions}>
+            <Button onClick={discard}>{t`Choose another file`}</Button>
+          </div>
+        </section>
       ) : (
         <FileDrop isBusy={preview.isPending} onFile={choose} />
       )}
       {unfit !== null && <Notice tone="bad">{unfit}</Notice>}
-      {preview.isError && !isDoubtful && (
+      {preview.isError && !isDoubtful && !isAsking && (
         <Notice tone="bad">
           {describeRefusal(preview.error).map((text) => (
             <p key={text}>{text}</p>
@@ -87,10 +137,11 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
           onChoose={(codePage) => readAgain({ ...options, codePage })}
         />
       )}
-      {!isPreviewing && <Downloads bar={bar} />}
+      {!isPreviewing && unmapped === null && <Downloads bar={bar} />}
       <section className={styles.formats}>
         <h2>{t`File format`}</h2>
         <p>
+          {t`Item exports from Square, Loyverse, SumUp, Zettle, Shopify and WooCommerce can be imported as they are.`}{" "}
           {t`You can also import a saved recipe web page, a Bar Assistant export or drinks from TheCocktailDB. These don’t include prices.`}
         </p>
         <p>

@@ -1,0 +1,83 @@
+"""An owner brings a till's export, a delivery note and a count, in a real Chromium."""
+
+from pathlib import Path
+
+from playwright.sync_api import expect
+
+from bitebyte_e2e.bar import PASSWORD, open_bar
+from bitebyte_e2e.browser import PHONE, Person, running_chromium
+from bitebyte_e2e.client import Client
+from bitebyte_e2e.cluster import Cluster
+
+PAGE_TIMEOUT_MS = 30_000
+TABLET = (820, 1180)
+TILL = """\
+Item Name,Size,Cost,Price bar,Price terrace,Quantity
+Pils,0.3 l,0.80,3.00,3.50,24
+Pils,0.5 l,1.10,4.50,5.00,12
+Cola,,0.60,2.50,3.00,10
+"""
+
+
+def test_three_files_are_mapped_and_imported_on_a_phone(
+    cluster: Cluster, artifacts_dir: Path
+) -> None:
+    url = cluster.urls["node-1"]
+    with Client(url) as client:
+        bar = open_bar(client, slug="imported-bar")
+    with running_chromium() as chromium:
+        shots = artifacts_dir.parent / "screenshots"
+        person = Person(chromium, url, size=PHONE, scheme="light", screenshots=shots)
+        page = person.page
+        page.set_default_timeout(PAGE_TIMEOUT_MS)
+
+        def upload(text: str) -> None:
+            page.locator("input[type=file]").set_input_files(
+                {"name": "export.csv", "mimeType": "text/csv", "buffer": text.encode()}
+            )
+
+        def press(name: str) -> None:
+            page.get_by_role("button", name=name, exact=True).click()
+
+        def see(text: str, shot: str = "") -> None:
+            expect(page.get_by_text(text).first).to_be_visible(timeout=PAGE_TIMEOUT_MS)
+            assert not person.overflows_sideways()
+            if shot:
+                for size, name in ((TABLET, f"{shot}-tablet"), (PHONE, shot)):
+                    page.set_viewport_size({"width": size[0], "height": size[1]})
+                    person.shoot(name)
+
+        page.goto("/sign-in")
+        page.get_by_label("Email").fill(bar.merchant_email)
+        page.get_by_label("Password").fill(PASSWORD)
+        press("Sign in")
+        page.wait_for_url(lambda address: "/sign-in" not in address)
+
+        page.goto(f"/work/{bar.slug}/menu")
+        upload(TILL)
+        see("Which column is “Selling price”?", "import-question")
+        press("Price bar")
+        see("the stock on hand?", "import-mapping")
+        press("Stock on hand")
+        see("New ingredients (3)")
+        press("Publish menu")
+        see("Stock levels updated.")
+
+        page.goto(f"/work/{bar.slug}/shopping")
+        page.get_by_role("link", name="Import a delivery").click()
+        upload("Article,Qty,Price\nCola,6,0.50\nDeposit,6,0.25\n")
+        press("Unit price")
+        see("is not an ingredient", "import-delivery")
+        press("Import without these rows")
+        see("Delivery added to stock.")
+
+        page.goto(f"/work/{bar.slug}/stocktake")
+        page.get_by_role("link", name="Import a stocktake").click()
+        upload("Item,Stock Value,Fridge\nCola,40.00,15\n")
+        page.get_by_label("Fridge").select_option("amount")
+        # Ten from the till's export, and six that were delivered.
+        expect(page.get_by_test_id("stock-lines")).to_contain_text("16", timeout=PAGE_TIMEOUT_MS)
+        see("Stock on hand", "import-stocktake")
+        press("Update stock levels")
+        see("Stock levels updated.")
+        person.close()

@@ -1,0 +1,23 @@
+import { t } from "@lingui/core/macro";
+import { getRouteApi } from "@tanstack/react-router";
+import { ButtonLink } from "~/components/button";
+import { Page } from "~/components/page";
+import { StockUploadView } from "~/features/menu-upload/stock-upload-view";
+
+const route = getRouteApi("/work/$bar/import/$kind");
+
+export function StockUploadRoute() {
+  const { bar, kind: named } = route.useParams();
+  const kind = named === "delivery" ? named : "stocktake";
+  const title = kind === "delivery" ? t`Import a delivery` : t`Import a stocktake`;
+  const back = (
+    <ButtonLink to="/work/$bar/stock" params={{ bar }}>
+      {t`Back to stock`}
+    </ButtonLink>
+  );
+  return (
+    <Page title={title} width="middle" actions={back}>
+      <StockUploadView key={kind} bar={bar} kind={kind} />
+    </Page>
+  );
+}

@@ -1,0 +1,56 @@
+import { t } from "@lingui/core/macro";
+import type { IncompleteRecipeAnswer } from "~/client/types.gen";
+import { Button } from "~/components/button";
+import { quoteLiterals } from "~/lib/problem";
+import styles from "./upload.module.css";
+
+const SHOWN_MAX = 30; // Their names must fit a request line; of more, all or none are confirmed.
+const ALL = "*";
+
+interface IncompleteFormProps {
+  drinks: readonly IncompleteRecipeAnswer[];
+  isBusy: boolean;
+  onConfirm(names: string[]): void;
+}
+
+/** Recipes that could not be read whole. Each stays out of the import until somebody confirms it. */
+export function IncompleteForm({ drinks, isBusy, onConfirm }: IncompleteFormProps) {
+  if (drinks.length === 0) return null;
+  const confirmed = drinks.filter((drink) => drink.confirmed).map(({ product }) => product);
+  const isAll = confirmed.length === drinks.length;
+  const shown = drinks.slice(0, SHOWN_MAX);
+  const toggled = (name: string) =>
+    shown.filter((drink) => drink.confirmed !== (drink.product === name)).map(({ product }) => product);
+  return (
+    <section className={styles.question} data-testid="import-incomplete">
+      <h3>{t`Incomplete recipes (${drinks.length})`}</h3>
+      <p>{t`Part of these recipes couldn’t be read, so stock and allergens may be wrong. They are skipped unless you tick them.`}</p>
+      <ul className={styles.changes}>
+        {shown.map(({ product, reasons, confirmed: isConfirmed }) => (
+          <li key={product}>
+            <label className={styles.tick}>
+              <input
+                type="checkbox"
+                checked={isConfirmed}
+                disabled={isBusy}
+                onChange={() => onConfirm(toggled(product))}
+              />
+              {product}
+            </label>
+            {reasons.map((reason, index) => (
+              <p key={index} className={styles.note}>
+                {quoteLiterals(reason)}
+              </p>
+            ))}
+          </li>
+        ))}
+      </ul>
+      {drinks.length > SHOWN_MAX && <p>{t`Showing the first ${SHOWN_MAX}.`}</p>}
+      {drinks.length > 1 && !isAll && (
+        <Button disabled={isBusy} onClick={() => onConfirm([ALL])}>
+          {t`Import all of them anyway`}
+        </Button>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,133 @@
+import { t } from "@lingui/core/macro";
+import { useId, useState } from "react";
+import type { MappedColumnAnswer, MappingOptionAnswer, MappingQuestionAnswer } from "~/client/types.gen";
+import { Button } from "~/components/button";
+import { Select } from "~/components/field";
+import { joinNames } from "~/lib/lists";
+import { fieldName, IGNORE, unitsOf, withAnswer, withField, type Mapping, type Stated } from "./mapping";
+import styles from "./upload.module.css";
+
+const IGNORED_SHOWN_MAX = 4; // A till's export has dozens of columns that nobody needs to see.
+
+interface MappingFormProps {
+  mapping: Mapping;
+  stated: Stated;
+  /** Whether the file is a stocktake or a delivery. */
+  isStock?: boolean;
+  isBusy: boolean;
+  onChange(stated: Stated): void;
+}
+
+/** Which column became which field, and what the file leaves open. Every change reads the file again. */
+export function MappingForm(props: MappingFormProps) {
+  const { mapping, stated, isBusy } = props;
+  const [showsAll, setShowsAll] = useState(false);
+  const asked = new Set(mapping.questions.flatMap(({ numbers }) => numbers));
+  const minor = mapping.columns.filter(
+    ({ field, number }) => field === null && !asked.has(number) && !(number in stated.columns),
+  );
+  const hidden = showsAll || minor.length <= IGNORED_SHOWN_MAX ? [] : minor;
+  return (
+    <section className={styles.mapping} aria-label={t`Columns`} aria-busy={isBusy} data-testid="import-mapping">
+      {mapping.questions.map((question) => (
+        <Question key={`${question.kind} ${question.field}`} {...props} question={question} />
+      ))}
+      <h3>{t`Columns`}</h3>
+      <ul className={styles.columns}>
+        {mapping.columns
+          .filter((column) => !hidden.includes(column))
+          .map((column) => (
+            <Column key={column.number} {...props} column={column} />
+          ))}
+      </ul>
+      {hidden.length > 0 && (
+        <Button onClick={() => setShowsAll(true)}>{t`Show columns that are not imported (${hidden.length})`}</Button>
+      )}
+    </section>
+  );
+}
+
+function headerOf({ header, number }: MappedColumnAnswer): string {
+  return header || t`Column ${number}`;
+}
+
+function Column({
+  mapping,
+  stated,
+  isStock = false,
+  onChange,
+  column,
+}: MappingFormProps & { column: MappedColumnAnswer }) {
+  const header = headerOf(column);
+  const units = unitsOf(column.field);
+  const [, statedUnit = ""] = stated.columns[column.number]?.split(":") ?? [];
+  const ownUnit = statedUnit === "" && column.unit !== null ? column.unit : t`As written`;
+  const change = (target: string) => onChange(withField(stated, mapping, column.number, target));
+  return (
+    <li data-ignored={column.field === null}>
+      <Select
+        label={header}
+        value={column.field ?? IGNORE}
+        options={[IGNORE, ...mapping.fields].map((field) => [field, fieldName(field, isStock)])}
+        onChange={change}
+      />
+      {units.length > 0 && (
+        <Select
+          label={t`Unit`}
+          value={statedUnit}
+          options={[["", ownUnit], ...units]}
+          onChange={(unit) => change([column.field, unit].filter(Boolean).join(":"))}
+        />
+      )}
+      <p className={styles.note}>{column.samples.length > 0 ? column.samples.join(" · ") : t`No values`}</p>
+    </li>
+  );
+}
+
+function Question({
+  mapping,
+  stated,
+  isStock = false,
+  isBusy,
+  onChange,
+  question,
+}: MappingFormProps & { question: MappingQuestionAnswer }) {
+  const id = useId();
+  const columnsOf = (numbers: readonly number[]) => mapping.columns.filter(({ number }) => numbers.includes(number));
+  const [first] = columnsOf(question.numbers);
+  const header = columnsOf(question.numbers).map(headerOf).join(", ");
+  const values = joinNames(first?.samples ?? []);
+  const field = fieldName(question.field, isStock);
+  const text = {
+    missing: t`Which column is “${field}”?`,
+    clash: t`Which column is “${field}”?`,
+    unsure: t`What does the column “${header}” contain (${values})?`,
+    stock: t`Is “${header}” (${values}) the stock on hand?`,
+    decimal: t`Which decimal separator does this file use?`,
+  }[question.kind];
+  const label = (option: MappingOptionAnswer) => {
+    if (option.decimal !== null) return option.decimal === "point" ? t`Point (1.5)` : t`Comma (1,5)`;
+    if (question.kind === "unsure" || question.kind === "stock") return fieldName(option.field, isStock);
+    if (option.numbers.length === 1) return columnsOf(option.numbers).map(headerOf).join();
+    return isStock ? t`Add them up` : option.field === "price" ? t`Each is a size` : t`All of them`;
+  };
+  return (
+    // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role
+    <div className={styles.question} role="group" aria-labelledby={id} data-required={question.required}>
+      <p id={id} role={question.required ? "alert" : undefined}>
+        <strong>{text}</strong>
+      </p>
+      <div className="cluster">
+        {question.options.map((option) => (
+          <Button
+            key={`${option.field} ${option.numbers.join()}`}
+            disabled={isBusy}
+            onClick={() => onChange(withAnswer(stated, option))}
+          >
+            {label(option)}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}

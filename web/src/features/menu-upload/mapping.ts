@@ -1,0 +1,103 @@
+import { t } from "@lingui/core/macro";
+import type { MappingAnswer, MappingOptionAnswer } from "~/client/types.gen";
+import { ApiProblem } from "~/lib/problem";
+
+export type Mapping = MappingAnswer;
+
+/** What somebody says of a table's columns. */
+export interface Stated {
+  /** `price`, `amount:cl` or `ignore`, by the number of the column. */
+  columns: Readonly<Record<number, string>>;
+  decimal: "point" | "comma" | null;
+}
+
+export const NOTHING_STATED: Stated = { columns: {}, decimal: null };
+export const IGNORE = "ignore";
+
+export function statedQuery({ columns, decimal }: Stated) {
+  return {
+    column: Object.entries(columns).map(([number, field]) => `#${number}=${field}`),
+    decimal: decimal ?? undefined,
+  };
+}
+
+/** Makes a column that field. It takes the place of another column, unless the field has several already. */
+export function withField(stated: Stated, mapping: Mapping, number: number, target: string): Stated {
+  const [field] = target.split(":");
+  const holders = mapping.columns.filter((column) => column.field === field);
+  const others = Object.entries(stated.columns).filter(
+    ([, said]) => field === IGNORE || holders.length > 1 || said.split(":")[0] !== field,
+  );
+  const kept = holders.length > 1 ? holders.map((column) => [column.number, field]) : [];
+  return { ...stated, columns: { ...Object.fromEntries([...kept, ...others]), [number]: target } };
+}
+
+export function withAnswer(stated: Stated, { field, numbers, decimal }: MappingOptionAnswer): Stated {
+  return {
+    columns: { ...stated.columns, ...Object.fromEntries(numbers.map((number) => [number, field])) },
+    decimal: decimal ?? stated.decimal,
+  };
+}
+
+/** Of a table that was refused, but that another mapping may make usable. */
+export function mappingOf(error: unknown): Mapping | null {
+  return (error instanceof ApiProblem && (error.body.mapping as Mapping | undefined)) || null;
+}
+
+export function isBlocked(mapping: Mapping | null): boolean {
+  return mapping?.questions.some(({ required }) => required) ?? false;
+}
+
+export function fieldName(field: string, isStock: boolean): string {
+  const names: Readonly<Record<string, string>> = {
+    [IGNORE]: t`Don’t import`,
+    product: t`Drink`,
+    price: isStock ? t`Unit price` : t`Selling price`,
+    section: t`Section`,
+    description: t`Description`,
+    size: isStock ? t`Bottle size` : t`Size or variation`,
+    size_name: t`Name of the variation group`,
+    surcharge: t`Surcharge`,
+    parent: t`Parent item`,
+    archived: t`Archived`,
+    available: t`For sale`,
+    stock: t`Stock on hand`,
+    currency: t`Currency`,
+    ingredient: t`Ingredient`,
+    amount: t`Amount`,
+    unit: t`Unit`,
+    servings: t`Servings per recipe`,
+    abv: t`ABV`,
+    glass: t`Glass`,
+    method: t`Method`,
+    tags: t`Tags`,
+    allergens: t`Allergens`,
+    choices: t`Choices`,
+    hours: t`Serving hours`,
+    optional: t`Optional`,
+    garnish: t`Garnish`,
+    substitutes: t`Substitutes`,
+    barcode: t`Barcode`,
+    per_case: t`Units per case`,
+    total: t`Line total`,
+    discount: t`Discount`,
+  };
+  return names[field] ?? field;
+}
+
+/** The units that a column of this field can be stated to have. */
+export function unitsOf(field: string | null): [string, string][] {
+  if (field === "price" || field === "total") {
+    return [
+      ["cents", t`Cents`],
+      ["thousands", t`Thousands`],
+    ];
+  }
+  if (field !== "amount") return [];
+  return [
+    ...["ml", "cl", "l", "oz", "g", "kg"].map((unit): [string, string] => [unit, unit]),
+    ["piece", t`Pieces`],
+    ["bottle", t`Bottles`],
+    ["case", t`Cases`],
+  ];
+}

@@ -1,0 +1,86 @@
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import {
+  countStock,
+  finishStocktake,
+  listIngredients,
+  readStockFile,
+  receiveDelivery,
+  startStocktake,
+} from "~/client/sdk.gen";
+import type { CountRequest, OpeningStockAnswer, StockFileAnswer } from "~/client/types.gen";
+import { collectPages, unwrap } from "~/lib/api";
+import { asBody } from "./api";
+import type { CodePage } from "./letters";
+import { statedQuery, type Stated } from "./mapping";
+
+export type StockFile = StockFileAnswer;
+export type StockFileKind = "stocktake" | "delivery";
+
+const PAGE_SIZE = 100;
+const PAGES_MAX = 100;
+
+/** Sends a file and gets back its lines. Nothing changes yet. */
+export function useReadStockFile(bar: string, kind: StockFileKind) {
+  return useMutation({
+    mutationFn: ({ file, stated, codePage }: { file: File; stated: Stated; codePage: CodePage | null }) =>
+      unwrap(
+        readStockFile({
+          path: { bar },
+          query: { kind, ...statedQuery(stated), encoding: codePage ?? undefined },
+          ...asBody(file),
+        }),
+      ),
+  });
+}
+
+/** A stocktake of its own, so that all counts take effect together and nobody else's is finished. */
+async function recordCounts(bar: string, counts: CountRequest[]): Promise<void> {
+  const { id } = await unwrap(startStocktake({ path: { bar } }));
+  const path = { stocktake_id: id };
+  try {
+    await unwrap(countStock({ path, body: { counts } }));
+  } finally {
+    await unwrap(finishStocktake({ path }));
+  }
+}
+
+/** Records the lines of a file. A delivery is received once for each `key`. */
+export function useApplyStockFile(bar: string, kind: StockFileKind) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: async ({ file, key }: { file: StockFile; key: string }) => {
+      const counts = file.lines.map(({ ingredient_id, amount, unit }) => ({ ingredient_id, amount, unit }));
+      if (kind === "stocktake") return recordCounts(bar, counts);
+      const lines = file.lines.map(({ ingredient_id, amount, unit, cost_minor }) => ({
+        ingredient_id,
+        amount,
+        unit,
+        cost_minor,
+      }));
+      await unwrap(receiveDelivery({ path: { bar }, headers: { "Idempotency-Key": key }, body: { lines } }));
+    },
+    onSettled: () => void queryClient.invalidateQueries({ queryKey: ["stock"] }),
+  });
+}
+
+/** Records what a published menu's stock column said. */
+export function useOpeningStock(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: async (stock: readonly OpeningStockAnswer[]) => {
+      const ingredients = await collectPages(
+        (cursor) => unwrap(listIngredients({ path: { bar }, query: { limit: PAGE_SIZE, cursor } })),
+        PAGES_MAX,
+      );
+      const counted = ingredients.filter(({ tracking }) => tracking === "exact");
+      const ids = new Map(counted.map(({ id, name }) => [name.toLowerCase(), id]));
+      const counts = stock.flatMap(({ ingredient, pieces }) => {
+        const id = ids.get(ingredient.toLowerCase());
+        return id === undefined ? [] : [{ ingredient_id: id, amount: String(pieces), unit: "piece" }];
+      });
+      if (counts.length > 0) await recordCounts(bar, counts);
+      return counts.length;
+    },
+    onSettled: () => void queryClient.invalidateQueries({ queryKey: ["stock"] }),
+  });
+}
