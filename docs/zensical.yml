@@ -40,6 +40,7 @@ nav:
       - Push notifications: docs/running-a-bar/push.md
       - Menu: docs/running-a-bar/menu.md
       - Menu import and export: docs/running-a-bar/menu-files.md
+      - Column mapping: docs/running-a-bar/file-columns.md
       - Modifiers and happy hours: docs/running-a-bar/choices-and-prices.md
       - Allergens and alcohol content: docs/running-a-bar/allergens.md
       - Stock and low-stock alerts: docs/running-a-bar/stock.md
