@@ -83,6 +83,9 @@ async def test_an_ingredient_bought_by_the_fass_can_be_renamed_and_exported(http
     await publish(owner, bar, "Name,Price,Ingredient,Amount,Unit\nKeg,200,Lager,1,Fass")
     await publish(owner, bar, "Name,Price\nKeg,210")
     await publish(owner, bar, json.dumps(await owner.get(f"/bars/{bar.slug}/menu-export")))
+    described = {"ingredients": [{"name": "Lager", "unit": "l"}]}
+    section = {"name": "Beer", "products": [{"name": "Keg", "price": "220"}]}
+    await publish(owner, bar, json.dumps(described | {"sections": [section]}))
     (line,) = (await product(owner, bar, "Keg"))["recipe"]
     assert line["base"] == 30_000_000
 

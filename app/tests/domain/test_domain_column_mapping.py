@@ -214,6 +214,12 @@ def test_a_column_for_each_ingredient_is_asked_about() -> None:
     assert amounts(answered) == {"Gin": 50_000, "Tonic water": 150_000}
 
 
+def test_lines_in_columns_are_bounded_like_lines_in_rows() -> None:
+    rows = "".join(f'D{n},9,"1 cl gin, 2 cl rum, 3 cl rye"⏎' for n in range(2_000))
+    (fault,) = read("Name,Price,Ingredients⏎" + rows).errors
+    assert "more than 5000 recipe lines" in fault.message
+
+
 def test_a_wine_list_is_asked_about() -> None:
     text = "Name,Glass,Bottle⏎Rioja,4.50,20"
     answered = read(text, stated=question(read(text)).answers[-1].stated)

@@ -92,6 +92,15 @@ def spelled_unit(kept: str) -> str:
     return f"{kept}s" if len(kept) > 2 and kept.endswith("s") else kept
 
 
+def pack_to_repeat(details: IngredientDetails | None) -> tuple[str, int | None] | None:
+    """The unit and price that a command must carry to leave this pack as it is; None if it need
+    not. `revise_details` would fold the kept name of a `Fass` again, and not find it."""
+    if details is None or details.pack_unit is None:
+        return None
+    spelled = spelled_unit(details.pack_unit)
+    return None if spelled == details.pack_unit else (spelled, details.pack_price_minor)
+
+
 def as_stated(unit: str, conversions: Iterable[UnitConversion]) -> str:
     """A unit for `convert_kept`, which may be a kept name out of a recipe line or a movement."""
     return spelled_unit(unit) if any(one.unit == unit for one in conversions) else unit

@@ -70,6 +70,11 @@ class ReadOptions(msgspec.Struct, frozen=True, gc=False):
     """Of a text, as a person states it; None: the file tells."""
     code_page: str = "cp1252"
     """The codec that is usual where the bar is, for text that does not tell."""
+    packs: Mapping[str, tuple[str, int | None]] = msgspec.field(
+        default_factory=dict[str, tuple[str, int | None]]
+    )
+    """Unit and price of the packs that a command must be told again (`pack_to_repeat`), by folded
+    name."""
     stated: Stated = Stated()
     """Which column of a table is which field, as a person says."""
     confirmed: frozenset[str] = frozenset()

@@ -11,7 +11,11 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, RECIPE_LINES_MAX
+from bitebyte.domain.kernel.limits import (
+    DESCRIPTION_LENGTH_MAX,
+    MENU_FILE_ROWS_MAX,
+    RECIPE_LINES_MAX,
+)
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.measures.ingredient_text import split_ingredient
 from bitebyte.domain.menu.product_details import TAG_LENGTH_MAX, TAGS_MAX
@@ -21,6 +25,7 @@ from bitebyte.domain.menu_files.lines import is_never_stocked
 from bitebyte.domain.menu_files.mapped_table import MappedTable
 from bitebyte.domain.menu_files.mapping import Column
 from bitebyte.domain.menu_files.menu_layout import ingredient_in_header
+from bitebyte.domain.menu_files.sheets import SheetError
 from bitebyte.domain.menu_files.typed_cells import either_reading, without_grouping
 from bitebyte.domain.money.typed_numbers import AmbiguousNumber
 
@@ -68,7 +73,8 @@ class MenuRow(msgspec.Struct):
 
 
 def read_drinks(table: MappedTable, notes: list[str]) -> list[list[MenuRow]]:
-    """The rows of each drink. The first has its name and section, unless the file fails to."""
+    """The rows of each drink. The first has its name and section, unless the file fails to.
+    Raises SheetError."""
     rows = list(_Rows(table).read())
     if len(rows) > 1 and _adds_up(rows[-1]):
         notes.append(f"row {rows.pop().number} is a total, not a drink")
@@ -113,6 +119,7 @@ class _Rows:
         self._components = self._names_by_code()
 
     def read(self) -> Iterator[MenuRow]:
+        count = 0
         for at, row in enumerate(self._table.rows):
             faults = [("", ragged)] if (ragged := self._table.ragged(at)) else []
             cells: dict[str, str] = {}
@@ -122,6 +129,11 @@ class _Rows:
                     faults.append((column.field, _DATE))
             prices = [(one, one.values[at]) for one in self._of["price"] if one.values[at]]
             lines = list(self._lines(at, cells, faults))
+            count += max(len(lines), len(prices))
+            if count > MENU_FILE_ROWS_MAX:
+                raise SheetError(
+                    row.number, f"the file has more than {MENU_FILE_ROWS_MAX} recipe lines or sizes"
+                )
             is_on_sale = self._is_on_sale(at, faults)
             yield MenuRow(row.number, cells, self._size(at), prices, lines, is_on_sale, faults)
 

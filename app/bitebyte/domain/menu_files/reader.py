@@ -367,6 +367,11 @@ class MenuReader:
         if wrong:
             self.fault("unit", wrong)
         else:
+            pack = self._options.packs.get(fold(ingredient.name))
+            if pack is not None and ingredient.pack_unit is None:
+                ingredient = msgspec.structs.replace(
+                    ingredient, pack_unit=pack[0], pack_price_minor=pack[1]
+                )
             self._ingredients.append(ingredient)
             if ingredient.conversions is not None:
                 self._kept[fold(ingredient.name)] = KeptMeasures(

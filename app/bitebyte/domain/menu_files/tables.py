@@ -61,7 +61,11 @@ def parse_csv(data: bytes, *, currency: str, options: ReadOptions = NO_OPTIONS) 
     table = _find_table(reader, data, options)
     if table is None:
         return reader.finish()
-    drinks = read_drinks(table, reader.notes)
+    try:
+        drinks = read_drinks(table, reader.notes)
+    except SheetError as error:
+        reader.fault("", str(error), row=error.row)
+        return reader.finish()
     if table.sheet.name:
         _read_shares([row.cells for rows in drinks for row in rows if row.get("abv").strip(" 0")])
     drink_reader = DrinkReader(reader, table, currency, options)

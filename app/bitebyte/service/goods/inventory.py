@@ -7,8 +7,8 @@ from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.goods.ingredient_details import (
     IngredientDetails,
     UnitConversion,
+    pack_to_repeat,
     parse_conversion,
-    spelled_unit,
 )
 from bitebyte.domain.goods.ingredients import CreateIngredient, UpdateIngredient
 from bitebyte.domain.goods.labelling import SaveIngredient
@@ -174,14 +174,8 @@ class Inventory:
             conversions = _conversions(update.conversions, before.base_unit)
         pack_unit = None if update.pack is None else update.pack.unit
         if update.pack is None and not update.clears_pack:
-            # The command would fold the kept name of a `Fass` again, and not find it.
             details = await self._backend.row(IngredientDetails, (ingredient_id,), intent)
-            if (
-                details
-                and details.pack_unit
-                and spelled_unit(details.pack_unit) != details.pack_unit
-            ):
-                pack_unit, pack_price = spelled_unit(details.pack_unit), details.pack_price_minor
+            pack_unit, pack_price = pack_to_repeat(details) or (None, None)
         updated = await self._save(
             caller,
             UpdateIngredient(

@@ -8,7 +8,7 @@ import msgspec
 
 from bitebyte.domain.codec import encode_command
 from bitebyte.domain.goods.ingredient import Ingredient
-from bitebyte.domain.goods.ingredient_details import IngredientDetails
+from bitebyte.domain.goods.ingredient_details import IngredientDetails, pack_to_repeat
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.measures.units import Quantity
@@ -140,6 +140,7 @@ class MenuImports:
             menu_of_today(products, kept),
             encoding,
             usual_code_page(bar.currency, bar.timezone),
+            _packs_to_repeat(kept, details),
             stated,
             frozenset(map(fold, confirmed)),
             _choices_by_name(await self._backend.queries.choices(bar.id), products, kept),
@@ -275,6 +276,13 @@ def _recipes(
         for product in products
         for line in product.recipe
     }
+
+
+def _packs_to_repeat(
+    ingredients: tuple[Ingredient, ...], details: list[IngredientDetails]
+) -> dict[str, tuple[str, int | None]]:
+    names = {ingredient.id: fold(ingredient.name) for ingredient in ingredients}
+    return {names[one.ingredient_id]: pack for one in details if (pack := pack_to_repeat(one))}
 
 
 def _choices_by_name(

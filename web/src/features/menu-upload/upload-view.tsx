@@ -141,7 +141,9 @@ export function UploadView({ bar, next }: { bar: string; next: ReactNode }) {
       <section className={styles.formats}>
         <h2>{t`File format`}</h2>
         <p>
-          {t`Item exports from Square, Loyverse, SumUp, Zettle, Shopify and WooCommerce can be imported as they are.`}{" "}
+          {t`Item exports from Square, Loyverse, SumUp, Zettle, Shopify and WooCommerce can be imported as they are.`}
+        </p>
+        <p>
           {t`You can also import a saved recipe web page, a Bar Assistant export or drinks from TheCocktailDB. These don’t include prices.`}
         </p>
         <p>

@@ -1,0 +1,68 @@
+"""Whatever the headers, cells and stated columns of a table, it is read or refused."""
+
+import random
+from contextlib import suppress
+
+import msgspec
+import pytest
+
+from bitebyte.domain.goods.ingredient_details import parse_conversion
+from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
+from bitebyte.domain.menu_files.header_words import MEANINGS
+from bitebyte.domain.menu_files.lines import ReadOptions
+from bitebyte.domain.menu_files.mapping import Layout, Stated
+from bitebyte.domain.menu_files.menu_layout import MENU
+from bitebyte.domain.menu_files.sheets import SheetError
+from bitebyte.domain.menu_files.stock_amounts import StockItem
+from bitebyte.domain.menu_files.stock_layouts import DELIVERY, STOCKTAKE
+from bitebyte.domain.menu_files.stock_tables import read_stock_file
+from bitebyte.domain.menu_files.tables import parse_csv
+from bitebyte.domain.menu_files.upload import UNPRICED
+
+FILES = 150
+HEADERS = [listed.split(",")[0] for listed in MEANINGS.values()] + ["Bottles", "Gin (ml)", ""]
+QUALIFIERS = ["", "", "", "", " (cents)", " (k)", " (ml)", " 2", " [Owl]", " per l", " %"]
+CELLS = [
+    *("", "", "1", "2", "0", "-1", "4.50", "1,5", "1.500", "1/0", "9" * 13, "٣", "²", "5%", ","),
+    *("Gin", "Gin 0,7 l", "Y", "N", "ml", "case", "6x70cl", "0 l", "variable", "5 cl gin", "\x07"),
+]
+BOTTLE = parse_conversion("1", "bottle", "700", "ml", base_unit="ul")
+SHELF = (StockItem("gin", "Gin", "ml", "ul", (BOTTLE,), "bottle"),)
+
+
+def table(chance: random.Random, layout: Layout, needed: list[str]) -> tuple[bytes, Stated]:
+    more = [chance.choice(HEADERS) + chance.choice(QUALIFIERS) for _ in range(chance.randrange(6))]
+    rows = [needed + more] + [
+        [chance.choice(["Gin", "Gin", ""]), chance.choice(["2", *CELLS[:12]])]
+        + [chance.choice(CELLS) for _ in more]
+        for _ in range(chance.randrange(5))
+    ]
+    stated = tuple(
+        f"#{number}={chance.choice(layout.fields).name}"
+        for number in range(3, len(rows[0]) + 1)
+        if chance.random() < 0.4
+    )
+    return "\n".join(map(";".join, rows)).encode(), Stated(stated)
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_a_menu_has_storable_drinks_or_says_why_not(seed: int) -> None:
+    chance = random.Random(seed)
+    for _ in range(FILES):
+        data, stated = table(chance, MENU, ["Name", "Price"])
+        parsed = parse_csv(data, currency="EUR", options=ReadOptions(stated=stated))
+        assert parsed.products or parsed.errors, data
+        assert all(UNPRICED <= one.price_minor <= PRICE_MINOR_MAX for one in parsed.products), data
+        assert msgspec.json.encode(parsed)
+
+
+@pytest.mark.parametrize("seed", range(2))
+def test_a_stock_file_has_storable_lines(seed: int) -> None:
+    chance = random.Random(seed)
+    for _ in range(FILES):
+        kind = chance.choice(("stocktake", "delivery"))
+        data, stated = table(chance, DELIVERY if kind == "delivery" else STOCKTAKE, ["Item", "Qty"])
+        with suppress(SheetError):
+            for line in read_stock_file(data, kind, SHELF, stated, currency="EUR").lines:
+                assert (line.quantity.base_unit, line.quantity.base >= 0) == ("ul", True), data
+                assert 0 <= (line.cost_minor or 0) <= PRICE_MINOR_MAX, data
