@@ -21,6 +21,7 @@ from bitebyte.service.menu.menu_search import MenuSearch
 from bitebyte.service.menu.prices import Prices
 from bitebyte.service.menu.products import Products
 from bitebyte.service.menu.recipes import Recipes
+from bitebyte.service.menu.shelves import Shelves
 from bitebyte.service.menu.translations import Translations
 from bitebyte.service.menu_files.file_thread import FileThread
 from bitebyte.service.menu_files.menu_imports import MenuImports
@@ -85,6 +86,7 @@ class Services:
     reports: Reports
     second_factors: SecondFactors
     sessions: Sessions
+    shelves: Shelves
     staff: Staffing
     stock_outlook: StockOutlook
     stocktakes: Stocktakes
@@ -110,6 +112,8 @@ def build_services(
     file_thread = FileThread()
     looks = BarLooks(backend, bars)
     inventory = Inventory(backend, bars, metrics.stock)
+    menu_imports = MenuImports(backend, bars, file_thread)
+    translations = Translations(backend, bars)
     return Services(
         accounts=Accounts(backend, passwords, throttle),
         alerts=Alerts(backend, bars),
@@ -124,8 +128,8 @@ def build_services(
         inbox=Inbox(backend),
         inventory=inventory,
         looks=looks,
-        menu_imports=MenuImports(backend, bars, file_thread),
         stock_files=StockFiles(backend, bars, file_thread),
+        menu_imports=menu_imports,
         menu_reports=MenuReports(backend, bars),
         menu_search=menu_search,
         menus=Menus(backend, bars, looks, menu_search),
@@ -142,12 +146,13 @@ def build_services(
         reports=Reports(backend, bars),
         second_factors=SecondFactors(backend),
         sessions=Sessions(backend, passwords, throttle, new_token, metrics.requests),
+        shelves=Shelves(backend, bars, inventory, menu_imports, looks, translations),
         staff=Staffing(backend, bars, new_token),
         stock_outlook=StockOutlook(backend, bars),
         stocktakes=Stocktakes(backend, bars),
         tables=Tables(backend, bars, throttle, new_token),
         tabs=Tabs(backend, bars),
         till_exports=TillExports(backend, bars),
-        translations=Translations(backend, bars),
+        translations=translations,
         webhooks=WebhookEndpoints(backend, bars, new_token, webhook_client),
     )

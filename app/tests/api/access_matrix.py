@@ -131,6 +131,9 @@ MATRIX: Final[dict[str, Access]] = {
     "get_choices_report": Access(OWNER, refusals=BARTENDER_REFUSED),
     "list_translations": Access(STAFF),
     "translate_menu": Access(OWNER, {"items": []}, refusals=BARTENDER_REFUSED),
+    "get_shelf": Access(OWNER, refusals=BARTENDER_REFUSED),
+    "update_shelf": Access(OWNER, {"add": ["Pisco"]}, refusals=BARTENDER_REFUSED),
+    "add_classics": Access(OWNER, {"drinks": []}, refusals=BARTENDER_REFUSED),
     "read_recipe": Access(
         STAFF, {"price": "9", "recipe": [{"ingredient": "Gin", "amount": "1 cl"}]}
     ),

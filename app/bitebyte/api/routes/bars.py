@@ -103,6 +103,10 @@ class OrderingRequest(RequestModel):
         Literal[Language, ""] | None,
         Field(description="Language of the menu; empty if unspecified."),
     ] = None
+    party_mode: Annotated[
+        bool | None,
+        Field(description="Makes all drinks free with a 100% price rule. Prices are kept."),
+    ] = None
 
 
 class LookAnswer(TypedDict):
@@ -120,7 +124,7 @@ class BarAnswer(TypedDict):
 
     The business day starts at `day_begins_at` (HH:MM, bar time); earlier orders belong to the
     previous day. That time applies from the business day `day_begins_from`, which may be tomorrow,
-    or null if it never changed.
+    or null if it never changed. In `party_mode` all drinks are free, and clients show no prices.
     """
 
     id: str
@@ -137,6 +141,7 @@ class BarAnswer(TypedDict):
     day_begins_at: str
     day_begins_from: str | None
     look: LookAnswer
+    party_mode: bool
 
 
 class SlugAnswer(TypedDict):
@@ -192,9 +197,13 @@ async def list_bars(intent: PublicRead, page: Paging, services: WithServices) ->
     ids = [bar.id for bar in found.value.items]
     days = await services.bars.business_days_of(ids)
     looks = await services.looks.of(ids)
+    parties = await services.prices.in_party_mode(ids)
     return At(
         BarPage(
-            items=[bar_answer(bar, days[bar.id], looks[bar.id]) for bar in found.value.items],
+            items=[
+                bar_answer(bar, days[bar.id], looks[bar.id], is_party=bar.id in parties)
+                for bar in found.value.items
+            ],
             next_cursor=found.value.next_cursor,
         ),
         found.index,
@@ -208,16 +217,18 @@ async def get_bar(bar: BarRef, intent: PublicRead, services: WithServices) -> At
     return At(await show_bar(found.value, services), found.index)
 
 
-@router.on("PATCH /bars/{bar}", "Update bar settings", "The updated bar")
+@router.on("PATCH /bars/{bar}", "Update bar settings", "The updated bar", 412)
 async def update_bar(
     bar: BarRef, body: OrderingRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[BarAnswer]:
     """Staff can pause and resume ordering. Only owners can change the rest: auto-accept, order
-    expiry, the start of the business day and appearance."""
+    expiry, the start of the business day, appearance and party mode."""
     if body.accent_color is not None or body.language is not None:
         await services.looks.change(
             caller, bar, intent, accent_color=body.accent_color, language=body.language
         )
+    if body.party_mode is not None:
+        await services.prices.set_party_mode(caller, bar, intent, is_on=body.party_mode)
     if body.day_begins_at is not None:
         await services.bars.set_day_begin(caller, bar, intent, body.day_begins_at)
     paused = None if body.ordering_state is None else body.ordering_state == "paused"
@@ -241,10 +252,11 @@ def ordering_state(bar: Bar) -> OrderingState:
 async def show_bar(bar: Bar, services: Services) -> BarAnswer:
     """The same, with all that is known of the bar elsewhere."""
     days = await services.bars.business_days(bar.id)
-    return bar_answer(bar, days, await services.looks.one(bar.id))
+    is_party = bool(await services.prices.in_party_mode((bar.id,)))
+    return bar_answer(bar, days, await services.looks.one(bar.id), is_party=is_party)
 
 
-def bar_answer(bar: Bar, days: BusinessDays, look: BarLook) -> BarAnswer:
+def bar_answer(bar: Bar, days: BusinessDays, look: BarLook, *, is_party: bool = False) -> BarAnswer:
     """What everybody may see of a bar."""
     return {
         "id": bar.id,
@@ -261,6 +273,7 @@ def bar_answer(bar: Bar, days: BusinessDays, look: BarLook) -> BarAnswer:
         "day_begins_at": days.begins_at,
         "day_begins_from": days.from_day or None,
         "look": look_answer(look),
+        "party_mode": is_party,
     }
 
 

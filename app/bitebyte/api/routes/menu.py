@@ -35,7 +35,7 @@ from bitebyte.api.schemas.translations import (
     names_answer,
     texts_answer,
 )
-from bitebyte.domain.menu.prices import PriceRule, price_by
+from bitebyte.domain.menu.prices import PriceRule, is_party_rule, price_by
 from bitebyte.domain.menu.variants import defaults_of, extra_minor_of
 from bitebyte.service.menu.listing import MenuProduct
 from bitebyte.service.menu.menu import Menu
@@ -145,8 +145,9 @@ async def get_menu(
 def menu_answer(menu: Menu) -> MenuAnswer:
     """The menu as JSON."""
     currency = menu.bar.currency
+    is_party = any(map(is_party_rule, menu.prices.rules))
     return {
-        "bar": bar_answer(menu.bar, menu.business_days, menu.look),
+        "bar": bar_answer(menu.bar, menu.business_days, menu.look, is_party=is_party),
         "sections": [
             {
                 "name": section.name,

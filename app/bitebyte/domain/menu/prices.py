@@ -56,6 +56,15 @@ class PriceRule(msgspec.Struct, frozen=True, array_like=True, gc=False):
         )
 
 
+PARTY_RULE: Final = PriceRule("Party mode", "percent_off", 100)
+"""Party mode is this rule: guests who see no prices must not be charged any."""
+
+
+def is_party_rule(rule: PriceRule) -> bool:
+    """Whether it makes every drink free for everyone at all times, whatever its name."""
+    return msgspec.structs.replace(rule, name=PARTY_RULE.name) == PARTY_RULE
+
+
 class PriceRules(Entity, frozen=True, array_like=True, gc=False):
     """All of one bar. One without this row has none."""
 

@@ -1,6 +1,6 @@
 """Happy hours, prices for members and staff, and who the members are."""
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass
 
 import msgspec
@@ -8,7 +8,14 @@ import msgspec
 from bitebyte.domain.kernel.names import NameClaim, fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.view import Rows, find_or
-from bitebyte.domain.menu.prices import Club, PriceRule, PriceRules, audience_keys
+from bitebyte.domain.menu.prices import (
+    PARTY_RULE,
+    Club,
+    PriceRule,
+    PriceRules,
+    audience_keys,
+    is_party_rule,
+)
 from bitebyte.domain.menu.pricing import AddToClub, RemoveFromClub, SetPriceRules
 from bitebyte.domain.orders.terms import rules_in_force
 from bitebyte.domain.people.accounts import EMAIL_SCOPE, Account
@@ -58,7 +65,8 @@ async def _rules_of(backend: Backend, bar_id: str) -> PriceRules:
 
 @dataclass(frozen=True)
 class Prices:
-    """All methods raise Denied `bar_not_found`, and all but `rules` `owner_required`."""
+    """All methods raise Denied `bar_not_found`, and all that change or list members
+    `owner_required`."""
 
     _backend: Backend
     _bars: Bars
@@ -85,6 +93,26 @@ class Prices:
                 bar_id=bar.id, rules=read(bar.currency), expected_version=expected_version
             ),
         )
+
+    async def in_party_mode(self, bar_ids: Iterable[str]) -> set[str]:
+        """Those of these bars whose drinks are all free. Public."""
+        rows = await self._backend.rows([PriceRules.at(bar_id) for bar_id in bar_ids])
+        return {
+            row.bar_id
+            for row in rows.values()
+            if isinstance(row, PriceRules) and any(map(is_party_rule, row.rules))
+        }
+
+    async def set_party_mode(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, *, is_on: bool
+    ) -> None:
+        """Prices and other rules are kept for afterwards. Raises as `replace` does."""
+        bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
+        before = await _rules_of(self._backend, bar.id)
+        others = tuple(rule for rule in before.rules if not is_party_rule(rule))
+        rules = (PARTY_RULE, *others) if is_on else others
+        # Proposed even if it seems to change nothing: this node may not have the latest rules.
+        await self.replace(caller, bar.id, intent, lambda _: rules, before.version)
 
     async def members(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[list[Account]]:
         """The newest first."""

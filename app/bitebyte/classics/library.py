@@ -1,0 +1,121 @@
+"""The library as its data files have it. They are our own, so a fault in them is our own bug.
+
+In `names.csv` an empty cell means that menus in that language print the English name.
+"""
+
+import csv
+import functools
+import io
+import tomllib
+from collections.abc import Mapping
+from importlib import resources
+from typing import Any, Final, Literal
+
+import msgspec
+
+from bitebyte.domain.measures.units import Quantity, find_unit, parse_quantity
+from bitebyte.domain.people.languages import LANGUAGES
+
+Group = Literal["spirits", "liqueurs", "wine", "mixers", "syrups", "kitchen", "garnishes"]
+
+_OPTIONAL: Final = " (optional)"
+
+
+class Kind(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """A kind of ingredient, such as gin. `ingredients.toml` explains the fields."""
+
+    name: str
+    group: Group
+    unit: str
+    abv_permille: int
+    allergens: tuple[str, ...] | None = None
+    aliases: tuple[str, ...] = ()
+    stand_ins: tuple[str, ...] = ()
+    gives: tuple[str, ...] = ()
+    is_common: bool = False
+
+    @property
+    def base_unit(self) -> str:
+        """That in which recipes measure it."""
+        return find_unit(self.unit).base_unit
+
+
+class Line(msgspec.Struct, frozen=True):
+    """A line of a recipe."""
+
+    kind: Kind
+    quantity: Quantity
+    is_optional: bool
+
+
+class Classic(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """A drink, in English."""
+
+    name: str
+    section: str
+    description: str
+    method: str
+    recipe: tuple[Line, ...] = ()
+    aliases: tuple[str, ...] = ()
+
+
+class Library(msgspec.Struct, frozen=True):
+    """Everything by its English name, in the order in which it is shown."""
+
+    kinds: Mapping[str, Kind]
+    classics: Mapping[str, Classic]
+    names: Mapping[str, Mapping[str, str]]
+    """Of sections, drinks and kinds, by language; only those that differ from the English."""
+    descriptions: Mapping[str, Mapping[str, str]]
+    """Of drinks, by language other than English."""
+    methods: Mapping[str, Mapping[str, str]]
+
+    def name_in(self, language: str, name: str) -> str:
+        """What a section, a drink or a kind is called in that language."""
+        return self.names[name].get(language, name)
+
+    def spellings(self, name: str) -> tuple[str, ...]:
+        """The same in all languages."""
+        return tuple(self.name_in(language, name) for language in LANGUAGES)
+
+    def description_in(self, language: str, classic: Classic) -> str:
+        """One sentence for guests."""
+        return self.descriptions[classic.name].get(language, classic.description)
+
+
+@functools.cache
+def library() -> Library:
+    """Reads the files on the first call, which takes some tens of milliseconds."""
+    kinds = {
+        name: msgspec.convert({"name": name, **fields}, Kind)
+        for name, fields in tomllib.loads(_read("ingredients.toml")).items()
+    }
+    return Library(
+        kinds,
+        {
+            name: _classic(name, fields, kinds)
+            for name, fields in tomllib.loads(_read("drinks.toml")).items()
+        },
+        {
+            row["name"]: {language: row[language] for language in LANGUAGES[1:] if row[language]}
+            for row in csv.DictReader(io.StringIO(_read("names.csv")))
+        },
+        tomllib.loads(_read("descriptions.toml")),
+        tomllib.loads(_read("methods.toml")),
+    )
+
+
+def _classic(name: str, fields: dict[str, Any], kinds: Mapping[str, Kind]) -> Classic:
+    recipe = tuple(_line(text, kinds) for text in fields.pop("recipe"))
+    return msgspec.structs.replace(
+        msgspec.convert({"name": name, **fields}, Classic), recipe=recipe
+    )
+
+
+def _line(text: str, kinds: Mapping[str, Kind]) -> Line:
+    amount, unit, kind = text.removesuffix(_OPTIONAL).split(" ", 2)
+    return Line(kinds[kind], parse_quantity(amount, unit), text.endswith(_OPTIONAL))
+
+
+def _read(name: str) -> str:
+    return resources.files("bitebyte.classics").joinpath(name).read_text(encoding="utf-8")

@@ -1,0 +1,90 @@
+"""Classics in the JSON format of menu files, so that the menu import puts them on a menu."""
+
+from collections.abc import Iterable, Mapping
+from typing import Final, Literal
+
+from bitebyte.classics.library import Classic, Library, Line, library
+from bitebyte.classics.shelf import Match, Pour
+from bitebyte.domain.kernel.limits import SUBSTITUTES_MAX
+from bitebyte.domain.measures.units import divide_half_up, find_unit, format_amount
+from bitebyte.domain.menu_files.saved_menu import FORMAT, VERSION
+from bitebyte.domain.people.languages import LANGUAGES
+
+VolumeUnit = Literal["ml", "oz"]
+Entry = dict[str, object]
+
+_QUARTER_OUNCE: Final = find_unit("oz").base_units // 4
+"""The smallest mark on a jigger."""
+
+
+def menu_entry(
+    currency: str, drinks: Iterable[tuple[str, Entry]], ingredients: Iterable[Entry] = ()
+) -> Entry:
+    """The whole file, of drinks with the name of their section."""
+    sections = dict[str, list[Entry]]()
+    for section, drink in drinks:
+        sections.setdefault(section, []).append(drink)
+    return {
+        "format": FORMAT,
+        "version": VERSION,
+        "currency": currency,
+        "ingredients": list(ingredients),
+        "sections": [{"name": name, "products": products} for name, products in sections.items()],
+    }
+
+
+def words_entry(known: Library, classic: Classic, language: str) -> Entry:
+    """Name and description in the language of the menu, and in the others as translations."""
+
+    def words(locale: str) -> Entry:
+        return {
+            "name": known.name_in(locale, classic.name),
+            "description": known.description_in(locale, classic),
+        }
+
+    others = [{"locale": locale, **words(locale)} for locale in LANGUAGES if locale != language]
+    return {**words(language), "translations": others}
+
+
+def line_entry(line: Line, ingredient: str, volume_unit: VolumeUnit = "ml") -> Entry:
+    """A recipe line. Ounces are rounded to quarters."""
+    amount, unit = line.quantity.amount, line.quantity.unit
+    if unit == "ml" and volume_unit == "oz":
+        quarters = max(1, divide_half_up(line.quantity.base, _QUARTER_OUNCE))
+        amount, unit = format_amount(quarters * _QUARTER_OUNCE, "oz"), "oz"
+    return {"ingredient": ingredient, "amount": amount, "unit": unit, "optional": line.is_optional}
+
+
+def drink_entry(
+    found: Match,
+    *,
+    price_minor: int,
+    language: str,
+    volume_unit: VolumeUnit,
+    is_declared: Mapping[str, bool],
+) -> Entry:
+    """The drink as made from the bar's own bottles. `is_declared` goes by their names.
+
+    The library can warn of an allergen, but never vouches for its absence: those that are typical
+    of an undeclared bottle are listed on the drink, and its label stays incomplete.
+    """
+    suspected = {
+        allergen
+        for pour in found.pours
+        for bottle in pour.bottles
+        if not is_declared[bottle.name]
+        for allergen in bottle.kind.allergens or ()
+    }
+    return {
+        **words_entry(library(), found.classic, language),
+        "price_minor": price_minor,
+        "method": library().methods[found.classic.method][language],
+        "allergens": sorted(suspected),
+        "recipe": [_pour_entry(pour, volume_unit) for pour in found.pours],
+    }
+
+
+def _pour_entry(pour: Pour, volume_unit: VolumeUnit) -> Entry:
+    first, *others = pour.bottles
+    substitutes = [bottle.name for bottle in others[:SUBSTITUTES_MAX]]
+    return {**line_entry(pour.line, first.name, volume_unit), "substitutes": substitutes}

@@ -1,0 +1,424 @@
+"""From the bottles on a bar's shelf to classics on its menu.
+
+The shelf is the bar's stock, seen by kind, so nothing is stored for it. Each change is a series of
+ordinary commands, and a repeat finishes one that was interrupted.
+"""
+
+import asyncio
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+
+import msgspec
+
+from bitebyte.classics.brands import find_kinds
+from bitebyte.classics.library import Kind, library
+from bitebyte.classics.menu_file import VolumeUnit, drink_entry, menu_entry
+from bitebyte.classics.shelf import (
+    Bottle,
+    Match,
+    Purchase,
+    by_kind,
+    is_counted,
+    is_in_stock,
+    listed_as,
+    match,
+    purchases,
+    shelf_of,
+    typical_label,
+)
+from bitebyte.domain.goods.ingredient import Tracking
+from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.results import FieldError
+from bitebyte.domain.menu.product import ProductStatus
+from bitebyte.domain.menu.translations import TRANSLATED_TEXTS_MAX, NameTranslation, TranslatedText
+from bitebyte.domain.menu.variant_facts import Label
+from bitebyte.domain.people.bar import Bar
+from bitebyte.domain.people.languages import LANGUAGES, Language
+from bitebyte.service.goods.inventory import IngredientUpdate, Inventory
+from bitebyte.service.goods.kept_ingredients import KeptIngredient, with_details
+from bitebyte.service.goods.prices import read_price
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.reading import At, ReadIntent
+from bitebyte.service.menu.bar_looks import BarLooks
+from bitebyte.service.menu.translations import Translations
+from bitebyte.service.menu_files.menu_imports import MenuImports
+from bitebyte.service.people.bars import Bars
+
+
+class Stocked(msgspec.Struct, frozen=True):
+    """What a bar has now."""
+
+    bar: Bar
+    kinds: Mapping[str, Sequence[KeptIngredient]]
+    """By the name of the kind, in stock or not."""
+    folded_names: frozenset[str]
+    """Of all its ingredients."""
+    product_names: tuple[str, ...]
+    """Archived ones too: their names are taken."""
+
+    def shelf(self) -> dict[str, list[Bottle]]:
+        """What is in stock."""
+        return shelf_of(one.ingredient for kept in self.kinds.values() for one in kept)
+
+
+class ShelfOutlook(msgspec.Struct, frozen=True):
+    """What a shelf can make."""
+
+    stocked: Stocked
+    matches: tuple[Match, ...]
+    labels: Mapping[str, Label]
+    """The typical ones, by the name of the classic."""
+    purchases: tuple[Purchase, ...]
+    listed: frozenset[str]
+    """The classics that the bar has as products."""
+    found: tuple[Kind, ...]
+
+
+class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
+    """All by the names of kinds."""
+
+    add: Sequence[str]
+    remove: Sequence[str]
+    barcodes: Mapping[str, Sequence[str]]
+    allergens_checked: Collection[str]
+    """Those whose labels the owner has compared with the library's allergens."""
+    language: Language
+    """For a bar that has not set the language of its menu."""
+    volume_unit: VolumeUnit
+
+
+@dataclass(frozen=True)
+class Shelves:
+    """All methods are for owners, and raise Denied `bar_not_found`, `owner_required` or
+    `validation_failed`."""
+
+    _backend: Backend
+    _bars: Bars
+    _inventory: Inventory
+    _imports: MenuImports
+    _looks: BarLooks
+    _translations: Translations
+
+    async def outlook(
+        self,
+        caller: Caller,
+        bar_ref: str,
+        intent: ReadIntent,
+        *,
+        add: Sequence[str],
+        remove: Sequence[str],
+        find: str,
+    ) -> At[ShelfOutlook]:
+        """As it would be with and without those kinds; changes nothing."""
+        stocked = await self._stocked(caller, bar_ref, intent)
+        _refuse_unusable(stocked.value, add, remove)
+        # Some milliseconds for every tick, for which orders must not wait.
+        outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find)
+        return At(outlook, stocked.index)
+
+    async def change(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, change: ShelfChange
+    ) -> At[list[str]]:
+        """The kinds that are in stock afterwards. A new one becomes an untracked ingredient with
+        its typical strength. Raises Denied `barcode_taken`, too."""
+        found = await self._stocked(caller, bar_ref, intent)
+        stocked, index = found.value, found.index
+        _refuse_unusable(stocked, change.add, change.remove)
+        there = (stocked.shelf().keys() | change.add) - set(change.remove)
+        named = {"scanned": change.barcodes, "allergens_checked": change.allergens_checked}
+        for field, names in named.items():
+            if absent := sorted(set(names) - there):
+                raise _invalid(f"/{field}", f"must name kinds on the shelf, and not {absent[0]}")
+        language = await self._menu_language(caller, stocked, intent, change.language)
+        touched = {*change.add, *change.remove, *change.barcodes, *change.allergens_checked}
+        # At once, so that the commands share their writes to the log.
+        outcomes = await asyncio.gather(
+            *(
+                self._change_kind(caller, stocked, intent, kind, change, language)
+                for kind in library().kinds.values()
+                if kind.name in touched
+            ),
+            return_exceptions=True,
+        )
+        for outcome in outcomes:
+            if isinstance(outcome, BaseException):
+                raise outcome
+            index = max(index, outcome)
+        return At([name for name in library().kinds if name in there], index)
+
+    async def add_classics(
+        self,
+        caller: Caller,
+        bar_ref: str,
+        intent: ReadIntent,
+        *,
+        prices: Sequence[tuple[str, int | str]],
+        language: Language,
+        volume_unit: VolumeUnit,
+    ) -> At[list[str]]:
+        """Puts these classics on the menu, all or none, and tells which were new. One that the bar
+        has already stays as it is."""
+        found = await self._stocked(caller, bar_ref, intent)
+        stocked, known = found.value, library()
+        wanted = _makeable(stocked, prices)
+        if not wanted:
+            return At([], found.index)
+        language = await self._menu_language(caller, stocked, intent, language)
+        is_declared = {
+            one.ingredient.name: is_allergen_declared(one)
+            for kept in stocked.kinds.values()
+            for one in kept
+        }
+        drinks = [
+            (
+                known.name_in(language, one.classic.section),
+                drink_entry(
+                    one,
+                    price_minor=price_minor,
+                    language=language,
+                    volume_unit=volume_unit,
+                    is_declared=is_declared,
+                ),
+            )
+            for one, price_minor in wanted
+        ]
+        # First the translations, which change nothing until their texts are on the menu.
+        await self._translate(caller, bar_ref, intent, _texts((m for m, _ in wanted), language))
+        uploaded = await self._imports.upload(
+            caller,
+            bar_ref,
+            intent,
+            content=msgspec.json.encode(menu_entry(stocked.bar.currency, drinks)),
+            sizes={},
+            leaves_out_faulty=False,
+        )
+        committed = await self._imports.commit(
+            caller, bar_ref, uploaded.value.menu_import.id, intent
+        )
+        return At([one.classic.name for one, _ in wanted], committed.index)
+
+    async def _stocked(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[Stocked]:
+        bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
+        index = await self._backend.settle_flushed(intent)
+        products = await self._backend.queries.products(bar.id, statuses=tuple(ProductStatus))
+        ingredients = await self._backend.queries.ingredients_all(bar.id)
+        kept = {one.ingredient.id: one for one in await with_details(self._backend, ingredients)}
+        kinds = await asyncio.to_thread(by_kind, ingredients)  # The first call reads the library.
+        stocked = Stocked(
+            bar,
+            {name: [kept[one.id] for one in of_kind] for name, of_kind in kinds.items()},
+            frozenset(fold(one.name) for one in ingredients),
+            tuple(product.name for product in products),
+        )
+        return At(stocked, index)
+
+    async def _menu_language(
+        self, caller: Caller, stocked: Stocked, intent: ReadIntent, spoken: Language
+    ) -> Language:
+        """The bar's own. A bar without drinks takes its owner's, so that the menu gets one."""
+        tag = (await self._looks.one(stocked.bar.id)).language
+        if tag:
+            return next((one for one in LANGUAGES if one[:2] == tag.partition("-")[0]), "en")
+        if not stocked.product_names:
+            await self._looks.change(
+                caller, stocked.bar.id, intent, accent_color=None, language=spoken
+            )
+        return spoken
+
+    async def _change_kind(
+        self,
+        caller: Caller,
+        stocked: Stocked,
+        intent: ReadIntent,
+        kind: Kind,
+        change: ShelfChange,
+        language: Language,
+    ) -> int:
+        """Returns the log index of the last command, or 0."""
+        kept, index = list(stocked.kinds.get(kind.name, ())), 0
+        there = [one for one in kept if is_in_stock(one.ingredient)]
+        if kind.name in change.remove:
+            for one in there:
+                index = (await self._update(caller, intent, one, is_out=True)).index
+            return index
+        if not there:
+            untracked = next((one for one in kept if not is_counted(one.ingredient)), None)
+            added = await (
+                self._create(caller, stocked, intent, kind, language, change.volume_unit)
+                if untracked is None
+                else self._update(caller, intent, untracked, is_out=False)
+            )
+            there, index = [added.value], added.index
+        first = there[0]
+        held = {code for one in kept for code in one.barcodes}
+        if new := [code for code in change.barcodes.get(kind.name, ()) if code not in held]:
+            barcodes = (*first.barcodes, *dict.fromkeys(new))
+            index = (await self._update(caller, intent, first, barcodes=barcodes)).index
+        for one in there:
+            is_checked = kind.name in change.allergens_checked
+            index = max(index, await self._declare(caller, one, kind, is_checked=is_checked))
+        return index
+
+    async def _create(
+        self,
+        caller: Caller,
+        stocked: Stocked,
+        intent: ReadIntent,
+        kind: Kind,
+        language: Language,
+        volume_unit: VolumeUnit,
+    ) -> At[KeptIngredient]:
+        name = library().name_in(language, kind.name)
+        unit = volume_unit if kind.unit == "ml" else kind.unit
+        if fold(name) in stocked.folded_names:  # Kept in a unit that the recipes cannot use.
+            name = f"{name} ({unit})"
+        return await self._inventory.create_ingredient(
+            caller,
+            stocked.bar.id,
+            intent,
+            name=name,
+            unit=unit,
+            tracking=Tracking.AMPLE.value,
+            threshold=None,
+        )
+
+    async def _update(
+        self,
+        caller: Caller,
+        intent: ReadIntent,
+        kept: KeptIngredient,
+        *,
+        is_out: bool | None = None,
+        barcodes: tuple[str, ...] | None = None,
+    ) -> At[KeptIngredient]:
+        update = IngredientUpdate(
+            expected_version=None,
+            name=None,
+            unit=None,
+            tracking=None,
+            is_out=is_out,
+            threshold=None,
+            clears_threshold=False,
+            barcodes=barcodes,
+        )
+        return await self._inventory.update_ingredient(caller, kept.ingredient.id, intent, update)
+
+    async def _declare(
+        self, caller: Caller, kept: KeptIngredient, kind: Kind, *, is_checked: bool
+    ) -> int:
+        """Fills in what the bar has not declared; allergens only once the owner checked them."""
+        if kept.house_made is not None:
+            return 0  # Its contents follow from its recipe.
+        said = kept.contents
+        before = (None, None) if said is None else (said.abv_permille, said.allergens)
+        abv = kind.abv_permille if before[0] is None else before[0]
+        allergens = kind.allergens if is_checked and before[1] is None else before[1]
+        if (abv, allergens) == before:
+            return 0
+        declared = await self._inventory.declare_contents(
+            caller, kept.ingredient.id, abv_permille=abv, allergens=allergens, expected_version=None
+        )
+        return declared.index
+
+    async def _translate(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, texts: Iterable[TranslatedText]
+    ) -> None:
+        """What the bar has translated itself stays as it is."""
+        own = (await self._translations.all_of_bar(caller, bar_ref, intent)).value.items
+        items = {fold(item.text): item for item in own}
+        for text in texts:
+            if text.translations and len(items) < TRANSLATED_TEXTS_MAX:
+                items.setdefault(fold(text.text), text)
+        if len(items) > len(own):
+            await self._translations.replace(caller, bar_ref, intent, tuple(items.values()))
+
+
+def is_allergen_declared(kept: KeptIngredient) -> bool:
+    """Whether the bar has said which allergens it has."""
+    return kept.contents is not None and kept.contents.allergens is not None
+
+
+def is_tickable(kept: Iterable[KeptIngredient]) -> bool:
+    """Whether a tick decides if this kind is there. A counted one goes by its quantity, so that a
+    tick never makes the bar sell what it does not have."""
+    return not any(is_counted(one.ingredient) for one in kept)
+
+
+def _outlook(
+    stocked: Stocked, add: Sequence[str], remove: Sequence[str], find: str
+) -> ShelfOutlook:
+    known = library()
+    shelf = {name: [Bottle(known.kinds[name], name)] for name in add} | stocked.shelf()
+    for name in remove:
+        shelf.pop(name, None)
+    matches = tuple(match(classic, shelf) for classic in known.classics.values())
+    return ShelfOutlook(
+        stocked,
+        matches,
+        {one.classic.name: typical_label(one) for one in matches},
+        tuple(purchases(matches, shelf)),
+        frozenset(listed_as(stocked.product_names)),
+        tuple(find_kinds(find)),
+    )
+
+
+def _refuse_unusable(stocked: Stocked, add: Sequence[str], remove: Sequence[str]) -> None:
+    shelf = stocked.shelf()
+    for field, names in (("add", add), ("remove", remove)):
+        for number, name in enumerate(names):
+            pointer = f"/{field}/{number}"
+            if name not in library().kinds:
+                raise _invalid(pointer, "must be the `id` of a kind on the shelf page, such as Gin")
+            if field == "remove" and name in add:
+                raise _invalid(pointer, "must not be in `add` too")
+            is_change = (name in shelf) != (field == "add")
+            if is_change and not is_tickable(stocked.kinds.get(name, ())):
+                raise _invalid(pointer, f"must not be tracked: record a stock movement for {name}")
+
+
+def _makeable(stocked: Stocked, prices: Sequence[tuple[str, int | str]]) -> list[tuple[Match, int]]:
+    """Those that the bar does not list yet, with their prices, in the order of the library."""
+    classics, shelf = library().classics, stocked.shelf()
+    listed = listed_as(stocked.product_names)
+    wanted = dict[str, tuple[Match, int]]()
+    for number, (name, price) in enumerate(prices):
+        pointer = f"/drinks/{number}"
+        if name not in classics or name in wanted:
+            raise _invalid(f"{pointer}/id", "must be the `id` of a classic, once, such as Negroni")
+        price_minor = read_price(price, stocked.bar.currency, f"{pointer}/price")
+        found = match(classics[name], shelf)
+        if found.missing and name not in listed:
+            lacking = ", ".join(line.kind.name for line in found.missing)
+            raise _invalid(f"{pointer}/id", f"must be makeable, but {name} lacks {lacking}")
+        wanted[name] = (found, price_minor)
+    return [wanted[name] for name in classics if name in wanted and name not in listed]
+
+
+def _texts(matches: Iterable[Match], language: Language) -> list[TranslatedText]:
+    """Sections and ingredients in the other languages. A brand is the same in all."""
+    known = library()
+    english = dict[str, str]()
+    for found in matches:
+        english[known.name_in(language, found.classic.section)] = found.classic.section
+        for bottle in (bottle for pour in found.pours for bottle in pour.bottles):
+            if fold(bottle.name) in map(fold, known.spellings(bottle.kind.name)):
+                english[bottle.name] = bottle.kind.name
+    return [
+        TranslatedText(
+            text,
+            tuple(
+                NameTranslation(locale, said)
+                for locale, said in zip(LANGUAGES, known.spellings(name), strict=True)
+                if said != text
+            ),
+        )
+        for text, name in english.items()
+    ]
+
+
+def _invalid(pointer: str, allowed: str) -> Denied:
+    return Denied(
+        "validation_failed", f"`{pointer}` {allowed}.", errors=(FieldError(pointer, allowed),)
+    )

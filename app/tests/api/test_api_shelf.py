@@ -1,0 +1,154 @@
+"""From the bottles on the shelf to a menu, and party mode."""
+
+from typing import Any
+
+import pytest
+from api_scene import Http, new_number, open_bar, sign_up
+
+from bitebyte.classics.library import library
+
+pytestmark = pytest.mark.anyio
+
+
+async def empty_bar(http: Http) -> tuple[Http, str]:
+    owner = await sign_up(http, "merchant")
+    body = {"name": f"Shelf {new_number()}", "currency": "EUR", "timezone": "Europe/Berlin"}
+    return owner, f"/bars/{(await owner.post('/bars', body))['slug']}"
+
+
+async def patch(owner: Http, path: str, **body: Any) -> Any:
+    answer = await owner.send("PATCH", path, body)
+    assert answer.status_code == 200, answer.text
+    return answer.json()
+
+
+async def add(owner: Http, bar: str, *names: str, **options: str) -> list[str]:
+    drinks = [{"id": name, "price": "9,50"} for name in names]
+    return (await owner.post(f"{bar}/classics", {"drinks": drinks, **options}, status=200))["added"]
+
+
+async def menu(owner: Http, bar: str) -> dict[str, Any]:
+    found = await owner.get(f"{bar}/menu", params={"consistency": "linearizable"})
+    return {one["name"]: one for section in found["sections"] for one in section["products"]}
+
+
+@pytest.mark.parametrize(("language", "unit"), [("en", "oz"), ("zh-CN", "ml")])
+async def test_a_full_shelf_puts_the_whole_library_on_sale_once(
+    http: Http, language: str, unit: str
+) -> None:
+    owner, bar = await empty_bar(http)
+    await patch(
+        owner, f"{bar}/shelf", add=list(library().kinds), language=language, volume_unit=unit
+    )
+    names = list(library().classics)
+    assert await add(owner, bar, *names, volume_unit=unit) == names
+    drinks = await menu(owner, bar)
+    assert list(drinks) == [library().name_in(language, name) for name in names]
+    for drink in drinks.values():
+        assert (drink["available"], drink["price_minor"]) == (True, 950), drink["name"]
+        assert drink["allergens_incomplete"], drink["name"]
+        assert drink["abv_permille"] is not None, drink["name"]
+    assert await add(owner, bar, *names) == []
+
+
+async def test_a_preview_changes_nothing_and_names_the_best_purchase(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    query = {"add": "Gin,Campari", "find": "cinzano", "language": "de"}
+    seen = await owner.get(f"{bar}/shelf", params=query)
+    assert seen["purchases"][0] == {
+        "id": "Red vermouth",
+        "unlocks": ["Negroni", "Gin and It", "Milano-Torino"],
+    }
+    assert seen["found"] == ["Red vermouth"]
+    assert "Roter Wermut" in [kind["name"] for kind in seen["kinds"]]
+    assert (await owner.get(f"{bar}/ingredients"))["items"] == []
+
+
+async def test_allergens_are_warned_of_at_once_but_ruled_out_only_after_a_check(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    kinds = ["Gin", "Tonic water", "Bourbon", "Amaro", "Angostura bitters", "Red vermouth"]
+    await patch(owner, f"{bar}/shelf", add=kinds)
+    await add(owner, bar, "Gin and Tonic", "Manhattan", "Black Manhattan")
+
+    async def labels() -> list[tuple[list[str], bool]]:
+        drinks = (await menu(owner, bar)).values()
+        return [(one["allergens"], one["allergens_incomplete"]) for one in drinks]
+
+    assert await labels() == [(["sulphites"], True), ([], True), ([], True)]
+    await patch(owner, f"{bar}/shelf", allergens_checked=kinds)
+    assert await labels() == [(["sulphites"], False), ([], True), ([], False)], "amaro varies"
+
+
+async def test_recipes_use_the_bars_own_brands_and_their_stock_and_declarations(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    gin = await owner.post(f"{bar}/ingredients", {"name": "Acme London Dry", "unit": "cl"})
+    own = {"abv_permille": 470, "allergens": ["nuts"]}
+    await owner.send("PUT", f"/ingredients/{gin['id']}/contents", own)
+    refused = await owner.send("PATCH", f"{bar}/shelf", {"add": ["Gin"]})
+    assert (refused.status_code, refused.json()["errors"][0]["pointer"]) == (422, "/add/0")
+    delivery = {"ingredient_id": gin["id"], "kind": "receive", "amount": "12", "unit": "cl"}
+    await owner.post(f"{bar}/stock-movements", delivery)
+    await patch(owner, f"{bar}/shelf", add=["Tonic water"], allergens_checked=["Gin"])
+    await add(owner, bar, "Gin and Tonic")
+    drink = (await menu(owner, bar))["Gin and Tonic"]
+    assert drink["ingredients"] == ["Acme London Dry", "Tonic water"]
+    assert (drink["servings_left"], drink["allergens"], drink["abv_permille"]) == (2, ["nuts"], 118)
+
+
+async def test_a_removed_kind_sells_out_and_comes_back_with_its_barcode(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    await owner.post(f"{bar}/ingredients", {"name": "Cola", "unit": "piece"})
+    scanned = [{"id": "Bourbon", "barcodes": ["5000299225004"]}]
+    for _ in range(2):
+        await patch(owner, f"{bar}/shelf", add=["Bourbon", "Cola"], scanned=scanned)
+    await add(owner, bar, "Whiskey and Cola")
+    assert (await patch(owner, f"{bar}/shelf", remove=["Bourbon"]))["in_stock"] == ["Cola"]
+    assert not (await menu(owner, bar))["Whiskey and Cola"]["available"]
+    await patch(owner, f"{bar}/shelf", add=["Bourbon"])
+    assert (await menu(owner, bar))["Whiskey and Cola"]["available"]
+    kept = (await owner.get(f"{bar}/ingredients"))["items"]
+    assert [(one["name"], one["barcodes"]) for one in kept] == [
+        ("Bourbon", ["5000299225004"]),
+        ("Cola", []),
+        ("Cola (ml)", []),
+    ]
+
+
+async def test_a_bad_request_names_its_field_and_adds_nothing(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    await patch(owner, f"{bar}/shelf", add=["Gin", "Tonic water"])
+    good = {"id": "Gin and Tonic", "price_minor": 0}
+    for method, path, body, pointer in (
+        ("PATCH", "shelf", {"add": ["Vodka", "Unobtainium"]}, "/add/1"),
+        ("PATCH", "shelf", {"add": ["Vodka"], "remove": ["Vodka"]}, "/remove/0"),
+        ("PATCH", "shelf", {"allergens_checked": ["Vodka"]}, "/allergens_checked"),
+        ("PATCH", "shelf", {"scanned": [{"id": "Vodka", "barcodes": []}]}, "/scanned"),
+        ("POST", "classics", {"drinks": [good, {"id": "Negroni", "price": "9"}]}, "/drinks/1/id"),
+        ("POST", "classics", {"drinks": [good, good]}, "/drinks/1/id"),
+        ("POST", "classics", {"drinks": [{"id": "Gin and Tonic"}]}, "/drinks/0/price"),
+        (
+            "POST",
+            "classics",
+            {"drinks": [{"id": "Gin and Tonic", "price": "x"}]},
+            "/drinks/0/price",
+        ),
+    ):
+        answer = await owner.send(method, f"{bar}/{path}", body)
+        assert (answer.status_code, answer.json()["errors"][0]["pointer"]) == (422, pointer)
+    assert await menu(owner, bar) == {}
+    assert len((await owner.get(f"{bar}/ingredients"))["items"]) == 2
+
+
+async def test_party_mode_charges_nothing_and_gives_the_prices_back(http: Http) -> None:
+    owner = await sign_up(http, "merchant")
+    bar = await open_bar(owner)
+    path = f"/bars/{bar.slug}"
+    before = (await menu(owner, path))["Martini"]["price_minor"]
+    assert (await patch(owner, path, party_mode=True))["party_mode"]
+    assert (await owner.get(f"{path}/menu"))["bar"]["party_mode"]
+    guest = await sign_up(http, "customer")
+    lines = {"lines": [{"product_id": bar.martini, "quantity": 2}]}
+    placed = await guest.post(f"{path}/orders", lines, headers={"Idempotency-Key": "party-order"})
+    assert placed["total_minor"] == 0
+    assert not (await patch(owner, path, party_mode=False))["party_mode"]
+    assert (await menu(owner, path))["Martini"]["price_minor"] == before > 0

@@ -1,0 +1,133 @@
+"""The library of classics: its data, brands, and what a shelf can make."""
+
+import random
+
+import pytest
+
+from bitebyte.classics.brands import find_kinds, kind_of
+from bitebyte.classics.library import library
+from bitebyte.classics.shelf import Bottle, Match, match, purchases, typical_label
+from bitebyte.domain.people.allergens import ALLERGENS
+from bitebyte.domain.people.languages import LANGUAGES
+
+KINDS, CLASSICS = library().kinds, library().classics
+
+
+def shelf(*names: str) -> dict[str, list[Bottle]]:
+    return {name: [Bottle(KINDS[name], name)] for name in names}
+
+
+def matches(*names: str) -> list[Match]:
+    return [match(classic, shelf(*names)) for classic in CLASSICS.values()]
+
+
+def makeable(*names: str) -> set[str]:
+    return {one.classic.name for one in matches(*names) if not one.missing}
+
+
+def test_every_classic_has_words_in_every_language_and_a_name_of_its_own() -> None:
+    known = library()
+    assert len(CLASSICS) >= 150
+    for language in LANGUAGES:
+        assert len({known.name_in(language, name) for name in CLASSICS}) == len(CLASSICS)
+        assert len({known.description_in(language, one) for one in CLASSICS.values()}) == len(
+            CLASSICS
+        )
+    for classic in CLASSICS.values():
+        assert tuple(known.descriptions[classic.name]) == LANGUAGES[1:], classic.name
+        assert tuple(known.methods[classic.method]) == LANGUAGES, classic.name
+
+
+def test_every_kind_is_used_measured_one_way_and_recognised_by_each_of_its_names() -> None:
+    lines = [line for classic in CLASSICS.values() for line in classic.recipe]
+    assert {line.kind.name for line in lines} == KINDS.keys()
+    assert all(line.quantity.base_unit == line.kind.base_unit for line in lines)
+    for kind in KINDS.values():
+        assert set(kind.allergens or ()) <= set(ALLERGENS)
+        assert set(kind.gives) <= KINDS.keys()
+        assert all(KINDS[other].base_unit == kind.base_unit for other in kind.stand_ins)
+        for name in library().spellings(kind.name):
+            assert kind_of(name) is kind_of(f"{name} ({kind.unit})") is kind, name
+
+
+def test_exactly_the_drinks_listed_as_without_alcohol_have_none() -> None:
+    for found in matches(*KINDS):
+        strength = typical_label(found).abv_permille
+        assert strength is not None, found.classic.name
+        assert (strength == 0) == (found.classic.section == "Without Alcohol"), found.classic.name
+
+
+@pytest.mark.parametrize(
+    ("name", "kind"),
+    [
+        ("Tanqueray No. Ten", "Gin"),
+        ("Old Harbour London Dry 0,7 l", "Gin"),
+        ("GORDONS", "Gin"),
+        ("Acme Gin 47%", "Gin"),
+        ("Acme Sloe Gin", "Sloe gin"),
+        ("Hayman's Old Tom", "Old Tom gin"),
+        ("Havana Club 7 Años", "Aged rum"),
+        ("Ron Zacapa 23", "Aged rum"),
+        ("Bulleit Rye", "Rye whiskey"),
+        ("Martini Rosso", "Red vermouth"),
+        ("Kahlua", "Coffee liqueur"),
+        ("Fever-Tree Indian Tonic Water", "Tonic water"),
+        ("Frischer Limettensaft", "Lime juice"),
+        ("添加利金酒", "Gin"),
+        ("Gordon's 0.0", None),
+        ("Alcohol-free gin", None),
+        ("Gordon's Pink", None),
+        ("Bacardi Spiced", None),
+        ("Jack Daniel's Honey", None),
+        ("Ginger syrup", None),
+        ("Oat cream", None),
+        ("Olive oil", None),
+        ("Virgin olive", None),
+        ("", None),
+    ],
+)
+def test_a_brand_counts_as_its_kind_and_another_product_does_not(
+    name: str, kind: str | None
+) -> None:
+    assert kind_of(name) is KINDS.get(kind or "")
+
+
+def test_a_search_finds_the_kind_by_part_of_a_brand_or_by_a_whole_label() -> None:
+    assert [kind.name for kind in find_kinds("tanq")] == ["Gin"]
+    assert [kind.name for kind in find_kinds("Acme London Dry")] == ["Gin"]
+    assert find_kinds(" ") == []
+
+
+def test_a_drink_needs_every_line_but_the_optional_ones() -> None:
+    assert makeable("Gin", "Campari", "Red vermouth") == {"Negroni", "Gin and It", "Milano-Torino"}
+    assert makeable() == set()
+
+
+def test_a_stand_in_serves_unless_the_recipe_has_it_already() -> None:
+    assert "Manhattan" in makeable("Bourbon", "Red vermouth", "Angostura bitters")
+    mai_tai = ("Dark rum", "Triple sec", "Orgeat", "Lime juice")
+    assert "Mai Tai" not in makeable(*mai_tai)
+    assert "Mai Tai" in makeable(*mai_tai, "Aged rum")
+
+
+def test_a_counted_bottle_serves_only_if_one_serving_is_left() -> None:
+    def is_makeable(gin_ul: int) -> bool:
+        bottles = shelf("Tonic water") | {"Gin": [Bottle(KINDS["Gin"], "Gin", gin_ul)]}
+        return not match(CLASSICS["Gin and Tonic"], bottles).missing
+
+    assert (is_makeable(49_999), is_makeable(50_000)) == (False, True)
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_the_first_purchase_unlocks_as_much_as_any_and_each_unlocks_what_it_says(seed: int) -> None:
+    have = random.Random(seed).sample([one.name for one in KINDS.values() if one.is_common], 12)
+    before = makeable(*have)
+    gained = {
+        name: makeable(*have, name, *kind.gives) - before
+        for name, kind in KINDS.items()
+        if name not in have
+    }
+    ranked = purchases(matches(*have), shelf(*have))
+    assert len(ranked[0].unlocks) == max(map(len, gained.values()))
+    for purchase in ranked:
+        assert {one.name for one in purchase.unlocks} == gained[purchase.kind.name]
