@@ -238,9 +238,10 @@ def test_a_new_bar_starts_with_three_ways_to_its_menu(visit: Visit) -> None:
     """There is nothing to see on the board of a bar that has no menu."""
     merchant = visit("node-1", size=PHONE)
     open_first_bar(merchant.page, "ada@first-bar.example", "The First Bar")
-    for way in ("Start with the classics", "Create a drink", "Import a menu"):
+    expect(merchant.page.get_by_role("checkbox", name="Gin", exact=True)).to_be_visible()
+    for way in ("Create a drink", "Import a menu"):
         expect(merchant.page.get_by_role("link", name=way)).to_be_visible()
-    expect(merchant.page).to_have_url(re.compile(r"/the-first-bar/drinks$"))
+    expect(merchant.page).to_have_url(re.compile(r"/the-first-bar/classics$"))
 
 
 def test_a_merchant_fills_a_bar_with_a_file_and_a_delivery(visit: Visit) -> None:

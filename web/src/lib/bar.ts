@@ -12,6 +12,11 @@ export function useBar(bar: string) {
   });
 }
 
+/** Whether all drinks are free, so that the staff's pages show no prices either. */
+export function usePartyMode(bar: string): boolean {
+  return useBar(bar).data?.party_mode === true;
+}
+
 /** Changes what is named and leaves the rest. */
 export function useChangeBar(bar: string) {
   const queryClient = useQueryClient();

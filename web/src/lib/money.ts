@@ -38,6 +38,11 @@ export function formatMoney(amountMinor: number, currency: string, locale = form
   return format.format(amountMinor / 10 ** digitsOf(currency));
 }
 
+/** What a guest pays. What is free has no price, which is all that party mode needs. */
+export function formatPrice(amountMinor: number, currency: string): string {
+  return amountMinor === 0 ? "" : formatMoney(amountMinor, currency);
+}
+
 /** `1250, "EUR"` as `12.50`: what a field for a price begins with. */
 export function moneyForField(amountMinor: number, currency: string): string {
   const digits = digitsOf(currency);

@@ -6,6 +6,7 @@ import { EmptyBar } from "~/features/bar-setup/empty-bar";
 import { UncountedStock } from "~/features/bar-setup/uncounted-stock";
 import { useHasDrinks } from "~/features/drinks/api";
 import { DrinksView } from "~/features/drinks/drinks-view";
+import { usePartyMode } from "~/lib/bar";
 import { useIsOwner } from "~/lib/session";
 
 const route = getRouteApi("/work/$bar");
@@ -23,17 +24,23 @@ export function DrinksRoute() {
 }
 
 function Actions({ bar }: { bar: string }) {
+  const isParty = usePartyMode(bar);
   return (
     <div className="cluster">
       <ButtonLink look="primary" to="/work/$bar/drinks/new" params={{ bar }}>
         {t`New drink`}
       </ButtonLink>
+      <ButtonLink to="/work/$bar/classics" params={{ bar }}>
+        {t`What can I make?`}
+      </ButtonLink>
       <ButtonLink to="/work/$bar/drinks/order" params={{ bar }}>
         {t`Arrange menu`}
       </ButtonLink>
-      <ButtonLink to="/work/$bar/drinks/prices" params={{ bar }}>
-        {t`Happy hour and pricing`}
-      </ButtonLink>
+      {!isParty && (
+        <ButtonLink to="/work/$bar/drinks/prices" params={{ bar }}>
+          {t`Happy hour and pricing`}
+        </ButtonLink>
+      )}
       <ButtonLink to="/work/$bar/menu" params={{ bar }}>
         {t`Import or export`}
       </ButtonLink>

@@ -33,9 +33,9 @@ function OwnBars() {
   const bars = profile.data?.bars;
   const [only, ...others] = bars ?? [];
   if (bars?.length === 0 && !hadNone) setHadNone(true);
-  // A bar that has just been opened has no orders to show: it starts with its drinks.
+  // A bar that has just been opened has no orders to show: it starts with its bottles.
   if (only !== undefined && others.length === 0)
-    return <Redirect to={hadNone ? "/work/$bar/drinks" : "/work/$bar"} params={{ bar: only.slug }} />;
+    return <Redirect to={hadNone ? "/work/$bar/classics" : "/work/$bar"} params={{ bar: only.slug }} />;
   return (
     <Page title={bars?.length === 0 ? t`Open your bar` : t`Your bars`} width="narrow">
       {profile.isPending && <Skeleton rows={2} label={t`Loading your bars`} />}

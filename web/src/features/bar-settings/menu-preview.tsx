@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import type { CSSProperties } from "react";
 import { Glass } from "~/components/glass";
 import { accentOf } from "~/lib/accent";
-import { formatMoney } from "~/lib/money";
+import { formatPrice } from "~/lib/money";
 import { useMenuInShort, type Bar } from "./api";
 import styles from "./look.module.css";
 
@@ -41,7 +41,7 @@ export function MenuPreview({ bar, color }: { bar: Bar; color: string | null }) 
           <div key={id} className={styles.drink}>
             <Glass name={name} ingredients={ingredients} sizePx={40} />
             <span>{name}</span>
-            <span className="number">{formatMoney(price_minor, bar.currency)}</span>
+            <span className="number">{formatPrice(price_minor, bar.currency)}</span>
           </div>
         ))}
         <span className={styles.order}>{t`View order`}</span>

@@ -1,4 +1,5 @@
 import { t } from "@lingui/core/macro";
+import { Chip } from "~/components/chips";
 import { Select } from "~/components/field";
 import { ErrorState, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
@@ -7,6 +8,8 @@ import { describeError } from "~/lib/problem";
 import { formatTimeOfDay, useNow } from "~/lib/time";
 import { changesFrom, dayBegins } from "./day-begins";
 import styles from "./settings.module.css";
+
+const onError = (problem: unknown) => showToast(describeError(problem), { isBad: true });
 
 /** When the bar's day begins, said as what becomes of the night; and what the bar was opened with. */
 export function SettingsView({ bar }: { bar: string }) {
@@ -18,8 +21,7 @@ export function SettingsView({ bar }: { bar: string }) {
   const time = formatTimeOfDay(data.day_begins_at);
   const isMidnight = data.day_begins_at === "00:00";
   const from = changesFrom(data.day_begins_from, data.timezone, now);
-  const change = (day_begins_at: string) =>
-    set.mutate({ day_begins_at }, { onError: (problem) => showToast(describeError(problem), { isBad: true }) });
+  const change = (day_begins_at: string) => set.mutate({ day_begins_at }, { onError });
 
   return (
     <div className="stack">
@@ -41,6 +43,18 @@ export function SettingsView({ bar }: { bar: string }) {
             {t`Takes effect from ${from}. Earlier days won’t change.`}
           </p>
         )}
+      </section>
+      <section className={styles.panel} aria-labelledby="party">
+        <h2 id="party">{t`Party mode`}</h2>
+        <div>
+          <Chip
+            label={t`Drinks are free, and no prices are shown.`}
+            checked={data.party_mode}
+            disabled={set.isPending}
+            onChange={(event) => set.mutate({ party_mode: event.currentTarget.checked }, { onError })}
+          />
+        </div>
+        <p>{t`Your prices come back when you turn this off. Drinks added in party mode stay free until you set a price.`}</p>
       </section>
       <section className={styles.panel} aria-labelledby="bar">
         <h2 id="bar">{t`Your bar`}</h2>

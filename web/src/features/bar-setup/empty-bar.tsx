@@ -16,9 +16,9 @@ export function EmptyBar({ bar, isOwner }: { bar: string; isOwner: boolean }) {
     <div className={styles.ways}>
       <p className={styles.lead}>{t`Add your first drink and guests can start ordering.`}</p>
       <ButtonLink look="primary" large wide to="/work/$bar/classics" params={params}>
-        {t`Start with the classics`}
+        {t`Start from your bottles`}
       </ButtonLink>
-      <p className={styles.note}>{t`The quickest start: twenty cocktails, recipes included.`}</p>
+      <p className={styles.note}>{t`The quickest start: 150 classics, recipes included.`}</p>
       <ButtonLink large wide to="/work/$bar/drinks/new" params={params}>
         {t`Create a drink`}
       </ButtonLink>

@@ -4,7 +4,7 @@ import { Trans } from "@lingui/react/macro";
 import { Button, ButtonLink } from "~/components/button";
 import { Notice } from "~/components/states";
 import { describeError } from "~/lib/problem";
-import { findUncounted, useHaveAll, useKept } from "./classics-api";
+import { findUncounted, useHaveAll, useKept } from "./uncounted-api";
 import styles from "./uncounted-stock.module.css";
 
 const NAMED_MAX = 6;
@@ -13,7 +13,7 @@ const NAMED_MAX = 6;
 export function UncountedStock({ bar }: { bar: string }) {
   const kept = useKept(bar);
   const haveAll = useHaveAll();
-  const uncounted = findUncounted(kept.data?.ingredients ?? []);
+  const uncounted = findUncounted(kept.data ?? []);
   if (uncounted.length === 0) return null;
   const names = joinNames(
     uncounted.map(({ name }) => name),

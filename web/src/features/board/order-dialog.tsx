@@ -36,10 +36,12 @@ export function OrderDialog({ order, onMove, onPrint, onClose }: OrderDialogProp
       ) : (
         <div className={styles.buttons}>
           <p>
-            {plural(drinks, {
-              one: `# drink, ${total}, ordered at ${time}`,
-              other: `# drinks, ${total}, ordered at ${time}`,
-            })}
+            {order.total_minor === 0
+              ? plural(drinks, { one: `# drink, ordered at ${time}`, other: `# drinks, ordered at ${time}` })
+              : plural(drinks, {
+                  one: `# drink, ${total}, ordered at ${time}`,
+                  other: `# drinks, ${total}, ordered at ${time}`,
+                })}
           </p>
           {nextOf(status).map((to) => {
             const step = textsOf(to).button;

@@ -1,10 +1,11 @@
 import { t } from "@lingui/core/macro";
-import { useState, type FormEvent, type KeyboardEvent } from "react";
+import { useState, type FormEvent } from "react";
 import { Button } from "~/components/button";
 import { Choice, Field, TextArea } from "~/components/field";
 import { Notice } from "~/components/states";
 import { SuggestField } from "~/components/suggest-field";
 import { showToast } from "~/components/toasts";
+import { usePartyMode } from "~/lib/bar";
 import { createIdempotencyKey } from "~/lib/idempotency";
 import { moneyForField } from "~/lib/money";
 import { ApiProblem } from "~/lib/problem";
@@ -14,6 +15,7 @@ import { useDraft } from "./draft";
 import { Earnings, SaveFailure } from "./drink-news";
 import { useReading, useSaveDrink, type Kept } from "./editor-api";
 import styles from "./editor.module.css";
+import { goOnWithEnter } from "./enter-key";
 import { RecipeHistory } from "./recipe-history";
 import { RecipeFields, type LineNews } from "./recipe-fields";
 import {
@@ -55,6 +57,8 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
   });
   const { typed, start, opened } = draft;
   const [attempt, setAttempt] = useState<{ typed: TypedDrink; key: string } | null>(null);
+  // A drink that waits for its price is hidden until it gets one, so it keeps the field.
+  const hidesPrice = usePartyMode(bar) && opened?.needs_price !== true;
   const save = useSaveDrink(bar);
   const news = useReading(bar, typed, names);
   const reading = news?.reading;
@@ -64,7 +68,8 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
 
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const asked = { ...typed, section: knownSection(typed.section, sections) };
+    const price = hidesPrice ? typed.price || "0" : typed.price;
+    const asked = { ...typed, price, section: knownSection(typed.section, sections) };
     const change =
       opened === undefined
         ? undefined
@@ -135,27 +140,29 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
           error={problem?.messageAt("/section")}
           onChange={(section) => edit({ section })}
         />
-        <Field
-          label={currency === undefined ? t`Price` : t`Price (${currency})`}
-          required
-          maxLength={32}
-          inputMode="decimal"
-          value={typed.price}
-          autoComplete="off"
-          enterKeyHint="next"
-          error={
-            problem?.messageAt("/price") ??
-            (typed.price.trim() === ""
-              ? undefined
-              : reading?.errors.find(({ pointer }) => pointer === "/price")?.message)
-          }
-          onChange={(event) => edit({ price: event.currentTarget.value })}
-        />
+        {!hidesPrice && (
+          <Field
+            label={currency === undefined ? t`Price` : t`Price (${currency})`}
+            required
+            maxLength={32}
+            inputMode="decimal"
+            value={typed.price}
+            autoComplete="off"
+            enterKeyHint="next"
+            error={
+              problem?.messageAt("/price") ??
+              (typed.price.trim() === ""
+                ? undefined
+                : reading?.errors.find(({ pointer }) => pointer === "/price")?.message)
+            }
+            onChange={(event) => edit({ price: event.currentTarget.value })}
+          />
+        )}
       </div>
       <RecipeFields
         lines={typed.lines}
         ingredients={[...names.values()]}
-        currency={currency}
+        currency={hidesPrice ? undefined : currency}
         newsOf={newsOf}
         onChange={(lines) => edit({ lines })}
       />
@@ -189,21 +196,13 @@ export function DrinkForm({ bar, kept, product, onSaved }: DrinkFormProps) {
           ]}
         />
       )}
-      {reading !== undefined && <Earnings bar={bar} reading={reading} />}
+      {reading !== undefined && !hidesPrice && <Earnings bar={bar} reading={reading} />}
       {save.isError && <SaveFailure error={save.error} names={names} />}
       <Button type="submit" look="primary" large wide disabled={save.isPending || (opened !== undefined && !isTouched)}>
         {save.isPending ? t`Saving…` : opened === undefined ? t`Add to menu` : t`Save`}
       </Button>
     </form>
   );
-}
-
-/** Enter goes on to the next field: half a drink must not be saved by a thumb. */
-function goOnWithEnter(event: KeyboardEvent<HTMLFormElement>): void {
-  if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
-  event.preventDefault();
-  const fields = [...event.currentTarget.querySelectorAll<HTMLInputElement>("input:not([type=checkbox])")];
-  fields[fields.indexOf(event.target) + 1]?.focus();
 }
 
 /** What is wrong with anything in the recipe line at `place`. */

@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { ErrorState, Notice, Pill, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
+import { usePartyMode } from "~/lib/bar";
 import { formatMoney } from "~/lib/money";
 import { describeError } from "~/lib/problem";
 import { useChangeDrink, useDrinks, type Product, type Report } from "./api";
@@ -23,6 +24,7 @@ interface DrinksViewProps {
 /** Everything that the bar sells: what can be made, what it earns, and in which order guests read it. */
 export function DrinksView({ bar, isOwner, empty }: DrinksViewProps) {
   const drinks = useDrinks(bar);
+  const isParty = usePartyMode(bar);
   if (drinks.isPending) return <Skeleton rows={6} label={t`Loading drinks`} />;
   if (drinks.data === undefined) return <ErrorState error={drinks.error} onRetry={() => void drinks.refetch()} />;
   const { report } = drinks.data;
@@ -35,6 +37,7 @@ export function DrinksView({ bar, isOwner, empty }: DrinksViewProps) {
     <>
       <p role="status">{t`${report.makeable_count} of ${products.length} available now.`}</p>
       <p className={styles.detail}>{t`Sold-out drinks stay on the menu but can’t be ordered.`}</p>
+      {isParty && <p className={styles.detail}>{t`Party mode is on: drinks are free, and no prices are shown.`}</p>}
       <Unlocks report={report} />
       {sections.map((section) => (
         <section key={section.name} className={styles.section}>
@@ -107,15 +110,17 @@ interface DrinkRowProps {
 function DrinkRow({ bar, product, report, isOwner }: DrinkRowProps) {
   const change = useChangeDrink(bar);
   const { name, currency, eighty_sixed: isOff, status } = product;
+  const isParty = usePartyMode(bar);
   const margin = report?.margin_minor;
   return (
     <li className={styles.row} data-testid="bar-drink" data-makeable={report?.makeable}>
       <div className={styles.words}>
         <span className={styles.name}>{name}</span>
         <span className={styles.detail}>
-          {formatMoney(product.price_minor, currency)}
-          {typeof margin === "number" && t`, margin ${formatMoney(margin, currency)}`}
-          {typeof product.servings_left === "number" && t`, ${product.servings_left} left`}
+          {!isParty && formatMoney(product.price_minor, currency)}
+          {!isParty && typeof margin === "number" && t`, margin ${formatMoney(margin, currency)}`}
+          {typeof product.servings_left === "number" &&
+            (isParty ? t`${product.servings_left} left` : t`, ${product.servings_left} left`)}
         </span>
         {product.choice_groups !== undefined && (
           <span className={styles.detail}>{joinNames(product.choice_groups)}</span>

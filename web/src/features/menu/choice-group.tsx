@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import type { OfferedGroupAnswer } from "~/client/types.gen";
 import { Chip, Chips } from "~/components/chips";
 import { chosenIn } from "~/lib/choices";
+import { useBarInSight } from "~/lib/bar-look";
 import { formatMoney } from "~/lib/money";
 import type { MenuWords } from "~/lib/translations";
 import type { Choosing } from "./use-choosing";
@@ -22,6 +23,7 @@ export function ChoiceGroup({
   choosing: Choosing;
   words: MenuWords;
 }) {
+  const isParty = useBarInSight()?.party_mode === true;
   const chosen = chosenIn(group, choosing.wanted).map(({ name }) => name);
   const kept = group.max === 1 ? [] : chosen;
   return (
@@ -29,7 +31,8 @@ export function ChoiceGroup({
       {group.options.map(({ name, price_minor: minor, available }) => {
         const isChosen = chosen.includes(name);
         const fits = available && choosing.fits(group.name, name);
-        const price = minor === 0 ? "" : (minor > 0 ? "+" : "") + formatMoney(minor, choosing.drink.currency);
+        const price =
+          minor === 0 || isParty ? "" : (minor > 0 ? "+" : "") + formatMoney(minor, choosing.drink.currency);
         const reason = available ? t`unavailable with your selection` : t`Sold out`;
         return (
           <Chip

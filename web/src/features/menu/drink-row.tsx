@@ -52,8 +52,12 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
               {name.text}
               <OwnName name={name} />
             </span>
-            <span className={styles.leader} aria-hidden="true" />
-            <span className={`${styles.price} number`}>{formatMoney(drink.price_minor, drink.currency)}</span>
+            {drink.price_minor > 0 && (
+              <>
+                <span className={styles.leader} aria-hidden="true" />
+                <span className={`${styles.price} number`}>{formatMoney(drink.price_minor, drink.currency)}</span>
+              </>
+            )}
           </span>
           <span className={styles.ingredients} lang={ingredients.every(({ lang }) => lang === of) ? of : undefined}>
             {joinNames(ingredients.map(({ text }) => text))}

@@ -10,7 +10,7 @@ import { Reduced } from "~/components/reduced";
 import type { Wanted } from "~/lib/choices";
 import { afterPaint } from "~/lib/after-paint";
 import { describeAlcohol, describeLabel } from "~/lib/label";
-import { formatMoney } from "~/lib/money";
+import { formatPrice } from "~/lib/money";
 import type { MenuWords } from "~/lib/translations";
 import type { Drink } from "./api";
 import { ChoiceGroup } from "./choice-group";
@@ -42,7 +42,9 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
   const availability = describeAvailability(choosing.isPossible ? drink : listed);
   const quantityMax = Math.max(1, Math.min(QUANTITY_MAX, drink.servings_left ?? QUANTITY_MAX));
   const quantity = Math.min(asked, quantityMax);
-  const price = formatMoney(choosing.price.price_minor * quantity, drink.currency);
+  const price = formatPrice(choosing.price.price_minor * quantity, drink.currency);
+
+  const action = price === "" ? t`Add to order` : t`Add to order · ${price}`;
 
   // To give the page back to keys and fingers, a browser styles all of it anew. Nobody has to watch that.
   const scrim = useRef<HTMLDivElement>(null);
@@ -85,7 +87,7 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
           <OwnName name={name} />
         </p>
         <p className={`${styles.price} number`} aria-live="polite">
-          {formatMoney(choosing.price.price_minor, drink.currency)}
+          {formatPrice(choosing.price.price_minor, drink.currency)}
           {availability !== null && <Pill tone={drink.available ? "warn" : "plain"}>{availability}</Pill>}
         </p>
         <Reduced price={choosing.price} currency={drink.currency} />
@@ -123,7 +125,7 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
           <div className={styles.actions}>
             <Stepper label={name.text} value={quantity} min={1} max={quantityMax} onChange={setQuantity} />
             <Button look="primary" large wide disabled={!choosing.isPossible} onClick={add}>
-              <span>{choosing.isPossible ? t`Add to order · ${price}` : describeHindrance(choosing, words)}</span>
+              <span>{choosing.isPossible ? action : describeHindrance(choosing, words)}</span>
             </Button>
           </div>
         </div>

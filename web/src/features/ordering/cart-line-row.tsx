@@ -7,7 +7,7 @@ import type { ReactNode } from "react";
 import { BothNames } from "~/components/both-names";
 import { Glass } from "~/components/glass";
 import { Stepper } from "~/components/stepper";
-import { formatMoney } from "~/lib/money";
+import { formatPrice } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
 import { LINE_QUANTITY_MAX, type CartLine } from "./cart";
 import styles from "./cart.module.css";
@@ -92,7 +92,7 @@ export function CartLineRow({
         )}
         {drink !== undefined && (
           <span className={`${styles.price} number`}>
-            {formatMoney(priceOf(drink, line.choices).price_minor * line.quantity, drink.currency)}
+            {formatPrice(priceOf(drink, line.choices).price_minor * line.quantity, drink.currency)}
             <Reduced price={priceOf(drink, line.choices)} currency={drink.currency} quantity={line.quantity} />
           </span>
         )}

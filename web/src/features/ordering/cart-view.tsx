@@ -4,16 +4,16 @@ import { useNavigate } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { EmptyState, Notice, Skeleton } from "~/components/states";
-import type { QuoteLineAnswer } from "~/client/types.gen";
 import { isOffered, priceOf } from "~/lib/choices";
 import { warnOf } from "~/lib/allergens";
-import { describeContents, type Label } from "~/lib/label";
+import { describeContents } from "~/lib/label";
 import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError } from "~/lib/problem";
 import { useAccount, useAvoided } from "~/lib/session";
+import { describeRetry, ingredientsAtStake, labelOf } from "./cart-facts";
 import { CartLineRow } from "./cart-line-row";
-import { allowSubstitutes, countInCart, keyOfLine, replaceDrink, setQuantity, useCart, type CartLine } from "./cart";
+import { allowSubstitutes, countInCart, keyOfLine, replaceDrink, setQuantity, useCart } from "./cart";
 import { usePlaceOrder } from "./place-order";
 import { useQuote } from "./quote";
 import { readShortages, shortagesOf, shortIngredients } from "./shortage";
@@ -31,23 +31,6 @@ interface CartViewProps {
   offered: ReadonlyMap<string, OfferedDrink>;
   names: OrderNames;
   currency: string;
-}
-
-/** The quote knows a line's options and substitutes. Until it is here, the menu speaks for a drink as it comes. */
-function labelOf(line: CartLine, drink: OfferedDrink | undefined, quoted: QuoteLineAnswer | undefined): Label {
-  if (quoted !== undefined) return quoted;
-  return drink !== undefined && line.choices === undefined ? drink : { allergens: drink?.allergens ?? [] };
-}
-
-/** The menu says what is in a drink as it comes. Of one that was changed, the quote tells whether it lacks anything. */
-function ingredientsAtStake(
-  line: CartLine,
-  drink: OfferedDrink | undefined,
-  quoted: QuoteLineAnswer | undefined,
-  shortages: readonly { name: string }[],
-): readonly string[] {
-  if (line.choices === undefined) return drink?.ingredients ?? [];
-  return (quoted?.servings_left ?? line.quantity) < line.quantity ? shortages.map(({ name }) => name) : [];
 }
 
 /** The order before it is placed: last changes, the total, and one button. */
@@ -147,10 +130,12 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
           );
         })}
       </ul>
-      <p className={styles.total}>
-        <span>{t`Total`}</span>
-        <strong className="number">{formatMoney(totalMinor, currency)}</strong>
-      </p>
+      {totalMinor > 0 && (
+        <p className={styles.total}>
+          <span>{t`Total`}</span>
+          <strong className="number">{formatMoney(totalMinor, currency)}</strong>
+        </p>
+      )}
       <div className={styles.messages}>
         {addedCount > 0 && (
           <Notice tone="accent">{t`Anything you’ve added since is saved for your next order.`}</Notice>
@@ -181,9 +166,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
           <Notice tone="warn">{t`The bar isn’t taking orders right now. We’ve saved your drinks for later.`}</Notice>
         )}
         {error !== null && shortages.length === 0 && !isLocked && <Notice tone="bad">{describeError(error)}</Notice>}
-        {isUncertain && (
-          <Notice tone="warn">{t`Connection lost. We’re retrying, and you won’t be charged twice.`}</Notice>
-        )}
+        {isUncertain && <Notice tone="warn">{describeRetry(totalMinor)}</Notice>}
       </div>
       {cart.submission?.isWaiting === true ? (
         <WaitingOrder barId={barId} bar={bar} />

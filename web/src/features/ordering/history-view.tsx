@@ -5,7 +5,7 @@ import { Button, ButtonLink } from "~/components/button";
 import { EmptyState, ErrorState, Pill, Skeleton } from "~/components/states";
 import { withChoices } from "~/lib/choices";
 import { joinNames } from "~/lib/lists";
-import { formatMoney } from "~/lib/money";
+import { formatPrice } from "~/lib/money";
 import { formatRelative, useNow } from "~/lib/time";
 import { hasEnded, textsOf } from "~/lib/order-status";
 import { useOrderAgain } from "./again";
@@ -76,7 +76,7 @@ function HistoryRow({ order, now }: { order: Order; now: number }) {
         <span className={styles.drinks}>{joinNames(drinks)}</span>
         <span className={styles.bottom}>
           <span>{formatRelative(order.placed_at, now)}</span>
-          <span className="number">{formatMoney(order.total_minor, order.currency)}</span>
+          <span className="number">{formatPrice(order.total_minor, order.currency)}</span>
         </span>
       </Link>
       {hasEnded(order.status) && (

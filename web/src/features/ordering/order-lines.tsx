@@ -3,7 +3,7 @@ import { BothNames } from "~/components/both-names";
 import { Reduced } from "~/components/reduced";
 import { describeChoices } from "~/lib/choices";
 import { describeContents } from "~/lib/label";
-import { formatMoney } from "~/lib/money";
+import { formatPrice } from "~/lib/money";
 import { useMenuNames } from "./menu-names";
 import type { Order } from "./orders-api";
 import { describeSubstitutions } from "~/lib/substitutions";
@@ -32,14 +32,16 @@ export function OrderLines({ order }: { order: Order }) {
               <span className={styles.receiptNote}>{describeContents(line.label)}</span>
               {line.note !== undefined && line.note !== "" && <em className={styles.receiptNote}>{line.note}</em>}
             </span>
-            <span className="number">{formatMoney(line.total_minor, order.currency)}</span>
+            <span className="number">{formatPrice(line.total_minor, order.currency)}</span>
           </li>
         ))}
       </ul>
-      <p className={styles.receiptTotal}>
-        <span>{t`Pay at the bar`}</span>
-        <strong className="number">{formatMoney(order.total_minor, order.currency)}</strong>
-      </p>
+      {order.total_minor > 0 && (
+        <p className={styles.receiptTotal}>
+          <span>{t`Pay at the bar`}</span>
+          <strong className="number">{formatPrice(order.total_minor, order.currency)}</strong>
+        </p>
+      )}
     </section>
   );
 }

@@ -2,7 +2,8 @@ import { t } from "@lingui/core/macro";
 import { useEffect } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { Notice } from "~/components/states";
-import { formatMoney } from "~/lib/money";
+import { useBarInSight } from "~/lib/bar-look";
+import { formatPrice } from "~/lib/money";
 import { describeError } from "~/lib/problem";
 import { formatRelative, useNow } from "~/lib/time";
 import { endSubmission, releaseSubmission, type Submission } from "./cart";
@@ -15,7 +16,10 @@ const WAITING_MINUTES_MAX = WAITING_MS_MAX / 60_000;
 /** What the guest is asked, and why. */
 const QUESTIONS: Record<Doubt, (made: string, price: string) => string> = {
   old: (made) => t`You started this order ${made} while offline. Do you still want it?`,
-  price: (_, price) => t`The price has changed to ${price}. Your order hasn’t been placed yet.`,
+  price: (_, price) =>
+    price === ""
+      ? t`These drinks are now free. Your order hasn’t been placed yet.`
+      : t`The price has changed to ${price}. Your order hasn’t been placed yet.`,
   replaced: () => t`An ingredient has run out, so the bar would use a substitute. Your order hasn’t been placed yet.`,
   short: () => t`The bar can no longer make all of this. Your order hasn’t been placed yet.`,
   paused: () => t`The bar isn’t taking orders right now. Yours is saved until ordering resumes.`,
@@ -28,16 +32,19 @@ const IMPOSSIBLE: ReadonlySet<Doubt> = new Set(["short", "paused"]);
 /** An order that was made without a network: how it is with it, and what can be done. */
 export function WaitingOrder({ barId, bar }: { barId: string; bar: string }) {
   const { waiting, isOnline, doubt, quote, error } = useWaitingOrder(barId);
+  const isParty = useBarInSight()?.party_mode === true;
   useEffect(() => waitingBar.set({ barId, bar }), [barId, bar]);
   if (waiting === null) return null;
-  const price = quote === undefined ? "" : formatMoney(quote.total_minor, quote.currency);
+  const price = quote === undefined ? "" : formatPrice(quote.total_minor, quote.currency);
   return (
     <div className={styles.submit} data-testid="waiting-order">
       <Notice tone="warn">
         {!isOnline && (
           <>
             <strong>{t`Your order is waiting for a connection.`}</strong>{" "}
-            {t`We’ll send it at this price when you’re back online. After ${WAITING_MINUTES_MAX} minutes, we’ll check with you first.`}
+            {isParty
+              ? t`We’ll send it when you’re back online. After ${WAITING_MINUTES_MAX} minutes, we’ll check with you first.`
+              : t`We’ll send it at this price when you’re back online. After ${WAITING_MINUTES_MAX} minutes, we’ll check with you first.`}
           </>
         )}
         {isOnline && error !== null && describeError(error)}
@@ -51,7 +58,7 @@ export function WaitingOrder({ barId, bar }: { barId: string; bar: string }) {
       )}
       {doubt !== null && doubt !== "signed_out" && !IMPOSSIBLE.has(doubt) && (
         <Button look="primary" large wide onClick={() => releaseSubmission(barId, waiting.key, quote?.total_minor)}>
-          {t`Order now for ${price}`}
+          {price === "" ? t`Order now` : t`Order now for ${price}`}
         </Button>
       )}
       <Button look="quiet" wide onClick={() => endSubmission(barId, waiting, true)}>

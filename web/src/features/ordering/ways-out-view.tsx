@@ -27,7 +27,9 @@ export function WaysOut({ barId, offered, names, onChange, onReplace, ...trouble
       {less > 0 && <Button onClick={() => onChange(less)}>{t`Reduce to ${less}`}</Button>}
       {similar !== undefined && (
         <Button onClick={() => onReplace(similar)}>
-          {t`${names.drink(similar.id, similar.name).text} instead, ${formatMoney(similar.price_minor, similar.currency)}`}
+          {similar.price_minor === 0
+            ? t`${names.drink(similar.id, similar.name).text} instead`
+            : t`${names.drink(similar.id, similar.name).text} instead, ${formatMoney(similar.price_minor, similar.currency)}`}
         </Button>
       )}
       <Button look="quiet" onClick={() => onChange(0)}>

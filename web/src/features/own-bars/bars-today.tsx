@@ -1,6 +1,6 @@
 import { plural, t } from "@lingui/core/macro";
 import { Link } from "@tanstack/react-router";
-import { formatMoney } from "~/lib/money";
+import { formatPrice } from "~/lib/money";
 import { addUpRevenue, useToday, type OwnBar, type Today } from "./api";
 import styles from "./bars-today.module.css";
 
@@ -12,7 +12,7 @@ function describeToday({ sold, orders }: Today): string {
 /** All bars of one account, with what each has sold today. */
 export function BarsToday({ bars }: { bars: readonly OwnBar[] }) {
   const todays = useToday(bars);
-  const sums = addUpRevenue(todays);
+  const sums = addUpRevenue(todays).filter(({ revenueMinor }) => revenueMinor !== 0);
   return (
     <>
       <ul className={styles.bars}>
@@ -25,7 +25,7 @@ export function BarsToday({ bars }: { bars: readonly OwnBar[] }) {
                 {today !== undefined && (
                   <>
                     <span className={`${styles.revenue} number`}>
-                      {formatMoney(today.revenueMinor, today.currency)}
+                      {formatPrice(today.revenueMinor, today.currency)}
                     </span>
                     <span className={styles.detail}>{describeToday(today)}</span>
                   </>
@@ -37,7 +37,7 @@ export function BarsToday({ bars }: { bars: readonly OwnBar[] }) {
       </ul>
       {sums.length > 0 && (
         <p className={styles.sum} data-testid="all-bars-today">
-          {t`Total today: ${sums.map(({ revenueMinor, currency }) => formatMoney(revenueMinor, currency)).join(" + ")}`}
+          {t`Total today: ${sums.map(({ revenueMinor, currency }) => formatPrice(revenueMinor, currency)).join(" + ")}`}
         </p>
       )}
     </>

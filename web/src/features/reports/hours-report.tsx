@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { ErrorState, Skeleton } from "~/components/states";
-import { formatMoney, moneyForField } from "~/lib/money";
+import { formatPrice, moneyForField } from "~/lib/money";
 import { useSalesByHour, type Period } from "./api";
 import { FiguresTable } from "./figures-table";
 import { Finding } from "./finding";
@@ -34,7 +34,7 @@ export function HoursReport({ bar, period }: { bar: string; period: Period | nul
           {
             label: t`Revenue (${currency})`,
             value: ({ revenueMinor }) => Number(moneyForField(revenueMinor, currency)),
-            show: ({ revenueMinor }) => formatMoney(revenueMinor, currency),
+            show: ({ revenueMinor }) => formatPrice(revenueMinor, currency),
           },
         ]}
       />

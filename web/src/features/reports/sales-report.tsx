@@ -1,6 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
-import { formatMoney, moneyForField } from "~/lib/money";
+import { usePartyMode } from "~/lib/bar";
+import { formatMoney, formatPrice, moneyForField } from "~/lib/money";
 import { useSales, type Drinks, type Period, type Sales } from "./api";
 import { ChoicesReport } from "./choices-report";
 import { DayChart } from "./day-chart";
@@ -13,17 +14,21 @@ import styles from "./reports.module.css";
 /** What was sold: together, by day, by drink and by section. */
 export function SalesReport({ bar, period }: { bar: string; period: Period | null }) {
   const sales = useSales(bar, period);
+  const isParty = usePartyMode(bar);
   if (sales.isPending) return <Skeleton rows={5} label={t`Loading sales`} />;
   if (sales.data === undefined) return <ErrorState error={sales.error} onRetry={() => void sales.refetch()} />;
   const { total, currency } = sales.data;
+  const isFree = isParty && total.revenue_minor === 0; // Money that was taken is never hidden.
   const unsold = describeUnsold(total);
   return (
     <>
       <dl className={styles.figures} data-testid="sales-total">
-        <div>
-          <dt>{t`Revenue`}</dt>
-          <dd className="number">{formatMoney(total.revenue_minor, currency)}</dd>
-        </div>
+        {!isFree && (
+          <div>
+            <dt>{t`Revenue`}</dt>
+            <dd className="number">{formatMoney(total.revenue_minor, currency)}</dd>
+          </div>
+        )}
         <div>
           <dt>{t`Drinks sold`}</dt>
           <dd className="number">{total.sold}</dd>
@@ -42,8 +47,8 @@ export function SalesReport({ bar, period }: { bar: string; period: Period | nul
         <>
           <ByDay {...sales.data} />
           <ByDrink {...sales.data} />
-          {sales.data.sections.length > 1 && <BySection {...sales.data} />}
-          <ChoicesReport bar={bar} period={period} />
+          {!isFree && sales.data.sections.length > 1 && <BySection {...sales.data} />}
+          {!isFree && <ChoicesReport bar={bar} period={period} />}
         </>
       )}
     </>
@@ -57,7 +62,7 @@ function drinkColumns<Row extends Drinks>(currency: string): Column<Row>[] {
     {
       label: t`Revenue (${currency})`,
       value: ({ revenue_minor }) => Number(moneyForField(revenue_minor, currency)),
-      show: ({ revenue_minor }) => formatMoney(revenue_minor, currency),
+      show: ({ revenue_minor }) => formatPrice(revenue_minor, currency),
     },
     { label: t`Not sold`, value: describeUnsold },
   ];

@@ -8,8 +8,7 @@ import { showToast } from "~/components/toasts";
 import { fold } from "~/lib/fold";
 import { describeError } from "~/lib/problem";
 import { useChangeIngredient, type Ingredient } from "./api";
-import { BarcodeCamera } from "./barcode-camera";
-import { normalizeBarcode } from "./read-barcode";
+import { BarcodeEntry } from "./barcode-entry";
 import styles from "./barcode.module.css";
 
 const SHOWN_MAX = 6; // As many as fit above a phone's keyboard.
@@ -23,13 +22,8 @@ interface BarcodeDialogProps {
 
 /** Finds what stands on the shelf by the code on its bottle, and learns codes that nobody has named yet. */
 export function BarcodeDialog({ bar, shelf, onFound, onClose }: BarcodeDialogProps) {
-  const [typed, setTyped] = useState("");
   const [unknown, setUnknown] = useState<string | null>(null);
-  const [isWrong, setIsWrong] = useState(false);
-  const look = (text: string) => {
-    const code = normalizeBarcode(text);
-    setIsWrong(code === null);
-    if (code === null) return;
+  const look = (code: string) => {
     const known = shelf.find(({ barcodes }) => barcodes.includes(code));
     if (known === undefined) setUnknown(code);
     else onFound(known);
@@ -37,27 +31,7 @@ export function BarcodeDialog({ bar, shelf, onFound, onClose }: BarcodeDialogPro
   return (
     <Dialog title={t`Scan barcode`} onClose={onClose}>
       {unknown === null ? (
-        <div className={styles.dialog}>
-          <BarcodeCamera onFound={look} />
-          <form
-            className={styles.typed}
-            onSubmit={(event) => {
-              event.preventDefault();
-              look(typed);
-            }}
-          >
-            <Field
-              label={t`Or enter the number`}
-              inputMode="numeric"
-              autoComplete="off"
-              maxLength={32}
-              value={typed}
-              error={isWrong ? t`A barcode has 8, 12, 13 or 14 digits.` : undefined}
-              onChange={(event) => setTyped(event.currentTarget.value)}
-            />
-            <Button type="submit">{t`Find`}</Button>
-          </form>
-        </div>
+        <BarcodeEntry onCode={look} />
       ) : (
         <TeachBarcode bar={bar} code={unknown} shelf={shelf} onFound={onFound} />
       )}

@@ -1,0 +1,62 @@
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import { addClassics, getShelf, listIngredients, updateBar, updateShelf } from "~/client/sdk.gen";
+import type { ClassicRequest, ShelfRequest } from "~/client/types.gen";
+import { unwrap } from "~/lib/api";
+import { matchLanguage, useLanguage } from "~/lib/language";
+import { useProfile } from "~/lib/session";
+import { refreshGoods } from "./api";
+import { deviceTimezone, guessRegion } from "./currencies";
+import { idsOf, NO_DRAFT, type Draft } from "./shelf-draft";
+
+/** What the shelf would make with these ticks. The previous result stays on screen until the next is here. */
+export function useShelf(bar: string, draft: Draft, find = "") {
+  const language = matchLanguage([useLanguage()]);
+  const query = { add: idsOf(draft, true).join(), remove: idsOf(draft, false).join(), find, language };
+  return useQuery({
+    queryKey: ["stock", bar, "shelf", query],
+    queryFn: ({ signal }) => unwrap(getShelf({ path: { bar }, query, signal })),
+    placeholderData: keepPreviousData,
+    gcTime: 0, // One result for every tick and every letter.
+  });
+}
+
+/** The ids of the kinds that match a search, best first; null without a search. */
+export function useFoundKinds(bar: string, text: string): readonly string[] | null {
+  const sought = text.trim();
+  const { data, isPlaceholderData } = useShelf(bar, NO_DRAFT, sought);
+  if (sought === "" || data === undefined) return null;
+  return isPlaceholderData && data.found.length === 0 ? null : data.found;
+}
+
+/** The ingredient that has this barcode, if any. A code with a wrong check digit is refused. */
+export function useBarcodeHolder(bar: string) {
+  return useMutation({
+    mutationFn: async (barcode: string) =>
+      (await unwrap(listIngredients({ path: { bar }, query: { barcode } }))).items[0] ?? null,
+  });
+}
+
+interface Saving {
+  change: ShelfRequest | null;
+  drinks?: ClassicRequest[];
+  startsParty?: boolean;
+}
+
+/** Saves the shelf, then puts the drinks on the menu. Safe to repeat. */
+export function useSaveShelf(bar: string) {
+  const queryClient = useQueryClient();
+  const { data: owner } = useProfile();
+  const language = matchLanguage([useLanguage()]);
+  const [isInAmerica] = useState(() => guessRegion(deviceTimezone()) === "US");
+  const habits = { language, volume_unit: owner?.units === "oz" || isInAmerica ? "oz" : "ml" } as const;
+  const path = { bar };
+  return useMutation({
+    mutationFn: async ({ change, drinks, startsParty = false }: Saving) => {
+      if (change !== null) await unwrap(updateShelf({ path, body: { ...change, ...habits } }));
+      if (startsParty) await unwrap(updateBar({ path, body: { party_mode: true } }));
+      if (drinks !== undefined) await unwrap(addClassics({ path, body: { drinks, ...habits } }));
+    },
+    onSettled: () => refreshGoods(queryClient),
+  });
+}

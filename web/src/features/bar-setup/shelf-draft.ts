@@ -1,0 +1,51 @@
+import type { ShelfKindAnswer, ShelfRequest } from "~/client/types.gen";
+
+export type Kind = ShelfKindAnswer;
+
+/** What the host has changed on the shelf and not saved yet, by the id of the kind. */
+export interface Draft {
+  ticks: Readonly<Record<string, boolean>>;
+  /** The kind of each barcode that the bar does not know yet. */
+  scanned: Readonly<Record<string, string>>;
+  /** Those whose allergens were compared with the label. */
+  checked: readonly string[];
+}
+
+export const NO_DRAFT: Draft = { ticks: {}, scanned: {}, checked: [] };
+
+export function isTicked(draft: Draft, kind: Kind): boolean {
+  return draft.ticks[kind.id] ?? kind.in_stock;
+}
+
+/** Limes bring their juice along, and take it away again. A tracked kind follows its quantity instead. */
+export function tick(draft: Draft, kinds: readonly Kind[], ids: readonly string[], isThere: boolean): Draft {
+  const wanted = new Set(
+    kinds.flatMap(({ id, gives, tracked }) => (ids.includes(id) && !tracked ? [id, ...gives] : [])),
+  );
+  const ticks = { ...draft.ticks };
+  for (const { id, tracked, in_stock: wasThere } of kinds) {
+    if (!wanted.has(id) || tracked) continue;
+    if (isThere === wasThere) delete ticks[id];
+    else ticks[id] = isThere;
+  }
+  return { ...draft, ticks };
+}
+
+/** In a stable order, so that the same ticks are the same query. */
+export function idsOf({ ticks }: Draft, isThere: boolean): string[] {
+  return Object.keys(ticks)
+    .filter((id) => ticks[id] === isThere)
+    .toSorted();
+}
+
+/** What to save; null if nothing. Barcodes and checks of what was unticked again are dropped. */
+export function changeOf(draft: Draft, kinds: readonly Kind[]): ShelfRequest | null {
+  const there = new Set(kinds.filter((kind) => isTicked(draft, kind)).map(({ id }) => id));
+  const change = {
+    add: idsOf(draft, true),
+    remove: idsOf(draft, false),
+    scanned: Object.entries(draft.scanned).flatMap(([code, id]) => (there.has(id) ? [{ id, barcodes: [code] }] : [])),
+    allergens_checked: draft.checked.filter((id) => there.has(id)),
+  };
+  return Object.values(change).some((list) => list.length > 0) ? change : null;
+}

@@ -1,0 +1,157 @@
+import { plural, t } from "@lingui/core/macro";
+import { Button } from "~/components/button";
+import { EmptyState } from "~/components/states";
+import type { ClassicAnswer, ShelfAnswer } from "~/client/types.gen";
+import { describeAllergens } from "~/lib/allergens";
+import { describeAlcohol } from "~/lib/label";
+import { joinNames } from "~/lib/lists";
+import { describeAllergenSource } from "./shelf-allergens";
+import styles from "./shelf.module.css";
+
+function namesOf(items: readonly { id: string; name: string }[], ids: readonly string[]): string {
+  return joinNames(ids.map((id) => items.find((item) => item.id === id)?.name ?? id));
+}
+
+/** Warnings only: the library never says that a drink is free of anything. */
+function describeTypical({ typical_allergens: allergens, typical_abv_permille: abv }: ClassicAnswer): string {
+  return [describeAlcohol(abv), describeAllergens(allergens, allergens)].filter(Boolean).join(" · ");
+}
+
+interface MakeableProps {
+  shelf: ShelfAnswer;
+  /** Ids of those that the host does not want on the menu. */
+  skipped: ReadonlySet<string>;
+  /** Null where drinks have no prices. */
+  prices: { usual: string; own: Readonly<Record<string, string>>; onChange(id: string, text: string): void } | null;
+  onSkip(skipped: ReadonlySet<string>): void;
+}
+
+/** What the shelf makes; all of it goes on the menu unless it is unticked. */
+export function Makeable({ shelf, skipped, prices, onSkip }: MakeableProps) {
+  const drinks = shelf.classics.filter(({ missing }) => missing.length === 0);
+  if (drinks.length === 0) return <NothingYet />;
+  const fresh = drinks.filter(({ listed }) => !listed).map(({ id }) => id);
+  const hasAll = !fresh.some((id) => skipped.has(id));
+  const toggle = (id: string) =>
+    onSkip(new Set(skipped.has(id) ? [...skipped].filter((one) => one !== id) : [...skipped, id]));
+  return (
+    <>
+      <p className={styles.lead}>{describeAllergenSource()}</p>
+      {fresh.length > 0 && (
+        <Button onClick={() => onSkip(new Set(hasAll ? fresh : []))}>
+          {hasAll ? t`Deselect all` : t`Select all ${fresh.length}`}
+        </Button>
+      )}
+      {[...new Set(drinks.map(({ section }) => section))].map((section) => (
+        <fieldset key={section} className={styles.section}>
+          <legend>{section}</legend>
+          {drinks
+            .filter((drink) => drink.section === section)
+            .map((drink) => {
+              const { id, name, listed } = drink;
+              return (
+                <div key={id} className={styles.drink}>
+                  <label htmlFor={`classic-${id}`}>
+                    <input
+                      id={`classic-${id}`}
+                      type="checkbox"
+                      checked={listed || !skipped.has(id)}
+                      disabled={listed}
+                      onChange={() => toggle(id)}
+                    />
+                    <span className={styles.words}>
+                      {name}
+                      <span className={styles.ingredients}>
+                        {listed ? t`Already on your menu` : namesOf(shelf.kinds, drink.uses)}
+                      </span>
+                      {!listed && <span className={styles.ingredients}>{describeTypical(drink)}</span>}
+                    </span>
+                  </label>
+                  {prices !== null && !listed && !skipped.has(id) && (
+                    <input
+                      className={styles.price}
+                      aria-label={t`Custom price for ${name}`}
+                      inputMode="decimal"
+                      maxLength={32}
+                      autoComplete="off"
+                      placeholder={prices.usual || t`Price`}
+                      value={prices.own[id] ?? ""}
+                      onChange={(event) => prices.onChange(id, event.currentTarget.value)}
+                    />
+                  )}
+                </div>
+              );
+            })}
+        </fieldset>
+      ))}
+    </>
+  );
+}
+
+function NothingYet() {
+  return (
+    <EmptyState title={t`Nothing yet`}>
+      <p>{t`Select the bottles and mixers that you have under Shelf.`}</p>
+    </EmptyState>
+  );
+}
+
+interface PurchasesProps {
+  shelf: ShelfAnswer;
+  onHave(ids: readonly string[]): void;
+}
+
+/** What is one bottle away, by bottle and the best first; then the rest of the library. */
+export function Purchases({ shelf, onHave }: PurchasesProps) {
+  const { kinds, classics, purchases } = shelf;
+  const near = new Set(purchases.flatMap(({ unlocks }) => unlocks));
+  const far = classics.filter(({ id, missing }) => missing.length > 0 && !near.has(id));
+  const haveButton = (ids: readonly string[]) => {
+    const names = namesOf(kinds, ids);
+    return (
+      !kinds.some(({ id, tracked }) => tracked && ids.includes(id)) && (
+        <Button aria-label={t`Add to shelf: ${names}`} onClick={() => onHave(ids)}>
+          {t`Add to shelf`}
+        </Button>
+      )
+    );
+  };
+  return (
+    <>
+      {purchases.length === 0 && classics.every(({ missing }) => missing.length > 0) && <NothingYet />}
+      <ul className={styles.rows}>
+        {purchases.map(({ id, unlocks }, place) => (
+          <li key={id} className={styles.row} data-testid="purchase">
+            <span className={styles.words}>
+              {place === 0 && <span className={styles.best}>{t`Best purchase`}</span>}
+              {namesOf(kinds, [id])}
+              {" · "}
+              {plural(unlocks.length, { one: "# more drink", other: "# more drinks" })}
+              <span className={styles.ingredients}>{namesOf(classics, unlocks)}</span>
+            </span>
+            {haveButton([id])}
+          </li>
+        ))}
+      </ul>
+      {far.length > 0 && (
+        <details className={styles.more}>
+          <summary>{t`All other classics`}</summary>
+          <ul className={styles.rows}>
+            {far.map(({ id, name, missing }) => {
+              const names = namesOf(kinds, missing);
+              return (
+                <li key={id} className={styles.row}>
+                  <span className={styles.words}>
+                    {name}
+                    <span className={styles.ingredients}>{t`Needs ${names}`}</span>
+                  </span>
+                  {haveButton(missing)}
+                </li>
+              );
+            })}
+          </ul>
+        </details>
+      )}
+    </>
+  );
+}

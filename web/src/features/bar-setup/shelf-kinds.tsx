@@ -1,0 +1,100 @@
+import { t } from "@lingui/core/macro";
+import { useState, type ReactNode } from "react";
+import { Button } from "~/components/button";
+import { Chip, Chips } from "~/components/chips";
+import { Field } from "~/components/field";
+import { joinNames } from "~/lib/lists";
+import { useFoundKinds } from "./shelf-api";
+import { isTicked, type Draft, type Kind } from "./shelf-draft";
+import styles from "./shelf.module.css";
+
+function nameGroups(): [Kind["group"], string][] {
+  return [
+    ["spirits", t`Spirits`],
+    ["liqueurs", t`Liqueurs and bitters`],
+    ["wine", t`Wine and beer`],
+    ["mixers", t`Mixers and juices`],
+    ["syrups", t`Syrups and purées`],
+    ["kitchen", t`From the kitchen`],
+    ["garnishes", t`Garnishes`],
+  ];
+}
+
+/** The bar's own name for it, where that is a brand, and why it cannot be ticked. */
+function hintOf({ name, id, ingredients, tracked }: Kind): string {
+  const brands = ingredients.filter((own) => own !== name && own !== id);
+  return joinNames(tracked ? [...brands, t`tracked in Stock`] : brands);
+}
+
+interface KindSearchProps {
+  value: string;
+  onChange(text: string): void;
+}
+
+export function KindSearch({ value, onChange }: KindSearchProps) {
+  return (
+    <Field
+      label={t`Find a bottle or brand`}
+      type="search"
+      maxLength={100}
+      autoComplete="off"
+      value={value}
+      onChange={(event) => onChange(event.currentTarget.value)}
+    />
+  );
+}
+
+interface ShelfKindsProps {
+  bar: string;
+  kinds: readonly Kind[];
+  draft: Draft;
+  scanButton: ReactNode;
+  onTick(ids: readonly string[], isThere: boolean): void;
+}
+
+/** What one can have, the usual first. Only a search or "Show all" moves a chip, so a thumb never misses. */
+export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKindsProps) {
+  const [sought, setSought] = useState("");
+  const [showsAll, setShowsAll] = useState(false);
+  const found = useFoundKinds(bar, sought);
+  const given = new Set(kinds.flatMap((kind) => (isTicked(draft, kind) ? kind.gives : [])));
+  const isShown = (kind: Kind) =>
+    showsAll || kind.common || ((kind.in_stock || kind.id in draft.ticks) && !given.has(kind.id));
+  const chip = (kind: Kind) => (
+    <Chip
+      key={kind.id}
+      label={kind.name}
+      hint={hintOf(kind)}
+      checked={isTicked(draft, kind)}
+      disabled={kind.tracked}
+      onChange={(event) => onTick([kind.id], event.currentTarget.checked)}
+    />
+  );
+  return (
+    <>
+      <div className={styles.search}>
+        <KindSearch value={sought} onChange={setSought} />
+        {scanButton}
+      </div>
+      {found === null ? (
+        <>
+          {nameGroups().map(([group, legend]) => {
+            const shown = kinds.filter((kind) => kind.group === group && isShown(kind));
+            return (
+              shown.length > 0 && (
+                <Chips key={group} legend={legend}>
+                  {shown.map(chip)}
+                </Chips>
+              )
+            );
+          })}
+          {!showsAll && <Button onClick={() => setShowsAll(true)}>{t`Show all ingredients`}</Button>}
+        </>
+      ) : found.length === 0 ? (
+        <p role="status">{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>
+      ) : (
+        <Chips legend={t`Counts as`}>{found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}</Chips>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,91 @@
+import { t } from "@lingui/core/macro";
+import { useState, type ComponentType } from "react";
+import { Button } from "~/components/button";
+import { Dialog } from "~/components/dialog";
+import { Notice } from "~/components/states";
+import { ApiProblem, describeError } from "~/lib/problem";
+import { useBarcodeHolder, useFoundKinds } from "./shelf-api";
+import type { Draft, Kind } from "./shelf-draft";
+import { KindSearch } from "./shelf-kinds";
+import styles from "./shelf.module.css";
+
+const SHOWN_MAX = 6; // As many as fit above a phone's keyboard.
+
+/** Reads one barcode, with the camera or as typed. */
+export type Scanner = ComponentType<{ onCode(code: string): void }>;
+
+interface ShelfScanProps {
+  bar: string;
+  kinds: readonly Kind[];
+  draft: Draft;
+  Scanner: Scanner;
+  /** `code` is null if the bar knows it already. */
+  onFound(kind: Kind, code: string | null): void;
+}
+
+/** There is no list of the world's barcodes on a node: the host names each bottle once. */
+export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProps) {
+  const [isOpen, setIsOpen] = useState(false);
+  const lookUp = useBarcodeHolder(bar);
+  const { data: holder, variables: code = "", error } = lookUp;
+  const unknown = holder === null ? code : null;
+  const close = () => {
+    setIsOpen(false);
+    lookUp.reset();
+  };
+  const finish = (kind: Kind) => {
+    onFound(kind, unknown);
+    close();
+  };
+  const look = (read: string) => {
+    const known = kinds.find(({ id, barcodes }) => barcodes.includes(read) || draft.scanned[read] === id);
+    if (known === undefined) lookUp.mutate(read);
+    else finish(known);
+  };
+  return (
+    <>
+      <Button onClick={() => setIsOpen(true)}>{t`Scan`}</Button>
+      {isOpen && (
+        <Dialog title={t`Scan barcode`} onClose={close}>
+          {holder !== null && holder !== undefined && (
+            <Notice tone="warn">{t`Barcode ${code} belongs to ${holder.name}, which no classic uses.`}</Notice>
+          )}
+          {error !== null && (
+            <Notice tone="bad">
+              {error instanceof ApiProblem && error.errors.length > 0
+                ? t`This is not a valid barcode. Check the digits.`
+                : describeError(error)}
+            </Notice>
+          )}
+          {unknown === null ? (
+            <Scanner onCode={look} />
+          ) : (
+            <NameBottle bar={bar} code={unknown} kinds={kinds.filter((one) => !one.tracked)} onFound={finish} />
+          )}
+        </Dialog>
+      )}
+    </>
+  );
+}
+
+type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds"> & { code: string; onFound(kind: Kind): void };
+
+function NameBottle({ bar, code, kinds, onFound }: NameBottleProps) {
+  const [sought, setSought] = useState("");
+  const found = useFoundKinds(bar, sought);
+  const offered = found?.flatMap((id) => kinds.filter((kind) => kind.id === id)) ?? kinds;
+  return (
+    <div className={styles.page}>
+      <p role="status">{t`Barcode ${code} is new. Which ingredient is it?`}</p>
+      <KindSearch value={sought} onChange={setSought} />
+      <div className="cluster">
+        {offered.slice(0, SHOWN_MAX).map((kind) => (
+          <Button key={kind.id} onClick={() => onFound(kind)}>
+            {kind.name}
+          </Button>
+        ))}
+        {offered.length === 0 && <p>{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>}
+      </div>
+    </div>
+  );
+}

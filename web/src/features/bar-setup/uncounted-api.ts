@@ -1,0 +1,38 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { listIngredients, updateIngredient } from "~/client/sdk.gen";
+import type { IngredientAnswer } from "~/client/types.gen";
+import { collectPages, unwrap } from "~/lib/api";
+import { refreshGoods } from "./api";
+
+const PAGE_SIZE = 200;
+const PAGES_MAX = 10; // 2,000 ingredients.
+
+/** The ingredients that the bar has already. */
+export function useKept(bar: string) {
+  return useQuery({
+    queryKey: ["stock", bar, "kept"],
+    queryFn: () =>
+      collectPages(
+        (cursor) => unwrap(listIngredients({ path: { bar }, query: { limit: PAGE_SIZE, cursor } })),
+        PAGES_MAX,
+      ),
+  });
+}
+
+/** Nothing was ever counted here, so that all drinks with these ingredients are sold out. */
+export function findUncounted(ingredients: readonly IngredientAnswer[]): IngredientAnswer[] {
+  const counted = ingredients.filter(({ tracking }) => tracking === "exact");
+  return counted.some(({ stock }) => stock.on_hand.base > 0) ? [] : counted;
+}
+
+/** From now on these are there until somebody says that they ran out. Safe to repeat for the rest. */
+export function useHaveAll() {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: async (ingredients: readonly IngredientAnswer[]) => {
+      for (const { id } of ingredients)
+        await unwrap(updateIngredient({ path: { ingredient_id: id }, body: { tracking: "ample" } }));
+    },
+    onSettled: () => refreshGoods(queryClient),
+  });
+}

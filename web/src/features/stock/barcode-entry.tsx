@@ -1,0 +1,41 @@
+import { t } from "@lingui/core/macro";
+import { useState } from "react";
+import { Button } from "~/components/button";
+import { Field } from "~/components/field";
+import { BarcodeCamera } from "./barcode-camera";
+import { normalizeBarcode } from "./read-barcode";
+import styles from "./barcode.module.css";
+
+/** One barcode, from the camera or as typed, in the form in which the bar keeps it. */
+export function BarcodeEntry({ onCode }: { onCode(code: string): void }) {
+  const [typed, setTyped] = useState("");
+  const [isWrong, setIsWrong] = useState(false);
+  const look = (text: string) => {
+    const code = normalizeBarcode(text);
+    setIsWrong(code === null);
+    if (code !== null) onCode(code);
+  };
+  return (
+    <div className={styles.dialog}>
+      <BarcodeCamera onFound={look} />
+      <form
+        className={styles.typed}
+        onSubmit={(event) => {
+          event.preventDefault();
+          look(typed);
+        }}
+      >
+        <Field
+          label={t`Or enter the number`}
+          inputMode="numeric"
+          autoComplete="off"
+          maxLength={32}
+          value={typed}
+          error={isWrong ? t`A barcode has 8, 12, 13 or 14 digits.` : undefined}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+        />
+        <Button type="submit">{t`Find`}</Button>
+      </form>
+    </div>
+  );
+}
