@@ -39,6 +39,7 @@ nav:
       - Closing the till: docs/running-a-bar/till.md
       - Push notifications: docs/running-a-bar/push.md
       - Menu: docs/running-a-bar/menu.md
+      - Your shelf and the classics: docs/running-a-bar/shelf.md
       - Menu import and export: docs/running-a-bar/menu-files.md
       - Column mapping: docs/running-a-bar/file-columns.md
       - Modifiers and happy hours: docs/running-a-bar/choices-and-prices.md
