@@ -48,6 +48,7 @@ class Evening:
         await self._orders()
         await self._tables()
         await self._count()
+        await self._batches()
         await self._branding()
         await self._menu_editing()
         await self._price_rules()
@@ -225,6 +226,22 @@ class Evening:
         vermouth = {"ingredient_id": self.ingredients["Vermouth"], "amount": "640", "unit": "ml"}
         await self.ask("POST", f"{path}/counts", {"counts": [vermouth]})
         await self.ask("POST", f"{path}/finish")
+
+    async def _batches(self) -> None:
+        for name in ("Honey", "Honey syrup", "Cordial"):
+            body = {"name": name, "unit": "ml", "tracking": "exact"}
+            self.ingredients[name] = (await self.ask("POST", f"{BAR}/ingredients", body))["id"]
+        honey = self._takes("Honey", "1000", cost_minor=900)
+        await self._post_once("deliveries", lines=[honey], note="Market")
+        recipe = {"makes": {"amount": "500", "unit": "ml"}, "lines": [self._takes("Honey", "250")]}
+        syrup, cordial = (
+            f"/api/v1/ingredients/{self.ingredients[name]}" for name in ("Honey syrup", "Cordial")
+        )
+        for path in (syrup, cordial):
+            await self.ask("PUT", f"{path}/batch-recipe", recipe)
+        await self.ask("DELETE", f"{cordial}/batch-recipe")
+        key = {"Idempotency-Key": "batch-1"}
+        await self.ask("POST", f"{syrup}/batches", {"batches": "1"}, headers=key)
 
     async def _upload_picture(self, path: str) -> None:
         picture = io.BytesIO()
