@@ -8,6 +8,7 @@ import { createIdempotencyKey } from "~/lib/idempotency";
 import { ApiProblem, describeError } from "~/lib/problem";
 import { useRecordMovement, type Ingredient, type MovementKind } from "./api";
 import styles from "./stock.module.css";
+import { amountInput } from "./typed-amount";
 
 const VERBS: Record<MovementKind, () => string> = {
   receive: () => t`Receive stock`,
@@ -58,11 +59,9 @@ export function MovementForm({ bar, ingredient, onDone }: { bar: string; ingredi
       <div className={styles.quantity}>
         <Field
           label={kind === "count" ? t`Quantity on hand` : t`Quantity`}
-          inputMode="decimal"
+          {...amountInput(unit.trim())}
           required
-          pattern="\d+([.,]\d{1,6})?"
           value={amount}
-          autoComplete="off"
           error={problem?.messageAt("/amount")}
           onChange={(event) => setAmount(event.currentTarget.value)}
         />

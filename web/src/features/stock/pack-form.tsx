@@ -10,6 +10,7 @@ import { lastSeen } from "~/lib/save-change";
 import { useChangeIngredient, useCurrency, type Ingredient } from "./api";
 import { changedPack } from "./pack";
 import styles from "./stock.module.css";
+import { amountInput } from "./typed-amount";
 
 interface PackFormProps {
   bar: string;
@@ -69,12 +70,10 @@ function KnownPackForm({ bar, opened, currency, onDone }: PackFormProps & { curr
       <div className={styles.pair}>
         <Field
           label={t`Pack size (${opened.unit})`}
-          inputMode="decimal"
-          pattern="\d+([.,]\d{1,6})?"
+          {...amountInput(opened.unit)}
           required={unit.trim() !== "" && unit.trim() !== opened.unit}
           value={unit.trim() === opened.unit ? "1" : holds}
           disabled={unit.trim() === opened.unit}
-          autoComplete="off"
           onChange={(event) => setHolds(event.currentTarget.value)}
         />
         <Field

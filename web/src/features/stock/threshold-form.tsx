@@ -8,6 +8,7 @@ import { ApiProblem, describeError } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
 import { useChangeIngredient, type Ingredient } from "./api";
 import styles from "./stock.module.css";
+import { amountInput } from "./typed-amount";
 
 /** From where on the bar wants to be told that an ingredient runs low. */
 export function ThresholdForm({ bar, opened, onDone }: { bar: string; opened: Ingredient; onDone(): void }) {
@@ -40,11 +41,9 @@ export function ThresholdForm({ bar, opened, onDone }: { bar: string; opened: In
       <div className={styles.threshold}>
         <Field
           label={t`Low-stock alert at (${unit})`}
-          inputMode="decimal"
-          pattern="\d+([.,]\d{1,6})?"
+          {...amountInput(unit)}
           placeholder={t`No alert`}
           value={amount}
-          autoComplete="off"
           error={problem?.messageAt("/low_stock_threshold/amount")}
           onChange={(event) => setAmount(event.currentTarget.value)}
         />
