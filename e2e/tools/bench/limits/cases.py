@@ -16,10 +16,19 @@ from bench.limits import full_bar
 from bench.limits.full_bar import DAY, PASSWORD_HASH, SHAPES, FullBar, text
 from bitebyte.api.routes.stocktakes import REJECTED_MAX
 from bitebyte.domain.access import forgetting, revoking
+from bitebyte.domain.batches import making, recipes
 from bitebyte.domain.cluster import log_time, membership, voiding
 from bitebyte.domain.cluster.roster import LEVEL_NEWEST, ClusterMember
 from bitebyte.domain.commands import AnyCommand
-from bitebyte.domain.goods import alerts, ingredients, labelling, movements
+from bitebyte.domain.goods import (
+    alerts,
+    batch_recipe,
+    delivering,
+    ingredients,
+    labelling,
+    movements,
+)
+from bitebyte.domain.goods.delivery import DELIVERY_LINES_MAX, DeliveryLine
 from bitebyte.domain.goods.ingredient import Ingredient
 from bitebyte.domain.kernel import limits
 from bitebyte.domain.kernel.view import require
@@ -72,7 +81,11 @@ from bitebyte.domain.tabs.tab import (
 )
 from bitebyte.domain.webhooks import push_sender, webhooks
 from bitebyte.domain.webhooks.webhook import EVENT_NAMES
-from bitebyte.node.bulk_commands import ORDER_LINES_ON_LOOP_MAX, REJECTED_ON_LOOP_MAX
+from bitebyte.node.bulk_commands import (
+    DELIVERY_LINES_ON_LOOP_MAX,
+    ORDER_LINES_ON_LOOP_MAX,
+    REJECTED_ON_LOOP_MAX,
+)
 from bitebyte.service.log_clock import ROWS_PER_COMMAND_MAX
 from bitebyte.service.people.housekeeping import SESSIONS_AT_ONCE_MAX
 
@@ -135,6 +148,32 @@ def _goods(bar: FullBar) -> Steps:
     yield bar.say(labelling.SaveIngredient, ingredient=change, barcodes=("4006381333931",))
     yield bar.say(declaring.DeclareContents, ingredient_id=made.id, abv_permille=1, allergens=())
     yield bar.say(movements.RecordStockMovement, **bar.movement(1, "count", 0))
+
+
+def _delivery(bar: FullBar) -> Steps:
+    for count in (DELIVERY_LINES_ON_LOOP_MAX, DELIVERY_LINES_MAX):
+        lines = tuple(DeliveryLine(one, 1_000, "1", "ml", 1) for one in bar.ingredient_ids[:count])
+        once = {"idempotency_key": bar.new_id(), "request_hash": "0" * 64}
+        note = text("", limits.REASON_LENGTH_MAX)
+        yield bar.say(delivering.ReceiveDelivery, lines=lines, note=note, **once)
+
+
+def _batches(bar: FullBar) -> Steps:
+    """All recipes, on all levels. Each above the first has all bought ingredients in it."""
+    every = [batch_recipe.BatchLine(one, 1_000, "1", "ml") for one in bar.ingredient_ids]
+    sources, width = batch_recipe.BATCH_SOURCES_MAX, batch_recipe.BATCH_LINES_MAX
+    made = every[sources : sources + batch_recipe.BATCH_RECIPES_MAX]
+    for n, one in enumerate(made):
+        level = min(n // width, batch_recipe.BATCH_DEPTH_MAX - 1)
+        below, at = (made, (level - 1) * width) if level else (every, n * width % sources)
+        said = {"makes": one, "lines": tuple(below[at : at + width]), "applies_to_stock": True}
+        yield bar.say(recipes.SaveBatchRecipe, **said)
+    once = {"idempotency_key": bar.new_id(), "request_hash": "0" * 64}
+    for one in (made[-1], made[0]):
+        of = {"ingredient_id": one.ingredient_id}
+        once["idempotency_key"] = bar.new_id()
+        yield bar.say(making.MakeBatch, batches_millionths=1_000_000, **of, **once)
+    yield bar.say(recipes.RemoveBatchRecipe, ingredient_id=made[-1].ingredient_id)
 
 
 def _menu(bar: FullBar) -> Steps:
@@ -380,6 +419,8 @@ CASES: Final[dict[str, Callable[[FullBar], Steps]]] = {
     "100 orders with options rejected": partial(_stocktake, orders=REJECTED_MAX),
     "50 orders with options redated": _wrong_clock,
     "ingredients": _goods,
+    "delivery": _delivery,
+    "house-made ingredients": _batches,
     "menu": _menu,
     "file of 100 drinks": partial(_import, drinks=100),
     "file of 5,000 drinks": partial(_import, drinks=limits.MENU_FILE_ROWS_MAX),
