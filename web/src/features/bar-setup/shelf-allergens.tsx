@@ -30,11 +30,11 @@ export function ShelfAllergens({ kinds, draft, onChange }: ShelfAllergensProps) 
         </p>
         <Chips legend={t`Select each one that matches its label`}>
           {undeclared.map(
-            ({ id, name, typical_allergens: typical }) =>
+            ({ id, name, ingredients, typical_allergens: typical }) =>
               typical !== null && (
                 <Chip
                   key={id}
-                  label={name}
+                  label={joinNames(ingredients) || name}
                   hint={describeAllergens(typical, typical) || t`No allergens`}
                   checked={checked.includes(id)}
                   onChange={() =>
