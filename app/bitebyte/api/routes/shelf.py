@@ -114,7 +114,7 @@ class ClassicAnswer(TypedDict):
     typical_abv_permille: int | None
 
 
-class PurchaseAnswer(TypedDict):
+class ShelfPurchaseAnswer(TypedDict):
     """A kind to buy, and the ids of the classics that it would make possible."""
 
     id: str
@@ -127,7 +127,7 @@ class ShelfAnswer(TypedDict):
 
     kinds: list[ShelfKindAnswer]
     classics: list[ClassicAnswer]
-    purchases: list[PurchaseAnswer]
+    purchases: list[ShelfPurchaseAnswer]
     found: list[str]
 
 

@@ -220,7 +220,8 @@ class Shelves:
         """The bar's own. A bar without drinks takes its owner's, so that the menu gets one."""
         tag = (await self._looks.one(stocked.bar.id)).language
         if tag:
-            return next((one for one in LANGUAGES if one[:2] == tag.partition("-")[0]), "en")
+            by_prefix: dict[str, Language] = {one.partition("-")[0]: one for one in LANGUAGES}
+            return by_prefix.get(tag.partition("-")[0], "en")
         if not stocked.product_names:
             await self._looks.change(
                 caller, stocked.bar.id, intent, accent_color=None, language=spoken
