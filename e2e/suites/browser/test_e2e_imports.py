@@ -19,9 +19,7 @@ Cola,,0.60,2.50,3.00,10
 """
 
 
-def test_three_files_are_mapped_and_imported_on_a_phone(
-    cluster: Cluster, artifacts_dir: Path
-) -> None:
+def test_files_are_mapped_and_imported_on_a_phone(cluster: Cluster, artifacts_dir: Path) -> None:
     url = cluster.urls["node-1"]
     with Client(url) as client:
         bar = open_bar(client, slug="imported-bar")
@@ -62,6 +60,12 @@ def test_three_files_are_mapped_and_imported_on_a_phone(
         see("New ingredients (3)")
         press("Publish menu")
         see("Stock levels updated.")
+
+        upload('{"name": "Rob Roy", "ingredients": ["50 ml Scotch", "Sweet vermouth"]}')
+        see("Incomplete recipes (1)", "import-incomplete")
+        expect(page.get_by_role("button", name="Publish menu")).to_have_count(0)
+        page.get_by_label("Rob Roy").click()
+        see("Publish menu")
 
         page.goto(f"/work/{bar.slug}/shopping")
         page.get_by_role("link", name="Import a delivery").click()
