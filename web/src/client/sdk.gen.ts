@@ -2,7 +2,7 @@
 
 import type { Client, ClientMeta, Options as Options2, RequestResult, ServerSentEventsResult, TDataShape } from './client';
 import { client } from './client.gen';
-import type { AcknowledgeAlertData, AcknowledgeAlertErrors, AcknowledgeAlertResponses, ActivateSecondFactorData, ActivateSecondFactorErrors, ActivateSecondFactorResponses, AddClubMemberData, AddClubMemberErrors, AddClubMemberResponses, AddFavouriteData, AddFavouriteErrors, AddFavouriteResponses, AddPushSubscriptionData, AddPushSubscriptionErrors, AddPushSubscriptionResponses, AddWebhookData, AddWebhookErrors, AddWebhookResponses, ArrangeMenuData, ArrangeMenuErrors, ArrangeMenuResponses, BlockGuestData, BlockGuestErrors, BlockGuestResponses, CertifyReceiptData, CertifyReceiptErrors, CertifyReceiptResponses, ChangePasswordData, ChangePasswordErrors, ChangePasswordResponses, ChangeStaffRoleData, ChangeStaffRoleErrors, ChangeStaffRoleResponses, ChangeTabData, ChangeTabErrors, ChangeTableCodeData, ChangeTableCodeErrors, ChangeTableCodeResponses, ChangeTabResponses, ChangeWebhookData, ChangeWebhookErrors, ChangeWebhookResponses, ChargeTabData, ChargeTabErrors, ChargeTabResponses, CheckPaymentLinkData, CheckPaymentLinkErrors, CheckPaymentLinkResponses, ClearTableData, ClearTableErrors, ClearTableResponses, CloseTillData, CloseTillErrors, CloseTillResponses, CommitMenuImportData, CommitMenuImportErrors, CommitMenuImportResponses, CorrectTabData, CorrectTabErrors, CorrectTabResponses, CountStockData, CountStockErrors, CountStockResponses, CreateBarData, CreateBarErrors, CreateBarResponses, CreateIngredientData, CreateIngredientErrors, CreateIngredientResponses, CreatePaymentLinkData, CreatePaymentLinkErrors, CreatePaymentLinkResponses, CreateProductData, CreateProductErrors, CreateProductResponses, CreateTableData, CreateTableErrors, CreateTableResponses, DeclareContentsData, DeclareContentsErrors, DeclareContentsResponses, DeleteAccountData, DeleteAccountErrors, DeleteAccountResponses, DeliverTestEventData, DeliverTestEventErrors, DeliverTestEventResponses, EndAllSessionsData, EndAllSessionsErrors, EndAllSessionsResponses, EndSecondFactorData, EndSecondFactorErrors, EndSecondFactorResponses, EndSessionData, EndSessionErrors, EndSessionResponses, ExportMenuData, ExportMenuErrors, ExportMenuResponses, ExportTillData, ExportTillErrors, ExportTillResponses, FinishStocktakeData, FinishStocktakeErrors, FinishStocktakeResponses, GetBarData, GetBarErrors, GetBarPictureData, GetBarPictureErrors, GetBarPictureResponses, GetBarResponses, GetChoicesData, GetChoicesErrors, GetChoicesReportData, GetChoicesReportErrors, GetChoicesReportResponses, GetChoicesResponses, GetClusterData, GetClusterErrors, GetClusterResponses, GetIngredientData, GetIngredientErrors, GetIngredientResponses, GetMenuData, GetMenuErrors, GetMenuImportData, GetMenuImportErrors, GetMenuImportResponses, GetMenuReportData, GetMenuReportErrors, GetMenuReportResponses, GetMenuResponses, GetOrderData, GetOrderErrors, GetOrderResponses, GetPaymentLinkQrData, GetPaymentLinkQrErrors, GetPaymentLinkQrResponses, GetPickupData, GetPickupErrors, GetPickupResponses, GetPlaceInQueueData, GetPlaceInQueueErrors, GetPlaceInQueueResponses, GetPriceRulesData, GetPriceRulesErrors, GetPriceRulesResponses, GetProductData, GetProductErrors, GetProductImageData, GetProductImageErrors, GetProductImageResponses, GetProductResponses, GetProfileData, GetProfileErrors, GetProfileResponses, GetPushKeyData, GetPushKeyErrors, GetPushKeyResponses, GetQueueData, GetQueueErrors, GetQueueResponses, GetReceiptData, GetReceiptErrors, GetReceiptFileData, GetReceiptFileErrors, GetReceiptFileResponses, GetReceiptResponses, GetSalesByHourData, GetSalesByHourErrors, GetSalesByHourResponses, GetSalesReportData, GetSalesReportErrors, GetSalesReportResponses, GetShoppingListData, GetShoppingListErrors, GetShoppingListResponses, GetStockAtData, GetStockAtErrors, GetStockAtResponses, GetStockForecastData, GetStockForecastErrors, GetStockForecastResponses, GetStockLevelsData, GetStockLevelsErrors, GetStockLevelsResponses, GetStocktakeData, GetStocktakeErrors, GetStocktakeResponses, GetStockUseReportData, GetStockUseReportErrors, GetStockUseReportResponses, GetTabData, GetTabErrors, GetTableQrData, GetTableQrErrors, GetTableQrResponses, GetTabResponses, GetTabSettingsData, GetTabSettingsErrors, GetTabSettingsResponses, GetTabTermsData, GetTabTermsErrors, GetTabTermsResponses, GetTabTransferData, GetTabTransferErrors, GetTabTransferQrData, GetTabTransferQrErrors, GetTabTransferQrResponses, GetTabTransferResponses, GetTillData, GetTillErrors, GetTillReportData, GetTillReportErrors, GetTillReportResponses, GetTillResponses, GetWasteReportData, GetWasteReportErrors, GetWasteReportResponses, HandOverOwnSessionData, HandOverOwnSessionErrors, HandOverOwnSessionResponses, InviteStaffData, InviteStaffErrors, InviteStaffResponses, JoinStaffData, JoinStaffErrors, JoinStaffResponses, LimitGuestsData, LimitGuestsErrors, LimitGuestsResponses, ListAlertsData, ListAlertsErrors, ListAlertsResponses, ListAuditEventsData, ListAuditEventsErrors, ListAuditEventsResponses, ListBarOrdersData, ListBarOrdersErrors, ListBarOrdersResponses, ListBarsData, ListBarsErrors, ListBarsResponses, ListClubMembersData, ListClubMembersErrors, ListClubMembersResponses, ListFavouritesData, ListFavouritesErrors, ListFavouritesResponses, ListGuestsData, ListGuestsErrors, ListGuestsResponses, ListIngredientsData, ListIngredientsErrors, ListIngredientsResponses, ListInvitationsData, ListInvitationsErrors, ListInvitationsResponses, ListMyOrdersData, ListMyOrdersErrors, ListMyOrdersResponses, ListMyTabsData, ListMyTabsErrors, ListMyTabsResponses, ListNotificationsData, ListNotificationsErrors, ListNotificationsResponses, ListProductsData, ListProductsErrors, ListProductsResponses, ListReceiptsData, ListReceiptsErrors, ListReceiptsResponses, ListRecipesData, ListRecipesErrors, ListRecipesResponses, ListRestorableOrdersData, ListRestorableOrdersErrors, ListRestorableOrdersResponses, ListSessionsData, ListSessionsErrors, ListSessionsResponses, ListStaffData, ListStaffErrors, ListStaffResponses, ListStockMovementsData, ListStockMovementsErrors, ListStockMovementsResponses, ListStocktakesData, ListStocktakesErrors, ListStocktakesResponses, ListTablesData, ListTablesErrors, ListTablesResponses, ListTabsData, ListTabsErrors, ListTabsResponses, ListTillReportsData, ListTillReportsErrors, ListTillReportsResponses, ListTranslationsData, ListTranslationsErrors, ListTranslationsResponses, ListWebhooksData, ListWebhooksErrors, ListWebhooksResponses, MoveCashData, MoveCashErrors, MoveCashResponses, MoveOrderData, MoveOrderErrors, MoveOrderResponses, MoveTabLinesData, MoveTabLinesErrors, MoveTabLinesResponses, OfferSecondFactorData, OfferSecondFactorErrors, OfferSecondFactorResponses, OpenTabData, OpenTabErrors, OpenTabResponses, OpenTillData, OpenTillErrors, OpenTillResponses, PayTabData, PayTabErrors, PayTabResponses, PlaceOrderData, PlaceOrderErrors, PlaceOrderResponses, ProposeSlugData, ProposeSlugErrors, ProposeSlugResponses, PutBarPictureData, PutBarPictureErrors, PutBarPictureResponses, PutProductImageData, PutProductImageErrors, PutProductImageResponses, QuoteOrderData, QuoteOrderErrors, QuoteOrderResponses, ReadAllNotificationsData, ReadAllNotificationsErrors, ReadAllNotificationsResponses, ReadNotificationData, ReadNotificationErrors, ReadNotificationResponses, ReadRecipeData, ReadRecipeErrors, ReadRecipeResponses, RecallOrderData, RecallOrderErrors, RecallOrderResponses, RecordStockMovementData, RecordStockMovementErrors, RecordStockMovementResponses, RefundPaymentData, RefundPaymentErrors, RefundPaymentResponses, RegisterAccountData, RegisterAccountErrors, RegisterAccountResponses, RemoveBarPictureData, RemoveBarPictureErrors, RemoveBarPictureResponses, RemoveClubMemberData, RemoveClubMemberErrors, RemoveClubMemberResponses, RemoveFavouriteData, RemoveFavouriteErrors, RemoveFavouriteResponses, RemovePaymentProviderData, RemovePaymentProviderErrors, RemovePaymentProviderResponses, RemoveProductImageData, RemoveProductImageErrors, RemoveProductImageResponses, RemovePushSubscriptionData, RemovePushSubscriptionErrors, RemovePushSubscriptionResponses, RemoveStaffData, RemoveStaffErrors, RemoveStaffResponses, RemoveTableData, RemoveTableErrors, RemoveTableResponses, RemoveWebhookData, RemoveWebhookErrors, RemoveWebhookResponses, RestoreOrderData, RestoreOrderErrors, RestoreOrderResponses, SearchMenuData, SearchMenuErrors, SearchMenuResponses, SetChoicesData, SetChoicesErrors, SetChoicesResponses, SetPaymentProviderData, SetPaymentProviderErrors, SetPaymentProviderResponses, SetPriceRulesData, SetPriceRulesErrors, SetPriceRulesResponses, SetTableCodeKindData, SetTableCodeKindErrors, SetTableCodeKindResponses, SetTabSettingsData, SetTabSettingsErrors, SetTabSettingsResponses, SignInData, SignInErrors, SignInResponses, SignOutData, SignOutErrors, SignOutResponses, SitDownData, SitDownErrors, SitDownResponses, SplitTabData, SplitTabErrors, SplitTabResponses, StartStocktakeData, StartStocktakeErrors, StartStocktakeResponses, StreamBarEventsData, StreamBarEventsErrors, StreamBarEventsResponse, StreamBarEventsResponses, StreamMyEventsData, StreamMyEventsErrors, StreamMyEventsResponse, StreamMyEventsResponses, TranslateMenuData, TranslateMenuErrors, TranslateMenuResponses, TryVariantData, TryVariantErrors, TryVariantResponses, UpdateBarData, UpdateBarErrors, UpdateBarResponses, UpdateIngredientData, UpdateIngredientErrors, UpdateIngredientResponses, UpdateProductData, UpdateProductErrors, UpdateProductResponses, UpdateProfileData, UpdateProfileErrors, UpdateProfileResponses, UploadMenuData, UploadMenuErrors, UploadMenuResponses, WithdrawInvitationData, WithdrawInvitationErrors, WithdrawInvitationResponses } from './types.gen';
+import type { AcknowledgeAlertData, AcknowledgeAlertErrors, AcknowledgeAlertResponses, ActivateSecondFactorData, ActivateSecondFactorErrors, ActivateSecondFactorResponses, AddClassicsData, AddClassicsErrors, AddClassicsResponses, AddClubMemberData, AddClubMemberErrors, AddClubMemberResponses, AddFavouriteData, AddFavouriteErrors, AddFavouriteResponses, AddPushSubscriptionData, AddPushSubscriptionErrors, AddPushSubscriptionResponses, AddWebhookData, AddWebhookErrors, AddWebhookResponses, ArrangeMenuData, ArrangeMenuErrors, ArrangeMenuResponses, BlockGuestData, BlockGuestErrors, BlockGuestResponses, CertifyReceiptData, CertifyReceiptErrors, CertifyReceiptResponses, ChangePasswordData, ChangePasswordErrors, ChangePasswordResponses, ChangeStaffRoleData, ChangeStaffRoleErrors, ChangeStaffRoleResponses, ChangeTabData, ChangeTabErrors, ChangeTableCodeData, ChangeTableCodeErrors, ChangeTableCodeResponses, ChangeTabResponses, ChangeWebhookData, ChangeWebhookErrors, ChangeWebhookResponses, ChargeTabData, ChargeTabErrors, ChargeTabResponses, CheckPaymentLinkData, CheckPaymentLinkErrors, CheckPaymentLinkResponses, ClearTableData, ClearTableErrors, ClearTableResponses, CloseTillData, CloseTillErrors, CloseTillResponses, CommitMenuImportData, CommitMenuImportErrors, CommitMenuImportResponses, CorrectTabData, CorrectTabErrors, CorrectTabResponses, CountStockData, CountStockErrors, CountStockResponses, CreateBarData, CreateBarErrors, CreateBarResponses, CreateIngredientData, CreateIngredientErrors, CreateIngredientResponses, CreatePaymentLinkData, CreatePaymentLinkErrors, CreatePaymentLinkResponses, CreateProductData, CreateProductErrors, CreateProductResponses, CreateTableData, CreateTableErrors, CreateTableResponses, DeclareContentsData, DeclareContentsErrors, DeclareContentsResponses, DeleteAccountData, DeleteAccountErrors, DeleteAccountResponses, DeliverTestEventData, DeliverTestEventErrors, DeliverTestEventResponses, EndAllSessionsData, EndAllSessionsErrors, EndAllSessionsResponses, EndSecondFactorData, EndSecondFactorErrors, EndSecondFactorResponses, EndSessionData, EndSessionErrors, EndSessionResponses, ExportMenuData, ExportMenuErrors, ExportMenuResponses, ExportTillData, ExportTillErrors, ExportTillResponses, FinishStocktakeData, FinishStocktakeErrors, FinishStocktakeResponses, GetBarData, GetBarErrors, GetBarPictureData, GetBarPictureErrors, GetBarPictureResponses, GetBarResponses, GetChoicesData, GetChoicesErrors, GetChoicesReportData, GetChoicesReportErrors, GetChoicesReportResponses, GetChoicesResponses, GetClusterData, GetClusterErrors, GetClusterResponses, GetIngredientData, GetIngredientErrors, GetIngredientResponses, GetMenuData, GetMenuErrors, GetMenuImportData, GetMenuImportErrors, GetMenuImportResponses, GetMenuReportData, GetMenuReportErrors, GetMenuReportResponses, GetMenuResponses, GetOrderData, GetOrderErrors, GetOrderResponses, GetPaymentLinkQrData, GetPaymentLinkQrErrors, GetPaymentLinkQrResponses, GetPickupData, GetPickupErrors, GetPickupResponses, GetPlaceInQueueData, GetPlaceInQueueErrors, GetPlaceInQueueResponses, GetPriceRulesData, GetPriceRulesErrors, GetPriceRulesResponses, GetProductData, GetProductErrors, GetProductImageData, GetProductImageErrors, GetProductImageResponses, GetProductResponses, GetProfileData, GetProfileErrors, GetProfileResponses, GetPushKeyData, GetPushKeyErrors, GetPushKeyResponses, GetQueueData, GetQueueErrors, GetQueueResponses, GetReceiptData, GetReceiptErrors, GetReceiptFileData, GetReceiptFileErrors, GetReceiptFileResponses, GetReceiptResponses, GetSalesByHourData, GetSalesByHourErrors, GetSalesByHourResponses, GetSalesReportData, GetSalesReportErrors, GetSalesReportResponses, GetShelfData, GetShelfErrors, GetShelfResponses, GetShoppingListData, GetShoppingListErrors, GetShoppingListResponses, GetStockAtData, GetStockAtErrors, GetStockAtResponses, GetStockForecastData, GetStockForecastErrors, GetStockForecastResponses, GetStockLevelsData, GetStockLevelsErrors, GetStockLevelsResponses, GetStocktakeData, GetStocktakeErrors, GetStocktakeResponses, GetStockUseReportData, GetStockUseReportErrors, GetStockUseReportResponses, GetTabData, GetTabErrors, GetTableQrData, GetTableQrErrors, GetTableQrResponses, GetTabResponses, GetTabSettingsData, GetTabSettingsErrors, GetTabSettingsResponses, GetTabTermsData, GetTabTermsErrors, GetTabTermsResponses, GetTabTransferData, GetTabTransferErrors, GetTabTransferQrData, GetTabTransferQrErrors, GetTabTransferQrResponses, GetTabTransferResponses, GetTillData, GetTillErrors, GetTillReportData, GetTillReportErrors, GetTillReportResponses, GetTillResponses, GetWasteReportData, GetWasteReportErrors, GetWasteReportResponses, HandOverOwnSessionData, HandOverOwnSessionErrors, HandOverOwnSessionResponses, InviteStaffData, InviteStaffErrors, InviteStaffResponses, JoinStaffData, JoinStaffErrors, JoinStaffResponses, LimitGuestsData, LimitGuestsErrors, LimitGuestsResponses, ListAlertsData, ListAlertsErrors, ListAlertsResponses, ListAuditEventsData, ListAuditEventsErrors, ListAuditEventsResponses, ListBarOrdersData, ListBarOrdersErrors, ListBarOrdersResponses, ListBarsData, ListBarsErrors, ListBarsResponses, ListClubMembersData, ListClubMembersErrors, ListClubMembersResponses, ListDeliveriesData, ListDeliveriesErrors, ListDeliveriesResponses, ListFavouritesData, ListFavouritesErrors, ListFavouritesResponses, ListGuestsData, ListGuestsErrors, ListGuestsResponses, ListIngredientsData, ListIngredientsErrors, ListIngredientsResponses, ListInvitationsData, ListInvitationsErrors, ListInvitationsResponses, ListMyOrdersData, ListMyOrdersErrors, ListMyOrdersResponses, ListMyTabsData, ListMyTabsErrors, ListMyTabsResponses, ListNotificationsData, ListNotificationsErrors, ListNotificationsResponses, ListProductsData, ListProductsErrors, ListProductsResponses, ListReceiptsData, ListReceiptsErrors, ListReceiptsResponses, ListRecipesData, ListRecipesErrors, ListRecipesResponses, ListRestorableOrdersData, ListRestorableOrdersErrors, ListRestorableOrdersResponses, ListSessionsData, ListSessionsErrors, ListSessionsResponses, ListStaffData, ListStaffErrors, ListStaffResponses, ListStockMovementsData, ListStockMovementsErrors, ListStockMovementsResponses, ListStocktakesData, ListStocktakesErrors, ListStocktakesResponses, ListTablesData, ListTablesErrors, ListTablesResponses, ListTabsData, ListTabsErrors, ListTabsResponses, ListTillReportsData, ListTillReportsErrors, ListTillReportsResponses, ListTranslationsData, ListTranslationsErrors, ListTranslationsResponses, ListWebhooksData, ListWebhooksErrors, ListWebhooksResponses, MakeBatchData, MakeBatchErrors, MakeBatchResponses, MoveCashData, MoveCashErrors, MoveCashResponses, MoveOrderData, MoveOrderErrors, MoveOrderResponses, MoveTabLinesData, MoveTabLinesErrors, MoveTabLinesResponses, OfferSecondFactorData, OfferSecondFactorErrors, OfferSecondFactorResponses, OpenTabData, OpenTabErrors, OpenTabResponses, OpenTillData, OpenTillErrors, OpenTillResponses, PayTabData, PayTabErrors, PayTabResponses, PlaceOrderData, PlaceOrderErrors, PlaceOrderResponses, ProposeSlugData, ProposeSlugErrors, ProposeSlugResponses, PutBarPictureData, PutBarPictureErrors, PutBarPictureResponses, PutProductImageData, PutProductImageErrors, PutProductImageResponses, QuoteOrderData, QuoteOrderErrors, QuoteOrderResponses, ReadAllNotificationsData, ReadAllNotificationsErrors, ReadAllNotificationsResponses, ReadNotificationData, ReadNotificationErrors, ReadNotificationResponses, ReadRecipeData, ReadRecipeErrors, ReadRecipeResponses, ReadStockFileData, ReadStockFileErrors, ReadStockFileResponses, RecallOrderData, RecallOrderErrors, RecallOrderResponses, ReceiveDeliveryData, ReceiveDeliveryErrors, ReceiveDeliveryResponses, RecordStockMovementData, RecordStockMovementErrors, RecordStockMovementResponses, RefundPaymentData, RefundPaymentErrors, RefundPaymentResponses, RegisterAccountData, RegisterAccountErrors, RegisterAccountResponses, RemoveBarPictureData, RemoveBarPictureErrors, RemoveBarPictureResponses, RemoveBatchRecipeData, RemoveBatchRecipeErrors, RemoveBatchRecipeResponses, RemoveClubMemberData, RemoveClubMemberErrors, RemoveClubMemberResponses, RemoveFavouriteData, RemoveFavouriteErrors, RemoveFavouriteResponses, RemovePaymentProviderData, RemovePaymentProviderErrors, RemovePaymentProviderResponses, RemoveProductImageData, RemoveProductImageErrors, RemoveProductImageResponses, RemovePushSubscriptionData, RemovePushSubscriptionErrors, RemovePushSubscriptionResponses, RemoveStaffData, RemoveStaffErrors, RemoveStaffResponses, RemoveTableData, RemoveTableErrors, RemoveTableResponses, RemoveWebhookData, RemoveWebhookErrors, RemoveWebhookResponses, RestoreOrderData, RestoreOrderErrors, RestoreOrderResponses, SaveBatchRecipeData, SaveBatchRecipeErrors, SaveBatchRecipeResponses, SearchMenuData, SearchMenuErrors, SearchMenuResponses, SetChoicesData, SetChoicesErrors, SetChoicesResponses, SetPaymentProviderData, SetPaymentProviderErrors, SetPaymentProviderResponses, SetPriceRulesData, SetPriceRulesErrors, SetPriceRulesResponses, SetTableCodeKindData, SetTableCodeKindErrors, SetTableCodeKindResponses, SetTabSettingsData, SetTabSettingsErrors, SetTabSettingsResponses, SignInData, SignInErrors, SignInResponses, SignOutData, SignOutErrors, SignOutResponses, SitDownData, SitDownErrors, SitDownResponses, SplitTabData, SplitTabErrors, SplitTabResponses, StartStocktakeData, StartStocktakeErrors, StartStocktakeResponses, StreamBarEventsData, StreamBarEventsErrors, StreamBarEventsResponse, StreamBarEventsResponses, StreamMyEventsData, StreamMyEventsErrors, StreamMyEventsResponse, StreamMyEventsResponses, TranslateMenuData, TranslateMenuErrors, TranslateMenuResponses, TryVariantData, TryVariantErrors, TryVariantResponses, UpdateBarData, UpdateBarErrors, UpdateBarResponses, UpdateIngredientData, UpdateIngredientErrors, UpdateIngredientResponses, UpdateProductData, UpdateProductErrors, UpdateProductResponses, UpdateProfileData, UpdateProfileErrors, UpdateProfileResponses, UpdateShelfData, UpdateShelfErrors, UpdateShelfResponses, UploadMenuData, UploadMenuErrors, UploadMenuResponses, WithdrawInvitationData, WithdrawInvitationErrors, WithdrawInvitationResponses } from './types.gen';
 
 export type Options<TData extends TDataShape = TDataShape, ThrowOnError extends boolean = boolean, TResponse = unknown> = Options2<TData, ThrowOnError, TResponse> & {
     /**
@@ -84,7 +84,7 @@ export const getBar = <ThrowOnError extends boolean = false>(options: Options<Ge
  * Update bar settings
  *
  * Staff can pause and resume ordering. Only owners can change the rest: auto-accept, order
- * expiry, the start of the business day and appearance.
+ * expiry, the start of the business day, appearance and party mode.
  */
 export const updateBar = <ThrowOnError extends boolean = false>(options: Options<UpdateBarData, ThrowOnError>): RequestResult<UpdateBarResponses, UpdateBarErrors, ThrowOnError> => (options.client ?? client).patch<UpdateBarResponses, UpdateBarErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -129,6 +129,26 @@ export const listAuditEvents = <ThrowOnError extends boolean = false>(options: O
         }],
     url: '/api/v1/bars/{bar}/audit',
     ...options
+});
+
+/**
+ * Add classics to the menu
+ *
+ * Owners only. Atomic and idempotent; drinks that the bar has already are left as they are.
+ * Recipes use the bar's own ingredients. 422 if a drink cannot be made from the shelf.
+ */
+export const addClassics = <ThrowOnError extends boolean = false>(options: Options<AddClassicsData, ThrowOnError>): RequestResult<AddClassicsResponses, AddClassicsErrors, ThrowOnError> => (options.client ?? client).post<AddClassicsResponses, AddClassicsErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/bars/{bar}/classics',
+    ...options,
+    headers: {
+        'Content-Type': 'application/json',
+        ...options.headers
+    }
 });
 
 /**
@@ -178,6 +198,41 @@ export const removeClubMember = <ThrowOnError extends boolean = false>(options: 
         }],
     url: '/api/v1/bars/{bar}/club-members/{account_id}',
     ...options
+});
+
+/**
+ * List deliveries
+ *
+ * Past deliveries, with the prices paid.
+ */
+export const listDeliveries = <ThrowOnError extends boolean = false>(options: Options<ListDeliveriesData, ThrowOnError>): RequestResult<ListDeliveriesResponses, ListDeliveriesErrors, ThrowOnError> => (options.client ?? client).get<ListDeliveriesResponses, ListDeliveriesErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/bars/{bar}/deliveries',
+    ...options
+});
+
+/**
+ * Receive a delivery
+ *
+ * Adds all stock and updates all costs atomically. Untracked ingredients are marked in
+ * stock.
+ */
+export const receiveDelivery = <ThrowOnError extends boolean = false>(options: Options<ReceiveDeliveryData, ThrowOnError>): RequestResult<ReceiveDeliveryResponses, ReceiveDeliveryErrors, ThrowOnError> => (options.client ?? client).post<ReceiveDeliveryResponses, ReceiveDeliveryErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/bars/{bar}/deliveries',
+    ...options,
+    headers: {
+        'Content-Type': 'application/json',
+        ...options.headers
+    }
 });
 
 /**
@@ -344,7 +399,8 @@ export const exportMenu = <ThrowOnError extends boolean = false>(options: Option
  * Returns a preview: how each recipe line was parsed or why it was rejected, and what would
  * change.
  *
- * Lists up to 5,000 invalid rows. 422 if the file is not a menu.
+ * Lists up to 5,000 invalid rows. 422 if the file is not a menu, or if a required question about
+ * its columns is open; the problem then has a `mapping`.
  */
 export const uploadMenu = <ThrowOnError extends boolean = false>(options: Options<UploadMenuData, ThrowOnError>): RequestResult<UploadMenuResponses, UploadMenuErrors, ThrowOnError> => (options.client ?? client).post<UploadMenuResponses, UploadMenuErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -907,6 +963,41 @@ export const listRestorableOrders = <ThrowOnError extends boolean = false>(optio
 });
 
 /**
+ * See what the shelf can make
+ *
+ * Owners only. An ingredient counts as its kind by name: `Tanqueray` is gin.
+ */
+export const getShelf = <ThrowOnError extends boolean = false>(options: Options<GetShelfData, ThrowOnError>): RequestResult<GetShelfResponses, GetShelfErrors, ThrowOnError> => (options.client ?? client).get<GetShelfResponses, GetShelfErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/bars/{bar}/shelf',
+    ...options
+});
+
+/**
+ * Update the shelf
+ *
+ * Owners only. A new kind becomes an untracked ingredient with its typical strength. Not
+ * atomic, but safe to repeat. 409 `barcode_taken`.
+ */
+export const updateShelf = <ThrowOnError extends boolean = false>(options: Options<UpdateShelfData, ThrowOnError>): RequestResult<UpdateShelfResponses, UpdateShelfErrors, ThrowOnError> => (options.client ?? client).patch<UpdateShelfResponses, UpdateShelfErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/bars/{bar}/shelf',
+    ...options,
+    headers: {
+        'Content-Type': 'application/json',
+        ...options.headers
+    }
+});
+
+/**
  * Get the shopping list
  *
  * Whole packs needed to keep stock from falling below its thresholds over the given days.
@@ -1006,6 +1097,27 @@ export const getStockAt = <ThrowOnError extends boolean = false>(options: Option
         }],
     url: '/api/v1/bars/{bar}/stock',
     ...options
+});
+
+/**
+ * Read a stocktake or delivery file
+ *
+ * Rows are matched to ingredients by name or barcode. Record the lines as stock counts or as a
+ * delivery to apply them. 422 if the file is no table.
+ */
+export const readStockFile = <ThrowOnError extends boolean = false>(options: Options<ReadStockFileData, ThrowOnError>): RequestResult<ReadStockFileResponses, ReadStockFileErrors, ThrowOnError> => (options.client ?? client).post<ReadStockFileResponses, ReadStockFileErrors, ThrowOnError>({
+    bodySerializer: null,
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/bars/{bar}/stock-files',
+    ...options,
+    headers: {
+        'Content-Type': 'text/csv',
+        ...options.headers
+    }
 });
 
 /**
@@ -1795,6 +1907,61 @@ export const updateIngredient = <ThrowOnError extends boolean = false>(options: 
             type: 'apiKey'
         }],
     url: '/api/v1/ingredients/{ingredient_id}',
+    ...options,
+    headers: {
+        'Content-Type': 'application/json',
+        ...options.headers
+    }
+});
+
+/**
+ * Remove a batch recipe
+ *
+ * Owners only. If the ingredient is in stock, its allergens and ABV become undeclared.
+ */
+export const removeBatchRecipe = <ThrowOnError extends boolean = false>(options: Options<RemoveBatchRecipeData, ThrowOnError>): RequestResult<RemoveBatchRecipeResponses, RemoveBatchRecipeErrors, ThrowOnError> => (options.client ?? client).delete<RemoveBatchRecipeResponses, RemoveBatchRecipeErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/ingredients/{ingredient_id}/batch-recipe',
+    ...options
+});
+
+/**
+ * Save a batch recipe
+ *
+ * Owners only. The ingredient's cost, allergens and ABV then follow from its components. 409
+ * `batch_cycle` or `batch_limit_reached`.
+ */
+export const saveBatchRecipe = <ThrowOnError extends boolean = false>(options: Options<SaveBatchRecipeData, ThrowOnError>): RequestResult<SaveBatchRecipeResponses, SaveBatchRecipeErrors, ThrowOnError> => (options.client ?? client).put<SaveBatchRecipeResponses, SaveBatchRecipeErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/ingredients/{ingredient_id}/batch-recipe',
+    ...options,
+    headers: {
+        'Content-Type': 'application/json',
+        ...options.headers
+    }
+});
+
+/**
+ * Make a batch
+ *
+ * Deducts the components and adds the yield atomically. Stock reserved for orders is never
+ * used: 409 `insufficient_stock` lists the `shortages`. 409 `not_house_made`.
+ */
+export const makeBatch = <ThrowOnError extends boolean = false>(options: Options<MakeBatchData, ThrowOnError>): RequestResult<MakeBatchResponses, MakeBatchErrors, ThrowOnError> => (options.client ?? client).post<MakeBatchResponses, MakeBatchErrors, ThrowOnError>({
+    security: [{ scheme: 'bearer', type: 'http' }, {
+            in: 'cookie',
+            name: '__Host-bitebyte_session',
+            type: 'apiKey'
+        }],
+    url: '/api/v1/ingredients/{ingredient_id}/batches',
     ...options,
     headers: {
         'Content-Type': 'application/json',

@@ -45,6 +45,18 @@ export type AccountAnswer = {
 };
 
 /**
+ * AddedClassicsAnswer
+ *
+ * The ids of the classics that were not on the menu before.
+ */
+export type AddedClassicsAnswer = {
+    /**
+     * Added
+     */
+    added: Array<string>;
+};
+
+/**
  * AffectedOrderAnswer
  *
  * An order that has reserved the missing stock.
@@ -246,7 +258,7 @@ export type BackupsAnswer = {
  *
  * The business day starts at `day_begins_at` (HH:MM, bar time); earlier orders belong to the
  * previous day. That time applies from the business day `day_begins_from`, which may be tomorrow,
- * or null if it never changed.
+ * or null if it never changed. In `party_mode` all drinks are free, and clients show no prices.
  */
 export type BarAnswer = {
     /**
@@ -294,6 +306,10 @@ export type BarAnswer = {
      * Ordering State
      */
     ordering_state: 'open' | 'paused';
+    /**
+     * Party Mode
+     */
+    party_mode: boolean;
     /**
      * Slug
      */
@@ -349,6 +365,134 @@ export type BarRequest = {
      * Timezone
      */
     timezone: string;
+};
+
+/**
+ * BatchDueAnswer
+ *
+ * A house-made ingredient to make rather than buy.
+ */
+export type BatchDueAnswer = {
+    /**
+     * Batches
+     */
+    batches: number;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
+ * BatchLineAnswer
+ *
+ * A component of one batch. `quantity` is as entered.
+ */
+export type BatchLineAnswer = {
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+    quantity: QuantityAnswer;
+};
+
+/**
+ * BatchLineRequest
+ *
+ * A component of one batch.
+ */
+export type BatchLineRequest = {
+    /**
+     * Amount
+     *
+     * A decimal number as text, at most six decimals.
+     */
+    amount: string;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Unit
+     *
+     * `ml`, `cl`, `oz`, `dash`, `piece`, ...
+     */
+    unit: string;
+};
+
+/**
+ * BatchRecipeAnswer
+ *
+ * `cost_minor` is for one batch; null if a price is missing. `known_allergens` and
+ * `has_alcohol` hold even while a component is undeclared. `earlier_ingredient_ids` may still be
+ * in the stock on hand, although the recipe no longer has them; the ingredient's own id stands
+ * for stock from before it had a recipe.
+ */
+export type BatchRecipeAnswer = {
+    /**
+     * Cost Minor
+     */
+    cost_minor: number | null;
+    declared: DeclarationAnswer;
+    /**
+     * Earlier Ingredient Ids
+     */
+    earlier_ingredient_ids: Array<string>;
+    /**
+     * Has Alcohol
+     */
+    has_alcohol: boolean;
+    /**
+     * Known Allergens
+     */
+    known_allergens: Array<string>;
+    /**
+     * Lines
+     */
+    lines: Array<BatchLineAnswer>;
+    makes: QuantityAnswer;
+};
+
+/**
+ * BatchRecipeRequest
+ *
+ * The yield and components of one batch. Stock on hand keeps the allergens it had, unless
+ * `applies_to_stock` confirms that all of it was made with this recipe.
+ */
+export type BatchRecipeRequest = {
+    /**
+     * Applies To Stock
+     */
+    applies_to_stock?: boolean;
+    /**
+     * Lines
+     */
+    lines: Array<BatchLineRequest>;
+    makes: QuantityRequest;
+};
+
+/**
+ * BatchRequest
+ *
+ * `batches` scales the recipe, up to 100 times; `0.5` is half a batch. `made` is the actual
+ * yield, if it differs from the recipe's.
+ */
+export type BatchRequest = {
+    /**
+     * Batches
+     *
+     * A decimal number as text, at most six decimals.
+     */
+    batches?: string;
+    made?: QuantityRequest | null;
 };
 
 /**
@@ -553,6 +697,90 @@ export type ChosenAnswer = {
      * Without
      */
     without: Array<string>;
+};
+
+/**
+ * ClassicAnswer
+ *
+ * A classic. It can be made if `missing` is empty; `uses` and `missing` are ids of kinds.
+ * `listed`: the bar has a product of this name. The typical allergens and strength (before
+ * dilution) are model-labelled, and an empty list does not mean that the drink is safe.
+ */
+export type ClassicAnswer = {
+    /**
+     * Id
+     */
+    id: string;
+    /**
+     * Listed
+     */
+    listed: boolean;
+    /**
+     * Missing
+     */
+    missing: Array<string>;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Section
+     */
+    section: string;
+    /**
+     * Typical Abv Permille
+     */
+    typical_abv_permille: number | null;
+    /**
+     * Typical Allergens
+     */
+    typical_allergens: Array<string>;
+    /**
+     * Uses
+     */
+    uses: Array<string>;
+};
+
+/**
+ * ClassicRequest
+ *
+ * A classic and its price, which is required.
+ */
+export type ClassicRequest = {
+    /**
+     * Id
+     */
+    id: string;
+    /**
+     * Price
+     */
+    price?: string | null;
+    /**
+     * Price Minor
+     */
+    price_minor?: number | null;
+};
+
+/**
+ * ClassicsRequest
+ *
+ * Classics to put on the menu. Ounces are rounded to quarters.
+ */
+export type ClassicsRequest = {
+    /**
+     * Drinks
+     */
+    drinks: Array<ClassicRequest>;
+    /**
+     * Language
+     *
+     * Language of new names, unless the bar has set its menu language.
+     */
+    language?: 'en' | 'zh-CN' | 'de' | 'es' | 'fr';
+    /**
+     * Volume Unit
+     */
+    volume_unit?: 'ml' | 'oz';
 };
 
 /**
@@ -875,6 +1103,22 @@ export type DaySalesAnswer = {
 };
 
 /**
+ * DeclarationAnswer
+ *
+ * What was declared for the ingredient itself, in addition to its components.
+ */
+export type DeclarationAnswer = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
+    /**
+     * Allergens
+     */
+    allergens: Array<string> | null;
+};
+
+/**
  * DeclarationRequest
  *
  * Null means not declared. An empty `allergens` list declares that there are none.
@@ -889,6 +1133,128 @@ export type DeclarationRequest = {
      * Allergens
      */
     allergens: Array<'celery' | 'crustaceans' | 'eggs' | 'fish' | 'gluten' | 'lupin' | 'milk' | 'molluscs' | 'mustard' | 'nuts' | 'peanuts' | 'sesame' | 'soybeans' | 'sulphites'> | null;
+};
+
+/**
+ * DeliveryAnswer
+ *
+ * A received delivery. `cost_minor` totals the priced lines.
+ */
+export type DeliveryAnswer = {
+    /**
+     * Bar Id
+     */
+    bar_id: string;
+    /**
+     * Cost Minor
+     */
+    cost_minor: number;
+    /**
+     * Currency
+     */
+    currency: string;
+    /**
+     * Id
+     */
+    id: string;
+    /**
+     * Lines
+     */
+    lines: Array<DeliveryLineAnswer>;
+    /**
+     * Note
+     */
+    note: string;
+    /**
+     * Received At
+     */
+    received_at: string;
+    /**
+     * Received By
+     */
+    received_by: string;
+};
+
+/**
+ * DeliveryLineAnswer
+ *
+ * `quantity` is as entered; null if none was given.
+ */
+export type DeliveryLineAnswer = {
+    /**
+     * Cost Minor
+     */
+    cost_minor: number | null;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+    quantity: QuantityAnswer | null;
+};
+
+/**
+ * DeliveryLineRequest
+ *
+ * `amount` and `unit` may be omitted for an untracked ingredient. `cost_minor`, or `cost` as
+ * text, is the total paid for the line; it sets the ingredient's cost.
+ */
+export type DeliveryLineRequest = {
+    /**
+     * Amount
+     */
+    amount?: string | null;
+    /**
+     * Cost
+     */
+    cost?: string | null;
+    /**
+     * Cost Minor
+     */
+    cost_minor?: number | null;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Unit
+     */
+    unit?: string | null;
+};
+
+/**
+ * DeliveryPage
+ *
+ * Deliveries, newest first.
+ */
+export type DeliveryPage = {
+    /**
+     * Items
+     */
+    items: Array<DeliveryAnswer>;
+    /**
+     * Next Cursor
+     */
+    next_cursor: string | null;
+};
+
+/**
+ * DeliveryRequest
+ *
+ * What arrived. `note` can name the supplier or invoice.
+ */
+export type DeliveryRequest = {
+    /**
+     * Lines
+     */
+    lines: Array<DeliveryLineRequest>;
+    /**
+     * Note
+     */
+    note?: string;
 };
 
 /**
@@ -1315,7 +1681,8 @@ export type ImageAnswer = {
  *
  * `errors` lists everything that blocks a commit, including errors without a row. Only the upload
  * response has `left_out` and `products_left_out` (skipped by `faulty=leave_out`), `unsized`
- * (measures that need a size) and `notes` (how the file was parsed).
+ * (measures that need a size), `notes` (how the file was parsed), `mapping` (of a table),
+ * `incomplete` and `stock`.
  */
 export type ImportAnswer = {
     /**
@@ -1339,6 +1706,10 @@ export type ImportAnswer = {
      */
     id: string;
     /**
+     * Incomplete
+     */
+    incomplete: Array<IncompleteRecipeAnswer>;
+    /**
      * Left Out
      */
     left_out: Array<ImportErrorAnswer>;
@@ -1346,6 +1717,7 @@ export type ImportAnswer = {
      * Lines
      */
     lines: Array<ImportLineAnswer>;
+    mapping: MappingAnswer | null;
     /**
      * New Ingredients
      */
@@ -1362,6 +1734,10 @@ export type ImportAnswer = {
      * State
      */
     state: 'previewed' | 'committed';
+    /**
+     * Stock
+     */
+    stock: Array<OpeningStockAnswer>;
     summary: ImportSummaryAnswer;
     /**
      * Unsized
@@ -1478,10 +1854,32 @@ export type ImportSummaryAnswer = {
 };
 
 /**
+ * IncompleteRecipeAnswer
+ *
+ * A drink whose recipe could not be read whole. It is left out unless the upload has
+ * `confirm={product}`.
+ */
+export type IncompleteRecipeAnswer = {
+    /**
+     * Confirmed
+     */
+    confirmed: boolean;
+    /**
+     * Product
+     */
+    product: string;
+    /**
+     * Reasons
+     */
+    reasons: Array<string>;
+};
+
+/**
  * IngredientAnswer
  *
  * An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
- * `allergens` and `abv_permille` are null until they are declared.
+ * `allergens` and `abv_permille` are null until they are declared. For a house-made ingredient
+ * they are derived from `batch_recipe`, and null while a component is undeclared.
  */
 export type IngredientAnswer = {
     /**
@@ -1500,6 +1898,7 @@ export type IngredientAnswer = {
      * Barcodes
      */
     barcodes: Array<string>;
+    batch_recipe: BatchRecipeAnswer | null;
     /**
      * Conversions
      */
@@ -1941,6 +2340,111 @@ export type MachineAnswer = {
      * Silent Since
      */
     silent_since: string | null;
+};
+
+/**
+ * MappedColumnAnswer
+ *
+ * A column of the file. `field` is null if it is ignored; `unit` applies to all its values.
+ */
+export type MappedColumnAnswer = {
+    /**
+     * Field
+     */
+    field: string | null;
+    /**
+     * Header
+     */
+    header: string;
+    /**
+     * Number
+     */
+    number: number;
+    /**
+     * Samples
+     */
+    samples: Array<string>;
+    /**
+     * Unit
+     */
+    unit: string | null;
+};
+
+/**
+ * MappingAnswer
+ *
+ * How the columns of a table were read. `fields` are those that a column can be mapped to.
+ */
+export type MappingAnswer = {
+    /**
+     * Columns
+     */
+    columns: Array<MappedColumnAnswer>;
+    /**
+     * Fields
+     */
+    fields: Array<string>;
+    /**
+     * Questions
+     */
+    questions: Array<MappingQuestionAnswer>;
+};
+
+/**
+ * MappingOptionAnswer
+ *
+ * One way to answer: upload again with these `column` and `decimal` parameters added. It makes
+ * the columns `numbers` that `field`.
+ */
+export type MappingOptionAnswer = {
+    /**
+     * Column
+     */
+    column: Array<string>;
+    /**
+     * Decimal
+     */
+    decimal: 'point' | 'comma' | null;
+    /**
+     * Field
+     */
+    field: string;
+    /**
+     * Numbers
+     */
+    numbers: Array<number>;
+};
+
+/**
+ * MappingQuestionAnswer
+ *
+ * Something about the columns `numbers` that only a person can decide.
+ */
+export type MappingQuestionAnswer = {
+    /**
+     * Field
+     */
+    field: string;
+    /**
+     * Kind
+     */
+    kind: 'missing' | 'clash' | 'unsure' | 'stock' | 'decimal';
+    /**
+     * Message
+     */
+    message: string;
+    /**
+     * Numbers
+     */
+    numbers: Array<number>;
+    /**
+     * Options
+     */
+    options: Array<MappingOptionAnswer>;
+    /**
+     * Required
+     */
+    required: boolean;
 };
 
 /**
@@ -2711,6 +3215,23 @@ export type OpenSessionPage = {
 };
 
 /**
+ * OpeningStockAnswer
+ *
+ * Pieces on hand, from a column mapped to `stock`. The commit creates the ingredient; record
+ * the count afterwards.
+ */
+export type OpeningStockAnswer = {
+    /**
+     * Ingredient
+     */
+    ingredient: string;
+    /**
+     * Pieces
+     */
+    pieces: number;
+};
+
+/**
  * OptionAnswer
  *
  * `price_minor` is added to the drink's regular price and may be negative.
@@ -3047,6 +3568,12 @@ export type OrderingRequest = {
      * Ordering State
      */
     ordering_state?: 'open' | 'paused' | null;
+    /**
+     * Party Mode
+     *
+     * Makes all drinks free with a 100% price rule. Prices are kept.
+     */
+    party_mode?: boolean | null;
 };
 
 /**
@@ -3370,6 +3897,7 @@ export type ProblemAnswer = {
      * Errors
      */
     errors?: Array<FaultAnswer>;
+    mapping?: MappingAnswer;
     /**
      * Orders
      */
@@ -4633,6 +5161,24 @@ export type SalesReportAnswer = {
 };
 
 /**
+ * ScannedRequest
+ *
+ * Barcodes to remember for a kind on the shelf.
+ */
+export type ScannedRequest = {
+    /**
+     * Barcodes
+     *
+     * EAN-8, EAN-13, UPC-A or GTIN-14, including the check digit. Unique within the bar.
+     */
+    barcodes: Array<string>;
+    /**
+     * Id
+     */
+    id: string;
+};
+
+/**
  * SeatRequest
  *
  * The table's code (case-insensitive) and the guest's name.
@@ -4841,10 +5387,158 @@ export type SessionAnswer = {
 };
 
 /**
+ * ShelfAnswer
+ *
+ * The library against a bar's stock. `purchases` starts with the one that unlocks most.
+ * `found` lists the ids of the kinds that match `find`, best first.
+ */
+export type ShelfAnswer = {
+    /**
+     * Classics
+     */
+    classics: Array<ClassicAnswer>;
+    /**
+     * Found
+     */
+    found: Array<string>;
+    /**
+     * Kinds
+     */
+    kinds: Array<ShelfKindAnswer>;
+    /**
+     * Purchases
+     */
+    purchases: Array<ShelfPurchaseAnswer>;
+};
+
+/**
+ * ShelfChangeAnswer
+ *
+ * The ids of the kinds that are now in stock.
+ */
+export type ShelfChangeAnswer = {
+    /**
+     * In Stock
+     */
+    in_stock: Array<string>;
+};
+
+/**
+ * ShelfKindAnswer
+ *
+ * A kind of ingredient, as saved: `add` and `remove` do not affect it.
+ *
+ * `ingredients` names the bar's ingredients of this kind that are in stock. A `tracked` kind
+ * follows its quantity and cannot be added or removed. `gives` lists the kinds that can be made
+ * from it. `typical_allergens` is model-labelled and must be checked against the bottle; null if
+ * brands differ. `allergens_declared`: the bar has made its own declaration, or makes it
+ * from a recipe of its own.
+ */
+export type ShelfKindAnswer = {
+    /**
+     * Allergens Declared
+     */
+    allergens_declared: boolean;
+    /**
+     * Barcodes
+     */
+    barcodes: Array<string>;
+    /**
+     * Common
+     */
+    common: boolean;
+    /**
+     * Gives
+     */
+    gives: Array<string>;
+    /**
+     * Group
+     */
+    group: 'spirits' | 'liqueurs' | 'wine' | 'mixers' | 'syrups' | 'kitchen' | 'garnishes';
+    /**
+     * Id
+     */
+    id: string;
+    /**
+     * In Stock
+     */
+    in_stock: boolean;
+    /**
+     * Ingredients
+     */
+    ingredients: Array<string>;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Tracked
+     */
+    tracked: boolean;
+    /**
+     * Typical Allergens
+     */
+    typical_allergens: Array<string> | null;
+};
+
+/**
+ * ShelfPurchaseAnswer
+ *
+ * A kind to buy, and the ids of the classics that it would make possible.
+ */
+export type ShelfPurchaseAnswer = {
+    /**
+     * Id
+     */
+    id: string;
+    /**
+     * Unlocks
+     */
+    unlocks: Array<string>;
+};
+
+/**
+ * ShelfRequest
+ *
+ * Kinds to mark as in or out of stock. For those in `allergens_checked`, the owner confirms
+ * that `typical_allergens` matches the label, and it becomes the ingredient's declaration. An
+ * existing declaration is never changed.
+ */
+export type ShelfRequest = {
+    /**
+     * Add
+     */
+    add?: Array<string> | null;
+    /**
+     * Allergens Checked
+     */
+    allergens_checked?: Array<string> | null;
+    /**
+     * Language
+     *
+     * Language of new names, unless the bar has set its menu language.
+     */
+    language?: 'en' | 'zh-CN' | 'de' | 'es' | 'fr';
+    /**
+     * Remove
+     */
+    remove?: Array<string> | null;
+    /**
+     * Scanned
+     */
+    scanned?: Array<ScannedRequest> | null;
+    /**
+     * Volume Unit
+     */
+    volume_unit?: 'ml' | 'oz';
+};
+
+/**
  * ShoppingList
  *
  * The shopping list, sorted by name. `cost_minor` totals the priced items. With fewer than
- * `days_needed` full business days of history, it lists only low or out-of-stock items.
+ * `days_needed` full business days of history, it lists only low or out-of-stock items. `items`
+ * includes what is missing for the batches in `to_make`.
  */
 export type ShoppingList = {
     /**
@@ -4867,6 +5561,10 @@ export type ShoppingList = {
      * Items
      */
     items: Array<PurchaseAnswer>;
+    /**
+     * To Make
+     */
+    to_make: Array<BatchDueAnswer>;
 };
 
 /**
@@ -4987,6 +5685,71 @@ export type StockAtAnswer = {
 };
 
 /**
+ * StockFileAnswer
+ *
+ * A stocktake or delivery file as it was read. `lines` is empty while `mapping` has a required
+ * question, and lacks the rows in `errors`.
+ */
+export type StockFileAnswer = {
+    /**
+     * Currency
+     */
+    currency: string;
+    /**
+     * Errors
+     */
+    errors: Array<ImportErrorAnswer>;
+    /**
+     * Lines
+     */
+    lines: Array<StockFileLineAnswer>;
+    mapping: MappingAnswer;
+    /**
+     * Notes
+     */
+    notes: Array<string>;
+};
+
+/**
+ * StockFileLineAnswer
+ *
+ * What the file says of one ingredient. `ingredient_id`, `amount`, `unit` and `cost_minor`
+ * (the line total) can be sent as a count or as a delivery line.
+ */
+export type StockFileLineAnswer = {
+    /**
+     * Amount
+     */
+    amount: string;
+    /**
+     * Cost Minor
+     */
+    cost_minor: number | null;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+    on_hand: QuantityAnswer;
+    quantity: QuantityAnswer;
+    /**
+     * Row
+     */
+    row: number;
+    /**
+     * Typed
+     */
+    typed: string;
+    /**
+     * Unit
+     */
+    unit: string;
+};
+
+/**
  * StockLevelsAnswer
  *
  * Up to 368 points, from the start of the period to its end or now. There is one per movement
@@ -5029,9 +5792,9 @@ export type StockPointAnswer = {
  *
  * opening + received - expected_use - wasted + adjusted + variance = closing.
  *
- * `expected_use` is theoretical usage from the recipes of drinks made. `variance` is the
- * difference found by stocktakes: negative for shrinkage, null without a count.
- * `variance_cost_minor` values the shrinkage at the pack price.
+ * `expected_use` is theoretical usage from the recipes of drinks and batches made, and `received`
+ * includes the yield of batches. `variance` is the difference found by stocktakes: negative for
+ * shrinkage, null without a count. `variance_cost_minor` values the shrinkage at the current cost.
  */
 export type StockUseAnswer = {
     adjusted: QuantityAnswer;
@@ -5090,7 +5853,8 @@ export type StockUseReportAnswer = {
 /**
  * StocktakeAnswer
  *
- * A stocktake. Its counts are already applied to stock.
+ * A stocktake. Its counts are already applied to stock. `variance_value_minor` totals the lines
+ * with a known cost.
  */
 export type StocktakeAnswer = {
     /**
@@ -5118,6 +5882,10 @@ export type StocktakeAnswer = {
      */
     started_by: string;
     /**
+     * Variance Value Minor
+     */
+    variance_value_minor: number;
+    /**
      * Version
      */
     version: number;
@@ -5126,7 +5894,8 @@ export type StocktakeAnswer = {
 /**
  * StocktakeLineAnswer
  *
- * An ingredient's latest count and its variance.
+ * An ingredient's latest count and its variance. `variance_value_minor` values the variance at
+ * the current cost: negative for missing stock, null if the cost is unknown.
  */
 export type StocktakeLineAnswer = {
     /**
@@ -5159,6 +5928,10 @@ export type StocktakeLineAnswer = {
      */
     tenths: number | null;
     variance: QuantityAnswer;
+    /**
+     * Variance Value Minor
+     */
+    variance_value_minor: number | null;
 };
 
 /**
@@ -7120,6 +7893,10 @@ export type UpdateBarErrors = {
      */
     408: ProblemAnswer;
     /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
      * The body is too large
      */
     413: ProblemAnswer;
@@ -7315,6 +8092,97 @@ export type ListAuditEventsResponses = {
 };
 
 export type ListAuditEventsResponse = ListAuditEventsResponses[keyof ListAuditEventsResponses];
+
+export type AddClassicsData = {
+    body: ClassicsRequest;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/classics';
+};
+
+export type AddClassicsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type AddClassicsError = AddClassicsErrors[keyof AddClassicsErrors];
+
+export type AddClassicsResponses = {
+    /**
+     * What was added
+     */
+    200: AddedClassicsAnswer;
+};
+
+export type AddClassicsResponse = AddClassicsResponses[keyof AddClassicsResponses];
 
 export type ListClubMembersData = {
     body?: never;
@@ -7562,6 +8430,176 @@ export type RemoveClubMemberResponses = {
 };
 
 export type RemoveClubMemberResponse = RemoveClubMemberResponses[keyof RemoveClubMemberResponses];
+
+export type ListDeliveriesData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+        /**
+         * Limit
+         */
+        limit?: number;
+        /**
+         * Cursor
+         *
+         * `next_cursor` from the previous page.
+         */
+        cursor?: string | null;
+    };
+    url: '/api/v1/bars/{bar}/deliveries';
+};
+
+export type ListDeliveriesErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ListDeliveriesError = ListDeliveriesErrors[keyof ListDeliveriesErrors];
+
+export type ListDeliveriesResponses = {
+    /**
+     * A page of deliveries, newest first
+     */
+    200: DeliveryPage;
+};
+
+export type ListDeliveriesResponse = ListDeliveriesResponses[keyof ListDeliveriesResponses];
+
+export type ReceiveDeliveryData = {
+    body: DeliveryRequest;
+    headers: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+        /**
+         * Idempotency-Key
+         *
+         * Required; a UUID is recommended. For 24 hours, a retry by the same account with the same key returns the original result.
+         */
+        'Idempotency-Key': string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/deliveries';
+};
+
+export type ReceiveDeliveryErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReceiveDeliveryError = ReceiveDeliveryErrors[keyof ReceiveDeliveryErrors];
+
+export type ReceiveDeliveryResponses = {
+    /**
+     * The delivery
+     */
+    201: DeliveryAnswer;
+};
+
+export type ReceiveDeliveryResponse = ReceiveDeliveryResponses[keyof ReceiveDeliveryResponses];
 
 export type StreamBarEventsData = {
     body?: never;
@@ -8396,6 +9434,12 @@ export type UploadMenuData = {
     };
     query?: {
         /**
+         * Confirm
+         *
+         * A drink to import although its recipe is `incomplete`, or `*` for all. Repeatable.
+         */
+        confirm?: Array<string>;
+        /**
          * Sizes
          *
          * This bar's sizes for measures that vary, such as a shot.
@@ -8419,6 +9463,18 @@ export type UploadMenuData = {
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
          */
         consistency?: Consistency | null;
+        /**
+         * Column
+         *
+         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. Repeatable.
+         */
+        column?: Array<string>;
+        /**
+         * Decimal
+         *
+         * A table's decimal separator, if numbers such as `1.500` are ambiguous.
+         */
+        decimal?: 'point' | 'comma' | null;
     };
     url: '/api/v1/bars/{bar}/menu-imports';
 };
@@ -11399,6 +12455,188 @@ export type ListRestorableOrdersResponses = {
 
 export type ListRestorableOrdersResponse = ListRestorableOrdersResponses[keyof ListRestorableOrdersResponses];
 
+export type GetShelfData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Add
+         *
+         * Kinds to treat as in stock: `Gin,Cola`.
+         */
+        add?: string;
+        /**
+         * Remove
+         *
+         * Kinds to treat as out of stock.
+         */
+        remove?: string;
+        /**
+         * Find
+         *
+         * A kind or a brand to look up.
+         */
+        find?: string;
+        /**
+         * Language
+         *
+         * Language of the names.
+         */
+        language?: 'en' | 'zh-CN' | 'de' | 'es' | 'fr';
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/shelf';
+};
+
+export type GetShelfErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type GetShelfError = GetShelfErrors[keyof GetShelfErrors];
+
+export type GetShelfResponses = {
+    /**
+     * The shelf and the classics
+     */
+    200: ShelfAnswer;
+};
+
+export type GetShelfResponse = GetShelfResponses[keyof GetShelfResponses];
+
+export type UpdateShelfData = {
+    body: ShelfRequest;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/shelf';
+};
+
+export type UpdateShelfErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type UpdateShelfError = UpdateShelfErrors[keyof UpdateShelfErrors];
+
+export type UpdateShelfResponses = {
+    /**
+     * What is in stock
+     */
+    200: ShelfChangeAnswer;
+};
+
+export type UpdateShelfResponse = UpdateShelfResponses[keyof UpdateShelfResponses];
+
 export type GetShoppingListData = {
     body?: never;
     headers?: {
@@ -11892,6 +13130,120 @@ export type GetStockAtResponses = {
 };
 
 export type GetStockAtResponse = GetStockAtResponses[keyof GetStockAtResponses];
+
+export type ReadStockFileData = {
+    /**
+     * CSV or a workbook, at most 2 MiB and 5,000 rows.
+     */
+    body: string;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Kind
+         *
+         * What the file is.
+         */
+        kind?: 'stocktake' | 'delivery';
+        /**
+         * Encoding
+         *
+         * IANA name of a CSV file's encoding, if it cannot be detected.
+         */
+        encoding?: 'windows-1252' | 'windows-1250' | 'windows-1251' | 'windows-1253' | 'windows-1254' | 'windows-1255' | 'windows-1256' | 'windows-1257' | 'windows-1258' | 'macintosh' | 'ibm850' | 'gbk' | 'shift_jis' | 'euc-kr' | 'big5' | 'utf-8' | 'utf-16' | null;
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+        /**
+         * Column
+         *
+         * Maps a column of a table: `HEADER=FIELD`, `HEADER=FIELD:UNIT` or `HEADER=ignore`. `#3` stands for the third column. Repeatable.
+         */
+        column?: Array<string>;
+        /**
+         * Decimal
+         *
+         * A table's decimal separator, if numbers such as `1.500` are ambiguous.
+         */
+        decimal?: 'point' | 'comma' | null;
+    };
+    url: '/api/v1/bars/{bar}/stock-files';
+};
+
+export type ReadStockFileErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReadStockFileError = ReadStockFileErrors[keyof ReadStockFileErrors];
+
+export type ReadStockFileResponses = {
+    /**
+     * The file's columns and lines; stock is not changed
+     */
+    200: StockFileAnswer;
+};
+
+export type ReadStockFileResponse = ReadStockFileResponses[keyof ReadStockFileResponses];
 
 export type GetStockForecastData = {
     body?: never;
@@ -15912,6 +17264,290 @@ export type UpdateIngredientResponses = {
 };
 
 export type UpdateIngredientResponse = UpdateIngredientResponses[keyof UpdateIngredientResponses];
+
+export type RemoveBatchRecipeData = {
+    body?: never;
+    headers?: {
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: never;
+    url: '/api/v1/ingredients/{ingredient_id}/batch-recipe';
+};
+
+export type RemoveBatchRecipeErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type RemoveBatchRecipeError = RemoveBatchRecipeErrors[keyof RemoveBatchRecipeErrors];
+
+export type RemoveBatchRecipeResponses = {
+    /**
+     * The updated ingredient
+     */
+    200: IngredientAnswer;
+};
+
+export type RemoveBatchRecipeResponse = RemoveBatchRecipeResponses[keyof RemoveBatchRecipeResponses];
+
+export type SaveBatchRecipeData = {
+    body: BatchRecipeRequest;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/ingredients/{ingredient_id}/batch-recipe';
+};
+
+export type SaveBatchRecipeErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type SaveBatchRecipeError = SaveBatchRecipeErrors[keyof SaveBatchRecipeErrors];
+
+export type SaveBatchRecipeResponses = {
+    /**
+     * The updated ingredient
+     */
+    200: IngredientAnswer;
+};
+
+export type SaveBatchRecipeResponse = SaveBatchRecipeResponses[keyof SaveBatchRecipeResponses];
+
+export type MakeBatchData = {
+    body: BatchRequest;
+    headers: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+        /**
+         * Idempotency-Key
+         *
+         * Required; a UUID is recommended. For 24 hours, a retry by the same account with the same key returns the original result.
+         */
+        'Idempotency-Key': string;
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/ingredients/{ingredient_id}/batches';
+};
+
+export type MakeBatchErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type MakeBatchError = MakeBatchErrors[keyof MakeBatchErrors];
+
+export type MakeBatchResponses = {
+    /**
+     * The movement that added the yield
+     */
+    201: MovementAnswer;
+};
+
+export type MakeBatchResponse = MakeBatchResponses[keyof MakeBatchResponses];
 
 export type DeclareContentsData = {
     body: DeclarationRequest;
