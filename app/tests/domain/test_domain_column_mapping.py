@@ -442,3 +442,11 @@ def test_a_composite_item_keeps_its_parts_and_an_export_wipes_no_recipe() -> Non
     assert amounts(parsed) == {"Pils": 1_000, "Rye shot": 2_000}
     assert prices(parsed)["Rye shot"] == UNPRICED
     assert parsed.products[3].lines == today["gimlet"].lines
+
+
+def test_a_unit_in_the_row_that_contradicts_the_header_is_reported() -> None:
+    (error,) = read("Drink,Ingredient,Amount (oz),Unit⏎Martini,Gin,2,ml").errors
+    assert error.message == "is `ml` in the row, but oz in “Amount (oz)”"
+    agreeing = read("Drink,Ingredient,Amount (cl),Unit⏎Martini,Gin,6,cl⏎Martini,Olive,1,piece")
+    assert amounts(agreeing) == {"Gin": 60_000, "Olive": 1_000}
+    assert not read("Drink,Ingredient,Amount (cl),Unit⏎Martini,Bitters,2,dash").errors

@@ -26,6 +26,7 @@ from bitebyte.domain.menu_files.mapped_table import MappedTable
 from bitebyte.domain.menu_files.mapping import Column
 from bitebyte.domain.menu_files.menu_layout import ingredient_in_header
 from bitebyte.domain.menu_files.sheets import SheetError
+from bitebyte.domain.menu_files.stock_amounts import kind_of
 from bitebyte.domain.menu_files.typed_cells import either_reading, without_grouping
 from bitebyte.domain.money.typed_numbers import AmbiguousNumber
 
@@ -36,6 +37,7 @@ _LISTED: Final = re.compile(r"[\n;，、；]|,(?![0-9])|(?<![0-9]),")
 _TOKEN: Final = re.compile(r"\([A-Z0-9]{20,}\)")
 """Square's id behind the name of a category."""
 _SMALL_UNIT: Final = re.compile(r"\b(?:ml|mg|g|gr|gram|milli)|毫升|克", re.IGNORECASE)
+_SCALE_UNITS: Final = frozenset({"ml", "cl", "dl", "l", "oz", "g", "kg"})
 _NO_SIZE: Final = frozenset({"default title", "default"})
 
 
@@ -215,6 +217,12 @@ class _Rows:
             if of_amount is not None:
                 if amount and not unit and not _LETTER.search(amount):
                     unit = of_amount.unit
+                elif not _LETTER.search(amount) and _contradict(unit, of_amount.unit):
+                    clash = (
+                        f"is `{unit[:20]}` in the row, but {of_amount.unit} in {of_amount.quoted}"
+                    )
+                    faults.append(("unit", clash))
+                    continue
                 try:
                     amount = self._amount(of_amount, amount, unit)
                 except AmbiguousNumber as either:
@@ -249,3 +257,8 @@ def _listed_lines(cell: str) -> Iterator[Line]:
         found = split_ingredient(text)
         if found.amount or not is_never_stocked(found.ingredient):
             yield Line(found.ingredient, found.amount, "", found.is_optional)
+
+
+def _contradict(unit: str, other: str) -> bool:
+    """Dashes and slices in a column of centilitres do not."""
+    return len({kind_of(unit), kind_of(other)} & _SCALE_UNITS) == 2
