@@ -282,7 +282,7 @@ def test_who_comes_back_from_the_cart_is_where_they_were_in_a_long_menu(long_pag
     long_page.get_by_text("View order").click()
     expect(long_page.get_by_test_id("cart-line")).to_have_count(1)
     long_page.go_back()
-    expect(drink).to_be_in_viewport()
+    expect(drink).to_be_in_viewport(ratio=1)
     expect(drink.locator("button").last).to_have_text("1")
 
 

@@ -2,6 +2,7 @@ import { memo } from "react";
 import type { MenuWords, ShownName } from "~/lib/translations";
 import { DrinkList, type DrawRow } from "./drink-list";
 import { sectionId, type Sections } from "./search";
+import { useKeptPlace } from "./use-kept-place";
 import styles from "./menu.module.css";
 
 interface WholeMenuProps {
@@ -12,6 +13,7 @@ interface WholeMenuProps {
 
 /** All sections, as the bar has arranged them. */
 export const WholeMenu = memo(function WholeMenu({ sections, words, row }: WholeMenuProps) {
+  useKeptPlace();
   return sections.map((section, index) => (
     <section
       key={section.name}

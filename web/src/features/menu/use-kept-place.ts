@@ -1,0 +1,33 @@
+import { useLayoutEffect } from "react";
+import styles from "./menu.module.css";
+
+let kept: { menu: string; index: number; top: number } | undefined;
+
+const GROUP = `.${styles.group}`;
+const groups = () => [...document.querySelectorAll(GROUP)];
+
+/** The router restores a position in pixels, but heights above it that had become real are guesses again. This puts
+ * the drinks that were in sight back where they were. */
+export function useKeptPlace(): void {
+  useLayoutEffect(() => {
+    const menu = location.pathname;
+    const left = kept;
+    const frame = requestAnimationFrame(() => {
+      const group = scrollY > 0 && left?.menu === menu && groups()[left.index];
+      if (group) scrollBy({ top: group.getBoundingClientRect().top - left.top, behavior: "instant" });
+    });
+    return () => {
+      cancelAnimationFrame(frame);
+      // At half height there may be a heading instead.
+      const [group] = [2, 1.4].flatMap(
+        (part) => document.elementFromPoint(innerWidth / 2, innerHeight / part)?.closest(GROUP) ?? [],
+      );
+      // Search results are gone on return.
+      const isOfMenu = group?.closest("section[data-index]");
+      kept =
+        group && isOfMenu
+          ? { menu, index: groups().indexOf(group), top: group.getBoundingClientRect().top }
+          : undefined;
+    };
+  }, []);
+}
