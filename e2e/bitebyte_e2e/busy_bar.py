@@ -67,6 +67,7 @@ def open_busy_bar(url: str, *, slug: str, webhook_url: str) -> BusyBar:
         )
     known = {"bar": slug, "orderId": orders[0]["id"], "tableId": table["id"], "tabId": tab["id"]}
     known |= {"productId": bar.products["Negroni"], "ingredientId": bar.ingredients["Gin"]}
+    known["kind"] = "delivery"
     codes = {
         f"/join/{slug}": open_invitation["code"],
         f"{path}/tables/{table['id']}": table["code"],

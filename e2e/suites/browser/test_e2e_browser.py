@@ -421,6 +421,7 @@ def test_every_route_opens_for_a_merchant(
     assert (placed.status, table.status) == (201, 201)
     known = {"bar": bar.slug, "orderId": placed.json()["id"], "tableId": table.json()["id"]}
     known |= {"productId": bar.products["Negroni"], "ingredientId": bar.ingredients["Gin"]}
+    known["kind"] = "delivery"
     known["tabId"] = page.request.get(f"{api}/my-tabs").json()["items"][0]["id"]
     faults: list[str] = []
     for path in every_route(site_dir, known):

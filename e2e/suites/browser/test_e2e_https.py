@@ -30,7 +30,7 @@ MAKE_CERTIFICATE = (
 )
 ASKED = {
     "cookies": "(document.cookie = 'a=b; Secure', document.cookie.includes('a=b'))",
-    "screen on": "'wakeLock' in navigator",
+    "camera": "'mediaDevices' in navigator",
     "service workers": "'serviceWorker' in navigator",
     "notifications": "await Notification.requestPermission() === 'granted'",
     "copies": "'clipboard' in navigator",
