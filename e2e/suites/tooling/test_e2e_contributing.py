@@ -88,6 +88,7 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
         (REPOSITORY / "README.md", "make images", "--dry-run"),
         (DOCS / "reference" / "benchmarks.md", "make bench", "--dry-run"),
         (DOCS / "reference" / "benchmarks.md", "make profile", "--dry-run"),
+        (DOCS / "reference" / "benchmarks.md", "make bench-limits", "--dry-run"),
         (
             DOCS / "reference" / "benchmarks.md",
             ".venv/bin/pytest e2e/suites/failover/test_e2e_members.py",
