@@ -185,6 +185,7 @@ def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
         with Client(running.urls[2]) as guest:
             sign_in(guest, running, "guest")
             again = guest.expect(200, "GET", f"/orders/{order['id']}")
+            assert all(line.pop("label") for line in again["lines"]), "only a read has labels"
             assert again["lines"] == order["lines"]
             assert len(list(guest.every("/bars"))) == 1, "the bar was loaded a second time"
         remove_node_3(running)
