@@ -30,6 +30,11 @@ def test_an_hour_of_a_busy_bar_grows_only_what_is_expected() -> None:
     assert re.search(r"^not judged memory_bytes:node-1 ", done.stdout, re.MULTILINE)
 
 
+def test_a_small_cache_is_passed_on() -> None:
+    command = of_page(PAGE, "make soak HOURS=96 SPEED=600 CACHE=500")
+    assert "--cache 500" in type_line(f"{command} --dry-run")
+
+
 def test_a_speed_of_nothing_is_refused() -> None:
     said = type_line(f"{of_page(PAGE, 'make soak HOURS=24')} SPEED=0", exit_code=MAKE_FAILED)
     assert "--speed: '0' is not a whole number from 1" in said

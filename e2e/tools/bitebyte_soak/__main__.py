@@ -17,7 +17,7 @@ from pathlib import Path
 from bitebyte_cluster.commands import ClusterError
 from bitebyte_e2e.options import positive
 from bitebyte_e2e.released_program import REPOSITORY
-from bitebyte_soak.expectations import expected
+from bitebyte_soak.expectations import expected, expected_with_small_cache
 from bitebyte_soak.run import Run, soak
 from bitebyte_soak.steady_bar import ORDERS_PER_HOUR
 from bitebyte_soak.verdict import Finding, Grows, Outcome, judge
@@ -38,9 +38,9 @@ def _is_still_table(finding: Finding) -> bool:
     return finding.outcome == Outcome.FLAT and isinstance(finding.expectation, Grows)
 
 
-def _tell(run: Run, hours: int) -> str:
+def _tell(run: Run, hours: int, cache: int | None) -> str:
     """The word for all of it."""
-    findings = judge(run.samples, expected)
+    findings = judge(run.samples, expected if cache is None else expected_with_small_cache)
     print(f"{'':<47} {'from':>13} {'to':>13} {'an order':>10} {'a day':>13}")
     for outcome in reversed(Outcome):
         for finding in findings:
@@ -69,7 +69,8 @@ def _causes(problem: BaseException) -> Iterator[BaseException]:
 def _play(folder: Path, results: Path, hours: int, speed: int, cache: int | None) -> str:
     try:
         journal = results / "samples.jsonl"
-        return _tell(soak(folder, journal, hours=hours, speed=speed, cached_rows_max=cache), hours)
+        run = soak(folder, journal, hours=hours, speed=speed, cached_rows_max=cache)
+        return _tell(run, hours, cache)
     except* AssertionError as problems:
         print(f"STUCK: {next(_causes(problems))}")
     finally:

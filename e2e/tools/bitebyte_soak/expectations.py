@@ -1,6 +1,7 @@
 """What each series may do under the load of `steady_bar`. A table that is not named here may not
 grow: whoever adds one that does says here by how much, and in docs/internals/soak.md."""
 
+from dataclasses import replace
 from typing import Final
 
 from bitebyte_soak.steady_bar import GUESTS_PER_HOUR, ORDERS_PER_HOUR, ROUNDS
@@ -79,6 +80,15 @@ def expected(name: str) -> Expectation:
             return Bounded(320 * _MIB) if subject == "WAL" else Flat(slack=2 * _MIB)
         case _:
             return _BY_KIND[kind]
+
+
+def expected_with_small_cache(name: str) -> Expectation:
+    """The row cache is full within hours and excuses no growth. Keys and events take two days to
+    reach their bounds; from half a day later, memory must be flat."""
+    expectation = expected(name)
+    if isinstance(expectation, Flat) and name.partition(":")[0].endswith("memory_bytes"):
+        return replace(expectation, besides=None, warm_up_orders=60 * ORDERS_PER_HOUR)
+    return expectation
 
 
 def _of_table(table: str) -> tuple[Expectation, Expectation]:

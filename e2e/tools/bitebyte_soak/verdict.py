@@ -37,6 +37,7 @@ class Flat:
     share: float = 0.0
     besides: tuple[str, float] | None = None
     """A cache that may still be filling: its series, and what one more of that may add."""
+    warm_up_orders: int = WARM_UP_ORDERS
 
 
 @dataclass(frozen=True)
@@ -97,7 +98,7 @@ def judge(samples: Sequence[Sample], expected: Callable[[str], Expectation]) -> 
 
 
 def _flat(name: str, samples: Sequence[Sample], flat: Flat) -> Finding:
-    warm = [sample for sample in samples if sample.orders >= WARM_UP_ORDERS]
+    warm = [sample for sample in samples if sample.orders >= flat.warm_up_orders]
     is_judged = bool(warm) and warm[-1].orders - warm[0].orders >= TREND_ORDERS_MIN
     window = warm if is_judged else samples
     third = max(1, len(window) // 3)
