@@ -25,6 +25,12 @@ PROGRAMS: Final = Path(sys.executable).parent
 TYPING_S_MAX: Final = 120.0
 STOP_S_MAX: Final = 40.0
 _HOUSES: Final = itertools.count()
+_RESOLVE: Final = """python -c '
+import sys, zeroconf
+with zeroconf.Zeroconf(interfaces=[sys.argv[2]]) as asking:
+    name = zeroconf.AddressResolverIPv4(sys.argv[1] + ".")
+    name.request(asking, 2000)
+    print(*name.parsed_addresses())'"""
 _WITHOUT_IPV6: Final = ("addrgenmode", "none")
 """A card with an IPv6 address multicasts by itself."""
 _AS: Final = 'echo "$0" > /proc/sys/kernel/hostname; exec "$@"'
@@ -85,6 +91,10 @@ class Machine:
             return httpx.get(f"{self.url}/readyz", timeout=2).status_code == 200
         except httpx.TransportError:
             return False
+
+    def resolve(self, name: str) -> str:
+        """The addresses of a `.local` name, by multicast DNS; empty if nobody answers."""
+        return self.type(f"{_RESOLVE} {name} {self.address}").strip()
 
     def start(self, line: str, **variables: str) -> Typed:
         """Types the line; the command goes on."""

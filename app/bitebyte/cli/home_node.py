@@ -101,8 +101,10 @@ class HomeNode:
             config = self._configure()
             self._is_serving = self._begins_anew = False
             stopping = threading.Event()
-            for work in (self._look_after, self._find_others, self._keep_name, self._tell_systemd):
-                threading.Thread(target=work, args=(stopping,), daemon=True).start()
+            works = (self._look_after, self._find_others, self._keep_name, self._tell_systemd)
+            threads = [threading.Thread(target=one, args=(stopping,), daemon=True) for one in works]
+            for thread in threads:
+                thread.start()
             try:
                 exit_code = run(config)
             finally:
@@ -111,6 +113,9 @@ class HomeNode:
                 fail(self._problem, exit_code=exit_code or FAILED)
             if exit_code or not self._begins_anew:
                 return exit_code
+            # The next ones need their UDP ports, and would be deaf without them.
+            for thread in threads:
+                thread.join(PATIENCE_S)
 
     def _configure(self) -> NodeConfig:
         tls = self._certificates()

@@ -27,13 +27,6 @@ SLUG: Final = "night-owl"
 MOVED_TIMEOUT_MS: Final = 20_000
 """Less than a silent stream takes to time out. `failover.test.ts` holds the move to 5 s."""
 
-RESOLVE: Final = """python -c '
-import sys, zeroconf
-with zeroconf.Zeroconf(interfaces=[sys.argv[2]]) as asking:
-    name = zeroconf.AddressResolverIPv4(sys.argv[1] + ".")
-    name.request(asking, 2000)
-    print(*name.parsed_addresses())'"""
-
 SEND: Final = """python -c '
 import socket, sys
 udp = socket.socket(type=socket.SOCK_DGRAM)
@@ -73,10 +66,9 @@ class HomeBar:
 
     def wait_resolved(self, machines: list[Machine]) -> None:
         """Until the name leads to one of these, and to no other."""
-        line = f"{RESOLVE} {self.name} {self.phone.address}"
         addresses = {machine.address for machine in machines}
         wait_until(
-            lambda: self.phone.type(line).strip() in addresses,
+            lambda: self.phone.resolve(self.name) in addresses,
             what=f"{self.name} is one of {addresses}",
             timeout_s=60,
         )

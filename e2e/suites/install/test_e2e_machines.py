@@ -174,6 +174,12 @@ def test_machines_find_each_other_again_at_new_addresses(home: House) -> None:
         what="they find each other after a new router has given both other addresses",
         timeout_s=90,
     )
+    name, phone = serving.wait_said(r"http://(bitebyte-\w{4}\.local)"), home.machine("phone")
+    wait_until(
+        lambda: phone.resolve(name) in {counter.address, kitchen.address},
+        what="the bar's name leads to a new address",
+        timeout_s=60,
+    )
 
     joining.end(signal.SIGKILL)
     again = kitchen.start("bitebyte serve")
