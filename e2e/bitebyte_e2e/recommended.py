@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 from typing import Final, NamedTuple
 
+from bitebyte_e2e.runbook_shell import RUNBOOKS, standalone_commands
 from bitebyte_e2e.walkthrough import REPOSITORY, commands, without_comment
 
 PROGRAMS: Final = (
@@ -81,6 +82,7 @@ def typed() -> frozenset[str]:
     for."""
     pages = [page for pattern in WALKED for page in REPOSITORY.glob(pattern)]
     found = {command.text for page in pages for command in commands(page)}
+    found |= {text for page in RUNBOOKS.glob("*.md") for text in standalone_commands(page)}
     for file in MADE:
         targets = re.findall(MAKES, file.read_text(), re.MULTILINE)
         found |= {f"make {target}" for target in targets}

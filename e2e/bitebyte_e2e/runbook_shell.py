@@ -12,6 +12,14 @@ from bitebyte_e2e.walkthrough import REPOSITORY, blocks, commands, without_comme
 
 RUNBOOKS: Final = REPOSITORY / "docs" / "runbooks"
 TYPING_S_MAX: Final = 150.0
+_STANDALONE_FORMS: Final = {
+    r"kubectl bar (explain|status|members) .*": "bitebyte member list",
+    r"kubectl bar transfer .*": 'bitebyte member transfer "$MEMBER"',
+    r"kubectl exec .*/metrics[^|]*'": 'curl --fail --silent --show-error "$METRICS_URL/metrics"',
+    r"kubectl exec .*/readyz.*": 'curl --silent --show-error "$MEMBER_URL/readyz"',
+    r'kubectl wait .*"pod/.*': 'curl --fail --silent --show-error "$MEMBER_URL/readyz"',
+}
+"""The translation table in `docs/runbooks/README.md`."""
 
 
 def backup_options(folder: Path) -> tuple[str, ...]:
@@ -80,6 +88,23 @@ def of_page(page: Path, command: str) -> str:
     lines = {without_comment(one.text) for one in commands(page)}
     is_said = command in lines or f"`{command}`" in " ".join(page.read_text().split())
     assert is_said, f"{page} does not say: {command}"
+    return command
+
+
+def standalone_commands(runbook: Path) -> list[str]:
+    """Returns a runbook's commands for standalone nodes, translated as the README describes.
+    Commands without a translation are omitted."""
+    translated = (_translate(command.text) for command in commands(runbook))
+    return [text for text in translated if not text.startswith(("kubectl ", "helm "))]
+
+
+def _translate(command: str) -> str:
+    for pattern, form in _STANDALONE_FORMS.items():
+        if found := re.match(pattern, command):
+            return of_page(RUNBOOKS / "README.md", form) + command[found.end() :]
+    # The runbook that dumps a database has other steps for standalone nodes.
+    if command.startswith("kubectl exec ") and "pg_dump" not in command:
+        return command.partition(" -- ")[2].replace("/var/lib/bitebyte", '"$MEMBER_DATA"')
     return command
 
 

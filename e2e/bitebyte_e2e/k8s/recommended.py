@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from bitebyte_e2e.k8s import runbooks
 from bitebyte_e2e.walkthrough import REPOSITORY, Command, commands
 from bitebyte_operator.decide import remedies
 
@@ -130,9 +131,10 @@ def guide_commands() -> list[Command]:
 
 
 def walked() -> frozenset[str]:
-    """The commands of the pages that are walked."""
+    """The commands of the pages that are walked, and of the runbooks."""
     whole = (command for page in WALKED for command in commands(page))
-    return frozenset(command.text for command in (*whole, *guide_commands()))
+    found = frozenset(command.text for command in (*whole, *guide_commands()))
+    return found | {*runbooks.diagnostics(), *runbooks.REPAIRS}
 
 
 def _in_page(page: Path) -> Iterator[Recommended]:

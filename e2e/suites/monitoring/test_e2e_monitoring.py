@@ -10,8 +10,7 @@ import pytest
 
 from bitebyte_e2e.monitored_cluster import PANELS, MonitoredCluster, running_monitored_cluster
 from bitebyte_e2e.panel_checks import answers
-from bitebyte_e2e.runbook_shell import RUNBOOKS, RunbookShell
-from bitebyte_e2e.walkthrough import commands
+from bitebyte_e2e.runbook_shell import RUNBOOKS, RunbookShell, standalone_commands
 from bitebyte_monitoring.alerts import GROUPS
 from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.panels import Panel, Query
@@ -21,10 +20,10 @@ ONLY_WHEN_TOLD = ("bitebyte member replace", "bitebyte recover")
 """Change who belongs to the bar: typed by `e2e/suites/monitoring/test_e2e_told_to_type.py`."""
 PAGES = sorted(RUNBOOKS.glob("*.md"))
 COMMANDS = dict.fromkeys(
-    command.text
+    command
     for page in PAGES
-    for command in commands(page)
-    if not command.text.startswith(ONLY_WHEN_TOLD)
+    for command in standalone_commands(page)
+    if not command.startswith(ONLY_WHEN_TOLD)
 )
 THINK_S_MAX = 0.4
 """About ten orders a second. That is enough for every query to return data."""
@@ -61,4 +60,5 @@ def test_every_rule_has_an_answer(monitored: MonitoredCluster) -> None:
 
 @pytest.mark.parametrize("command", COMMANDS, ids=lambda command: command[:60])
 def test_the_commands_of_the_runbooks_work(command: str, monitored: MonitoredCluster) -> None:
+    """Runs their standalone forms. `test_k8s_runbooks.py` runs them on Kubernetes."""
     RunbookShell(monitored.cluster, "node-2").type(command)

@@ -13,9 +13,14 @@ from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.database import dsn_of
 from bitebyte_e2e.member_rounds import lose_disk
 from bitebyte_e2e.node_process import NodeProcess
-from bitebyte_e2e.runbook_shell import RUNBOOKS, RunbookShell, of_message, of_page
+from bitebyte_e2e.runbook_shell import (
+    RUNBOOKS,
+    RunbookShell,
+    of_message,
+    of_page,
+    standalone_commands,
+)
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import commands
 
 TRANSFER = 'bitebyte member transfer "$MEMBER"'
 START_S_MAX = 60
@@ -37,8 +42,8 @@ def knows_nobody_who_leads(cluster: Cluster, name: str) -> bool:
 
 
 def of_runbook(alert: str) -> list[str]:
-    """All that its page tells to type, in order."""
-    return [command.text for command in commands(RUNBOOKS / f"{alert}.md")]
+    """Returns its commands for standalone nodes, in order."""
+    return standalone_commands(RUNBOOKS / f"{alert}.md")
 
 
 async def open_backup(dsn: str) -> asyncpg.Connection:
@@ -57,7 +62,8 @@ def start_waiting(cluster: Cluster, node: NodeProcess, *options: str) -> None:
 
 def test_a_member_with_a_better_disk_leads(cluster: Cluster) -> None:
     better = follower(cluster)
-    RunbookShell(cluster, better).type(of_page(RUNBOOKS / "DiskSlow.md", TRANSFER))
+    _, transfer = of_runbook("DiskSlow")
+    RunbookShell(cluster, better).type(transfer)
     assert cluster.wait_leader().name == better
 
 
@@ -65,7 +71,7 @@ def test_a_member_that_is_down_is_named_and_comes_back(cluster: Cluster) -> None
     down = follower(cluster)
     reader = RunbookShell(cluster, down)
     look, _, serves = of_runbook("MemberDown")
-    ask_database, room = of_runbook("PostgresDown")
+    room, ask_database = of_runbook("PostgresDown")
     cluster.kill(down)
     wait_until(
         lambda: re.search(rf"^{down} .* lost ", reader.type(look), re.MULTILINE),
@@ -156,7 +162,7 @@ def test_what_is_left_of_a_bar_goes_on(cluster: Cluster) -> None:
     assert reader.type(of_message(refused, "bitebyte member list")).count(" lost ") >= len(gone)
 
     node.stop()
-    nobody = reader.type(of_page(RUNBOOKS / "BarDown.md", "bitebyte member list"), exit_code=1)
+    nobody = reader.type(of_runbook("BarDown")[0], exit_code=1)
     assert "does not answer" in nobody
     page = RUNBOOKS / "RaftNoLeader.md"
     recover = of_page(page, 'bitebyte recover --data-dir "$MEMBER_DATA"')
@@ -173,4 +179,4 @@ def test_what_is_left_of_a_bar_goes_on(cluster: Cluster) -> None:
         reader.type(of_message(steps, "bitebyte member add").replace("URL", url))
     cluster.wait_ready()
     assert member_commands.voters(cluster) == set(cluster.nodes)
-    reader.type(of_page(RUNBOOKS / "StateDivergence.md", "bitebyte verify"))
+    reader.type(of_runbook("StateDivergence")[0])
