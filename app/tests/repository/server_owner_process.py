@@ -5,6 +5,7 @@ import sys
 from pathlib import Path
 
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
+from bitebyte.repository.postgres.launch import Launch
 
 
 async def hold_server(data_dir: Path) -> None:
@@ -13,4 +14,6 @@ async def hold_server(data_dir: Path) -> None:
     await asyncio.Event().wait()
 
 
+if "--without-parent-death-signal" in sys.argv:
+    Launch.command_bound_to_parent = Launch.command
 asyncio.run(hold_server(Path(sys.argv[1])))

@@ -9,8 +9,9 @@ The data directory contains:
     postgres-socket/          the Unix socket, mode 0700 (elsewhere if the path is too long)
     postgres.log              the server's log, up to LOG_BYTES_MAX, plus one older copy
 
-The server always exits with the process that started it, because the kernel sends it SIGINT (fast
-shutdown) when its parent dies. The next start waits until it has exited.
+On Linux the server exits with the process that started it, because the kernel sends it SIGINT (fast
+shutdown) when its parent dies. On macOS it outlives a killed node. On both, the next start stops
+any earlier server and waits until it has exited.
 """
 
 import asyncio
@@ -57,7 +58,8 @@ LOG_CHECK_INTERVAL_S: Final = 30.0
 _USER: Final = "bitebyte"
 _DATABASE: Final = "postgres"
 _SOCKET_NAME: Final = ".s.PGSQL.5432"
-_SOCKET_PATH_BYTES_MAX: Final = 107  # sockaddr_un.sun_path less its final NUL, unix(7)
+_SOCKET_PATH_BYTES_MAX: Final = 107 if sys.platform == "linux" else 103
+"""The size of sockaddr_un.sun_path, less its final NUL."""
 _INITDB_TIMEOUT_S: Final = 60.0
 _POLL_INTERVAL_S: Final = 0.02
 _EXCERPT_CHARACTERS_MAX: Final = 600
@@ -130,7 +132,7 @@ class EmbeddedPostgres:
         try:
             launch = find_launch(data_dir)
             pg_data = data_dir / "postgres"
-            await _wait_for_former_server(pg_data, takeover_timeout_s)
+            await _stop_former_server(pg_data, takeover_timeout_s)
             finish_upgrade(pg_data)
             if not pg_data.exists():
                 _make_cluster(launch, data_dir, pg_data)
@@ -285,31 +287,40 @@ def _lock_data_dir(data_dir: Path) -> tuple[Path, int]:
     return data_dir, lock_fd
 
 
-async def _wait_for_former_server(pg_data: Path, timeout_s: float) -> None:
-    """Waits until no earlier server runs on `pg_data`, then deletes the pid file. If another
-    program has reused the pid, PostgreSQL would otherwise mistake it for a live server."""
+async def _stop_former_server(pg_data: Path, timeout_s: float) -> None:
+    """Stops any earlier server on `pg_data`, then deletes the pid file. If another program has
+    reused the pid, PostgreSQL would otherwise mistake it for a live server. The caller must hold
+    the directory's lock, which proves that no node uses that server."""
     pid_file = pg_data / "postmaster.pid"
+    try:
+        postmaster = pid_file.read_bytes().partition(b"\n")[0]
+    except (FileNotFoundError, NotADirectoryError):
+        return
+    if postmaster.isdigit() and int(postmaster) in _processes_in(pg_data):
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(int(postmaster), signal.SIGINT)
     deadline = time.monotonic() + timeout_s
-    while (pids := _processes_in(pg_data)) and pid_file.exists():
+    while pid_file.exists() and (pids := _processes_in(pg_data)):
         if time.monotonic() > deadline:
             raise EmbeddedPostgresError(
                 f"an earlier PostgreSQL (process {min(pids)}) still runs on {pg_data} after"
-                f" {timeout_s:.0f} s: end it with `kill -INT {min(pids)}` and start again"
+                f" {timeout_s:.0f} s: end it with `kill -KILL {min(pids)}` and start again"
             )
         await asyncio.sleep(_POLL_INTERVAL_S)
-    if sys.platform == "linux":  # other systems lack /proc, so leave the check to PostgreSQL
-        pid_file.unlink(missing_ok=True)
+    pid_file.unlink(missing_ok=True)
 
 
 def _processes_in(directory: Path) -> list[int]:
     """Returns the pids of the PostgreSQL processes whose working directory is `directory`."""
+    import psutil  # imported lazily, because a start after a clean shutdown does not need it
+
     found: list[int] = []
-    real = directory.resolve()
-    for process in Path("/proc").glob("[0-9]*"):
-        with contextlib.suppress(OSError):  # the process has exited, or belongs to another user
-            works_here = (process / "cwd").readlink() == real
-            if works_here and (process / "exe").readlink().name.startswith("postgres"):
-                found.append(int(process.name))
+    for pid in psutil.pids():
+        # The process may have exited, or may belong to another user.
+        with contextlib.suppress(psutil.Error, OSError):
+            process = psutil.Process(pid)
+            if process.name().startswith("postgres") and os.path.samefile(process.cwd(), directory):
+                found.append(pid)
     return found
 
 

@@ -44,7 +44,8 @@ class Launch(msgspec.Struct, frozen=True):
         """Returns the argument list for a server that gets SIGINT when the calling *thread* exits.
 
         SIGINT is PostgreSQL's fast shutdown. The signal is set after the last change of
-        credentials, because each change clears it (prctl(2), PR_SET_PDEATHSIG).
+        credentials, because each change clears it (prctl(2), PR_SET_PDEATHSIG). Only Linux has
+        this signal; elsewhere the server outlives the caller.
         """
         server = [str(self.bin_dir / program), *arguments]
         if sys.platform != "linux":
