@@ -4,11 +4,11 @@ obstore's folder client never calls fsync, so it only lists and deletes. These f
 """
 
 import errno
-import os
 import secrets
 from pathlib import Path
 
 from bitebyte.backup.errors import BackupDamaged
+from bitebyte.disk_sync import sync_file, sync_folder
 
 
 def write_file(path: Path, content: bytes) -> None:
@@ -20,11 +20,11 @@ def write_file(path: Path, content: bytes) -> None:
         with partial.open("wb") as file:
             file.write(content)
             file.flush()
-            os.fsync(file.fileno())
+            sync_file(file.fileno())
         partial.replace(path)
     finally:
         partial.unlink(missing_ok=True)
-    _sync_folder(path.parent)
+    sync_folder(path.parent)
 
 
 def read_file(path: Path) -> bytes | None:
@@ -44,16 +44,4 @@ def make_folder(folder: Path) -> None:
     if not folder.is_dir():
         make_folder(folder.parent)
         folder.mkdir(exist_ok=True)
-        _sync_folder(folder.parent)
-
-
-def _sync_folder(folder: Path) -> None:
-    descriptor = os.open(folder, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    except OSError as error:
-        # Some network file systems cannot sync a folder; their server commits the rename.
-        if error.errno not in (errno.EINVAL, errno.ENOTSUP):
-            raise
-    finally:
-        os.close(descriptor)
+        sync_folder(folder.parent)

@@ -12,6 +12,7 @@ import time
 from pathlib import Path
 from typing import Final
 
+from bitebyte.disk_sync import sync_file
 from bitebyte.doctor.readings import Database, Port, Volume
 from bitebyte.repository.errors import EmbeddedPostgresError
 from bitebyte.repository.postgres.launch import find_launch
@@ -66,7 +67,7 @@ def _measure_flush_s(folder: Path) -> float:
             file.seek(0)
             began_s = time.monotonic()
             file.write(os.urandom(BLOCK_BYTES))
-            os.fsync(file.fileno())
+            sync_file(file.fileno())
             took_s.append(time.monotonic() - began_s)
         return statistics.median(took_s[1:] or took_s)  # the first write allocates the block
 

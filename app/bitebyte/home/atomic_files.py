@@ -4,6 +4,8 @@ import os
 from pathlib import Path
 from typing import Final
 
+from bitebyte.disk_sync import sync_file, sync_folder
+
 PRIVATE: Final = 0o600
 
 
@@ -15,10 +17,6 @@ def replace_durably(path: Path, content: bytes, *, mode: int = 0o666) -> None:
     with os.fdopen(os.open(new, os.O_WRONLY | os.O_CREAT | os.O_EXCL, mode), "wb") as file:
         file.write(content)
         file.flush()
-        os.fsync(file.fileno())
+        sync_file(file.fileno())
     new.replace(path)
-    folder = os.open(path.parent, os.O_RDONLY)
-    try:
-        os.fsync(folder)
-    finally:
-        os.close(folder)
+    sync_folder(path.parent)

@@ -440,6 +440,13 @@ async def _refuse_unsafe(connection: asyncpg.Connection) -> None:
         value = await connection.fetchval("SELECT current_setting($1)", setting)
         if value != "on":
             raise UnsafeDatabase(f"{setting} is {value}: {text}")
+    if await connection.fetchval("SELECT version() LIKE '%-apple-darwin%'"):
+        method = await connection.fetchval("SELECT current_setting('wal_sync_method')")
+        if method != "fsync_writethrough":
+            raise UnsafeDatabase(
+                f"wal_sync_method is {method}: set wal_sync_method = fsync_writethrough: without"
+                " it a power cut loses confirmed orders on macOS"
+            )
     if await connection.fetchval("SELECT pg_is_in_recovery()"):
         raise UnsafeDatabase("the server is a standby (pg_is_in_recovery): give it the primary")
     encoding = await connection.fetchval("SELECT current_setting('server_encoding')")

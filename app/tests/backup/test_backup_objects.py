@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 from obstore.store import LocalStore
 
+from bitebyte import disk_sync
+from bitebyte.backup import folder as backup_folder
 from bitebyte.backup.errors import BackupDamaged
 from bitebyte.backup.objects import CLAIM_AGE_MAX, Objects
 from bitebyte.backup.store import BackupStore
@@ -23,14 +25,15 @@ def objects(tmp_path: Path) -> Objects:
 async def test_the_content_is_synced_before_its_name_and_every_new_folder_too(
     objects: Objects, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    file, fsync = tmp_path / "a" / "b" / "object", os.fsync
+    file, sync_file = tmp_path / "a" / "b" / "object", disk_sync.sync_file
     synced: list[tuple[int, bool]] = []
 
     def recording(descriptor: int) -> None:
         synced.append((os.fstat(descriptor).st_ino, file.exists()))
-        fsync(descriptor)
+        sync_file(descriptor)
 
-    monkeypatch.setattr(os, "fsync", recording)
+    for module in (disk_sync, backup_folder):
+        monkeypatch.setattr(module, "sync_file", recording)
     await objects.put("a/b/object", b"content")
     order = [(tmp_path, False), (tmp_path / "a", False), (file, False), (file.parent, True)]
     assert synced == [(path.stat().st_ino, is_named) for path, is_named in order]

@@ -61,7 +61,7 @@ def test_the_first_finding_names_why_nothing_can_be_written(
     def refuse(_descriptor: int) -> None:
         raise OSError(number, os.strerror(number))
 
-    monkeypatch.setattr(os, "fsync", refuse)
+    monkeypatch.setattr("bitebyte.doctor.machine.sync_file", refuse)
     http, peer, admin = free_ports(3)
     ports = (f"--listen=127.0.0.1:{http}", f"--peer-port={peer}", f"--admin-port={admin}")
     first, *others = doctor(f"--data={tmp_path}", *ports, exit_code=1)

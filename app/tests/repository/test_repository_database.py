@@ -68,6 +68,20 @@ async def test_a_server_that_could_lose_orders_is_refused(
         await Database.open(unsafe_server.dsn)
 
 
+async def test_a_server_on_macos_that_leaves_commits_in_the_drive_cache_is_refused(
+    postgres_dsn: str,
+) -> None:
+    await execute(
+        postgres_dsn,
+        "CREATE FUNCTION public.version() RETURNS text RETURN 'PostgreSQL on arm64-apple-darwin25'",
+        "CREATE FUNCTION public.current_setting(name text) RETURNS text RETURN CASE name"
+        " WHEN 'wal_sync_method' THEN 'open_datasync' ELSE pg_catalog.current_setting(name) END",
+    )
+
+    with pytest.raises(UnsafeDatabase, match="set wal_sync_method = fsync_writethrough"):
+        await Database.open(f"{postgres_dsn}&search_path=public,pg_catalog")
+
+
 async def test_a_server_without_checksums_is_refused_until_it_has_some(
     tmp_path: Path, stopped_data_dir: Path
 ) -> None:

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import asyncpg
+import psutil
 import pytest
 
 from bitebyte.repository.database import Database
@@ -19,6 +20,7 @@ from bitebyte.repository.postgres import embedded
 from bitebyte.repository.postgres import upgrade as postgres_upgrade
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import Launch, find_launch
+from bitebyte.repository.postgres.settings import build_postgresql_conf
 from bitebyte_e2e.runbook_shell import of_message
 
 pytestmark = pytest.mark.anyio
@@ -48,9 +50,9 @@ async def query(server: EmbeddedPostgres, statement: str) -> object:
         await connection.close()
 
 
-async def start_owner(data_dir: Path) -> tuple[asyncio.subprocess.Process, int]:
+async def start_owner(data_dir: Path, *options: str) -> tuple[asyncio.subprocess.Process, int]:
     owner = await asyncio.create_subprocess_exec(
-        sys.executable, str(OWNER), str(data_dir), stdout=asyncio.subprocess.PIPE
+        sys.executable, str(OWNER), str(data_dir), *options, stdout=asyncio.subprocess.PIPE
     )
     assert owner.stdout is not None
     async with asyncio.timeout(60):
@@ -65,10 +67,9 @@ def put_pid(lock_file: Path, pid: int) -> None:
 
 def is_alive(pid: int) -> bool:
     try:
-        state = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()[0]
-    except FileNotFoundError:
+        return psutil.Process(pid).status() != psutil.STATUS_ZOMBIE
+    except psutil.NoSuchProcess:
         return False
-    return state != "Z"
 
 
 async def test_data_survive_a_stop_and_a_start(data_dir: Path) -> None:
@@ -119,6 +120,43 @@ async def test_kill_9_of_the_node_stops_its_server_and_a_new_start_waits_for_tha
     await server.stop()
 
 
+async def test_a_server_that_outlives_its_killed_node_is_stopped_by_the_next_start(
+    data_dir: Path,
+) -> None:
+    """This happens on macOS, which has no parent-death signal."""
+    owner, pid = await start_owner(data_dir, "--without-parent-death-signal")
+    owner.kill()
+    await owner.wait()
+    assert is_alive(pid)
+
+    try:
+        server = await EmbeddedPostgres.start(data_dir, takeover_timeout_s=20)
+    except EmbeddedPostgresError:
+        os.kill(pid, signal.SIGINT)
+        raise
+
+    assert await query(server, "SELECT 1") == 1
+    assert (data_dir / "postgres" / "postmaster.pid").read_text().startswith(f"{server.pid}\n")
+    await server.stop()
+
+
+async def test_a_copy_of_a_running_database_does_not_stop_the_original(data_dir: Path) -> None:
+    copy = shutil.copytree(data_dir, data_dir.with_name("copy"), symlinks=True)
+    original = await EmbeddedPostgres.start(data_dir)
+    shutil.copy(data_dir / "postgres" / "postmaster.pid", copy / "postgres")
+
+    await (await EmbeddedPostgres.start(copy)).stop()
+
+    assert await query(original, "SELECT 1") == 1
+    await original.stop()
+
+
+def test_commits_flush_the_drive_cache_on_macos() -> None:
+    setting = "wal_sync_method = 'fsync_writethrough'"
+    assert setting in build_postgresql_conf(Path("/run"), platform="darwin")
+    assert setting not in build_postgresql_conf(Path("/run"), platform="linux")
+
+
 async def test_kill_9_of_the_server_and_a_recycled_pid_do_not_block_a_start(
     data_dir: Path,
 ) -> None:
@@ -157,17 +195,18 @@ async def test_a_server_that_does_not_go_away_is_named(data_dir: Path) -> None:
         stderr=asyncio.subprocess.DEVNULL,
     )
     async with asyncio.timeout(60):
-        while "postmaster.pid" not in os.listdir(data_dir / "postgres"):
+        while ".s.PGSQL.5432" not in os.listdir(data_dir):
             await asyncio.sleep(0.01)
+    stray.send_signal(signal.SIGSTOP)
 
     with pytest.raises(EmbeddedPostgresError, match=f"process {stray.pid}.* still runs") as refused:
         await EmbeddedPostgres.start(data_dir, takeover_timeout_s=0.1)
 
-    told = await asyncio.create_subprocess_shell(of_message(str(refused.value), "kill -INT"))
+    told = await asyncio.create_subprocess_shell(of_message(str(refused.value), "kill -KILL"))
     assert await told.wait() == 0
+    await stray.wait()
     server = await EmbeddedPostgres.start(data_dir)
     await server.stop()
-    assert await stray.wait() == 0
 
 
 async def test_a_path_too_long_for_a_socket_gets_a_private_directory(data_dir: Path) -> None:
@@ -239,7 +278,7 @@ async def test_an_earlier_major_version_is_refused_with_what_lets_the_next_start
     programs = empty_dir / "postgresql-17" / "bin"
     programs.mkdir(parents=True)
     for name in ("postgres", "pg_ctl"):
-        (programs / name).symlink_to("/bin/false")
+        (programs / name).symlink_to("/usr/bin/false")
     with pytest.raises(EmbeddedPostgresError, match=r"could not be upgraded .* is unchanged"):
         await EmbeddedPostgres.start(empty_dir)
     assert [path.name for path in (empty_dir / "postgres").iterdir()] == ["PG_VERSION"]

@@ -1,5 +1,6 @@
 """The embedded server's configuration, tuned for durability first and low memory use second."""
 
+import sys
 from collections.abc import Mapping
 from pathlib import Path
 from typing import Final
@@ -75,12 +76,17 @@ HBA: Final = f"{_HEADER}local all all trust\n"
 """Trust authentication is safe: only the files' owner can enter the socket directory (0700)."""
 
 
-def build_postgresql_conf(socket_dir: Path, connections_max: int = CONNECTIONS_MAX) -> str:
+def build_postgresql_conf(
+    socket_dir: Path, connections_max: int = CONNECTIONS_MAX, *, platform: str = sys.platform
+) -> str:
     settings = {
         **_SETTINGS,
         "max_connections": str(connections_max),
         "unix_socket_directories": str(socket_dir),
     }
+    if platform == "darwin":
+        # Every other method leaves commits in the drive's cache, where a power cut loses them.
+        settings["wal_sync_method"] = "fsync_writethrough"
     lines = [f"{name} = '{_escape(value)}'" for name, value in settings.items()]
     return _HEADER + "\n".join(lines) + "\n"
 

@@ -19,6 +19,7 @@ import sys
 from pathlib import Path
 from typing import Final
 
+from bitebyte.disk_sync import sync_folder
 from bitebyte.repository.errors import EmbeddedPostgresError
 from bitebyte.repository.postgres.launch import Launch
 from bitebyte.repository.postgres.settings import HBA
@@ -153,8 +154,4 @@ def _checkpoint_of(launch: Launch, pg_data: Path) -> str:
 def move_durably(path: Path, target: Path) -> None:
     """Renames `path` and syncs the directory, so that the rename survives a power cut."""
     path.rename(target)
-    directory_fd = os.open(target.parent, os.O_RDONLY)
-    try:
-        os.fsync(directory_fd)
-    finally:
-        os.close(directory_fd)
+    sync_folder(target.parent)
