@@ -27,6 +27,8 @@ class AdminRequest(msgspec.Struct, frozen=True, kw_only=True):
     too, so the operator's messages must keep them."""
     undo: str = ""
     """The command that cancels the request before it starts."""
+    warning: str = ""
+    """A risk that the manual warns of. It is printed when the request is submitted."""
 
 
 def transfer(bar: ClusterState, word: str) -> AdminRequest:
@@ -66,6 +68,7 @@ def replace(bar: ClusterState, word: str) -> AdminRequest:
         outcome=f"{member.name} has been replaced: member {member.member_id} was removed.",
         refused_by=(f"{member.name} gets no new volume",),
         undo=_withdrawal(bar, REPLACE),
+        warning="until the new member has the data, the cluster tolerates one failure fewer.",
     )
 
 
@@ -107,6 +110,7 @@ def hibernate(bar: ClusterState) -> AdminRequest:
         outcome=f"{bar.name} is hibernated: all pods are stopped and all volumes are retained.",
         refused_by=("hibernated",),
         undo=bar.kubectl.line("bar", "wake", bar.name),
+        warning="a hibernated cluster takes no orders and no backups, and BarDown does not fire.",
     )
 
 

@@ -13,6 +13,10 @@ NOT_INHERITED: Final = frozenset(
     {"ingress", "backup", "certificates", "paused", "hibernated", "deletionPolicy"}
 )
 """Spec fields that a restored copy omits, so it cannot take over the host, backup store or CAs."""
+RESTORE_WARNING: Final = (
+    "the restored cluster keeps the original's webhooks and alerts, and sends them. Remove them "
+    "from a test copy."
+)
 BACKUP_ID: Final = r"newest|\d{8}T\d{6}Z-\d+"
 
 

@@ -101,6 +101,8 @@ def _recover(bar: ClusterState, asked: Arguments) -> str:
     return (
         f"{offer_screen(offer)}\n\n"
         "Nothing was changed. No data is lost if you bring the other members back.\n"
+        "Power off the missing machines first, in case they are only partitioned and still taking "
+        "orders.\n"
         f"To abandon them permanently and rebuild the cluster from {offer.survivor}:\n"
         f"  {confirm}"
     )
@@ -124,6 +126,7 @@ def _restore(bar: ClusterState, asked: Arguments) -> str:
         lineage=asked.lineage,
         allow_partial=asked.allow_partial,
     )
+    print(f"Warning: {backups.RESTORE_WARNING}", file=sys.stderr)
     if asked.dry_run:
         return _dumped(manifest, "yaml")
     return backups.restore(bar, manifest, asked.timeout)
@@ -223,7 +226,8 @@ def _parser() -> argparse.ArgumentParser:
     one.add_argument(
         "--confirm",
         metavar="TOKEN",
-        help="accept the data loss and rebuild, using the token from the preview",
+        help="accept the data loss and rebuild, using the token from the preview; power off the "
+        "missing machines first",
     )
     add(
         "backup", lambda bar, asked: backups.back_up(bar, asked.timeout), "take a backup now", "30m"

@@ -36,6 +36,8 @@ def submit(
 ) -> str:
     """Submits the request, waits and returns the outcome message. Raises Failure or Pending."""
     order = _write(bar, make)
+    if order.warning:
+        print(f"Warning: {order.warning}", file=sys.stderr)
 
     def look() -> Progress:
         now = read_again(bar)

@@ -209,3 +209,32 @@ esac
         capfd.readouterr().out
         == f"exec owl-1 --container=node --namespace bar -- bitebyte {in_pod}\n"
     )
+
+
+@pytest.mark.parametrize(
+    ("typed", "warning"),
+    [
+        ("recover owl", "(?s)Power off the missing machines first.*--confirm 12ab"),
+        ("replace owl-1 --timeout 0", "tolerates one failure fewer"),
+        ("hibernate owl --timeout 0", "no backups.*BarDown"),
+        ("restore copy --from owl --dry-run", "webhooks and alerts"),
+    ],
+)
+def test_risky_commands_repeat_the_warning_of_the_manual(
+    typed: str,
+    warning: str,
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    capsys: pytest.CaptureFixture[str],
+) -> None:
+    offer = {"token": "12ab", "survivor": "owl-0", "message": "", "survivors": []}
+    manifest = bar_with("QuorumLost", recoveryOffer=offer).manifest | {"apiVersion": "v1"}
+    manifest["spec"]["backup"] = {"store": "s3://bucket/owl", "secretName": "keys"}
+    kubectl = tmp_path / "kubectl"
+    kubectl.write_text(f"#!/bin/sh\necho '{json.dumps(manifest)}'\n")
+    kubectl.chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert run(typed.split()) == 0
+    output = capsys.readouterr()
+    # Only the preview is itself the warning. Elsewhere stdout is the result, such as a manifest.
+    assert re.search(warning, output.out if typed.startswith("recover") else output.err)

@@ -143,6 +143,7 @@ def test_the_later_term_is_the_better_survivor_and_a_token_holds_for_one_offer()
     changed = decided(acknowledged, two_of_five(801), status)
     assert isinstance(changed.step, Wait)
     assert "does not match the current recovery offer" in message(changed, "Available")
+    assert "Power off the missing machines first" in message(changed, "Available")
     healed = decided(acknowledged, look(pods(5), voters(5)), status)
     assert (healed.status.recovery, healed.status.recovery_offer) == (None, None)
 

@@ -254,7 +254,8 @@ def _tell(
     typer.echo(
         f"Restored the bar as it was {moment}, from backup {restored.backup.id} and the log up to "
         f"entry {restored.index:,}.\n"
-        f"Everyone must sign in again ({settled.sessions_ended:,} sessions were revoked)."
+        f"Everyone must sign in again ({settled.sessions_ended:,} sessions were revoked).\n"
+        "The restored bar sends webhooks and alerts. Remove them from a test copy."
     )
     typer.echo(_NEXT_AT_HOME if is_home else next_steps(ids, options=f"--name {new.name} "))
 

@@ -125,6 +125,7 @@ def _show(client: AdminClient, *, as_json: bool) -> None:
     if indexes == {None}:
         typer.echo("No reachable member has halted.")
     elif len(indexes) == 1:
+        typer.echo("Either void the entry or install a fixed version, never both at once.")
         typer.echo(f"Nothing was changed. To void it, repeat this command with {indexes.pop()}.")
     else:
         typer.echo(

@@ -29,6 +29,7 @@ WARNING: Final = """\
   The other machines are removed permanently. They can rejoin as new machines.
 
 If there is any way to restart one of the others, do that instead.
+Power off the missing machines first, in case they are only disconnected and still taking orders.
 If several machines survive, run this on each and choose the highest log position. This
 machine's is {term}.{index}; compare the number before the dot first.
 

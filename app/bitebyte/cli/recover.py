@@ -141,8 +141,9 @@ def _warning(report: dict[str, Any]) -> str:
     lines += [
         "",
         "If there is any way to restart a majority of the voters, do that instead.",
-        "Otherwise stop all other members, compare their databases with this command, and on the",
-        "one with the largest last term and index run it again with",
+        "Power off the missing machines first, in case they are only partitioned and still taking",
+        "orders. Then stop all other members, compare their databases with this command, and on",
+        "the one with the largest last term and index run it again with",
         f"  --confirm {report['confirm']}",
     ]
     return "\n".join(lines)

@@ -35,6 +35,7 @@ def test_without_a_confirmation_it_tells_and_changes_nothing(dsn_file: Path) -> 
     result = RUNNER.invoke(app, command)
     assert result.exit_code == 0, result.output
     assert "Permanently removed: 8, 9" in result.stdout
+    assert "Power off the missing machines first" in result.stdout
     assert "--confirm 7-1-1" in result.stdout
     assert RUNNER.invoke(app, command).stdout == result.stdout
 

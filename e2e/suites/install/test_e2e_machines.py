@@ -231,6 +231,7 @@ def test_the_last_machine_goes_on_alone_and_the_others_join_again(home: HomeNetw
     warning = kitchen.type(of_message(told, "bitebyte machine alone"))
     confirming = re.search(r"\n  (bitebyte machine alone --confirm .*)", warning)
     assert confirming is not None, warning
+    assert "Power off the missing machines first" in warning
     assert "is now the bar's only machine" in kitchen.type(confirming[1])
     assert "already" in kitchen.type("bitebyte machine alone")
     kitchen.start("bitebyte serve").wait_said(OPEN)

@@ -60,6 +60,7 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
     def wait_halted() -> str:
         def look() -> str | None:
             said = kitchen.type(of_page(RUNBOOK, "bitebyte log void"))
+            assert ("To void it" in said) == ("never both at once" in said)
             return said if said.count("halted at entry") == 3 else None
 
         return wait_until(look, what="all three have halted", timeout_s=60)

@@ -120,7 +120,8 @@ def _offered(situation: Situation) -> str:
     stale = " The supplied token does not match the current recovery offer." if is_stale else ""
     return (
         " No data is lost if you bring them back. If they are permanently gone: "
-        f"{offer.message}{stale} To accept this loss and rebuild the cluster from "
+        f"{offer.message}{stale} Power off the missing machines first, in case they are only "
+        "partitioned and still taking orders. To accept this loss and rebuild the cluster from "
         f"{offer.survivor} ({remedies.RECOVERY}): "
         f"{remedies.acknowledge_recovery(situation.desired, offer.token)}"
     )
