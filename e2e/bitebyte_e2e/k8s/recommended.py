@@ -66,6 +66,15 @@ ON_A_CLUSTER: Final = (
 )
 """Typed one by one by `e2e/suites/kubernetes/test_k8s_told_to_type.py`."""
 
+IN_A_POD: Final = (
+    "kubectl --namespace bar exec statefulset/night-owl -- bitebyte verify",
+    "kubectl --namespace bar exec night-owl-0 --container postgres -- ls /var/lib/bitebyte",
+    "kubectl --namespace bar exec night-owl-0 --container postgres --"
+    " rm -r /var/lib/bitebyte/postgres.damaged-000001",
+    "kubectl --namespace bar exec --stdin statefulset/night-owl -- bitebyte clock reset",
+)
+"""Maintenance commands, typed by `e2e/suites/kubernetes/test_k8s_told_to_type.py`."""
+
 WITHOUT_AN_OPERATOR: Final = (
     "kubectl --namespace bar patch barcluster night-owl --type merge"
     """ --patch '{"metadata":{"finalizers":null}}'""",

@@ -50,9 +50,15 @@ def test_every_diagnostic_command_prints_what_its_runbook_needs(
         open_bar(merchant, slug="runbooks")
     [stock] = kubernetes_commands("Diagnosis", alert="IngredientOutSoon")
     wait_until(lambda: on_call.type(stock + OR_NO_MATCH), what="stock is counted", timeout_s=60)
+    failures: list[str] = []
     for command in runbooks.diagnostics():
-        if NEEDS_BACKUPS not in command:
+        if NEEDS_BACKUPS in command:  # run by the test of failing backups
+            continue
+        try:
             check_diagnostic(on_call, command, pod)
+        except AssertionError as error:
+            failures.append(str(error))
+    assert not failures, "\n\n".join(failures)
 
 
 def test_evidence_is_collected_and_the_database_is_maintained(

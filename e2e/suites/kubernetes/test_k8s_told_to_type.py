@@ -7,7 +7,7 @@ import httpx
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
-from bitebyte_e2e.k8s.recommended import ON_A_CLUSTER
+from bitebyte_e2e.k8s.recommended import IN_A_POD, ON_A_CLUSTER
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
@@ -74,6 +74,21 @@ def test_what_pages_tell_to_type_works(
         owner.type(errors)
     with step(trace):
         owner.type(f"{trace} || test $? = 1")  # nobody has that trace here
+
+
+def test_maintenance_commands_work_in_a_pod(
+    kubernetes: Kubernetes, night_owl: BarCluster, tmp_path: Path
+) -> None:
+    owner = NamespaceUser(kubernetes.api, kubernetes.paths, night_owl.namespace, tmp_path)
+    verify, list_folders, delete_folder, reset_clock = (
+        one.replace("--namespace bar ", f"--namespace {night_owl.namespace} ") for one in IN_A_POD
+    )
+    assert "equal: 3 members" in owner.type(verify)
+    owner.type(delete_folder.replace(" rm -r ", " mkdir "))
+    assert "postgres.damaged-000001" in owner.type(list_folders)
+    owner.type(delete_folder)
+    assert "postgres.damaged-000001" not in owner.type(list_folders)
+    assert "follows the clock" in owner.type(f"echo y | {reset_clock}")
 
 
 def is_served() -> bool:
