@@ -18,7 +18,15 @@ class Advice(NamedTuple):
 
 
 HEALTHY_REASONS: Final = frozenset(
-    {"AllReady", "AsWanted", "ClusterFormed", "LeaderElected", "NotPaused", "Settled"}
+    {
+        "AllReady",
+        "AsWanted",
+        "BackupVerified",
+        "ClusterFormed",
+        "LeaderElected",
+        "NotPaused",
+        "Settled",
+    }
 )
 UNKNOWN: Final = Advice(
     "This plugin is older than the operator and does not recognize this reason.",
@@ -37,6 +45,11 @@ _PAUSED: Final = Advice(
     "A paused cluster is not repaired, scaled or upgraded.",
     "To resume reconciliation:",
     "resume",
+)
+_BACKUPS_FAIL: Final = Advice(
+    "The members keep retrying. Until they succeed, losing all volumes would lose recent orders.",
+    "Fix the cause, which the members log as backup.not_made:",
+    "logs",
 )
 
 ADVICE: Final[dict[str, Advice]] = {
@@ -59,7 +72,8 @@ ADVICE: Final[dict[str, Advice]] = {
     ),
     "NodesUnreachable": Advice(
         "The cluster may still be serving. The operator makes no changes until it can connect.",
-        "Allow the operator's pods to reach the members on port 9080. To check the members' logs:",
+        "Check the network of the operator's node, and that the operator may reach the members on "
+        "port 9080. To check the members' logs:",
         "logs",
     ),
     "QuorumLost": Advice(
@@ -176,6 +190,36 @@ ADVICE: Final[dict[str, Advice]] = {
         "The leader tries again within a few minutes of a change to the Secret.",
         "Create or correct the Secret. No restart is needed.",
     ),
+    "ReferenceMissing": Advice(
+        "The operator notices the object within a minute or two. Running members are still "
+        "repaired.",
+        "Create the object named above, or correct the spec.",
+    ),
+    "PodRejected": Advice(
+        "Kubernetes keeps trying to create the pod, at intervals that grow to about 17 minutes.",
+        "Raise the quota or change the spec, as described above.",
+    ),
+    "PodCannotStart": Advice(
+        "The operator recreates the pod as soon as the spec changes.",
+        "Fix the image or setting named above. To see why the pod is failing:",
+        "describe",
+    ),
+    "EncryptionKeyMissing": Advice(
+        "A rollout stops before it takes a key from another member. Members load a corrected "
+        "Secret within about two minutes.",
+        "Correct the Secret or spec.sealingSecretName, as described above.",
+    ),
+    "AwaitingBackup": Advice(
+        "A member makes and verifies a backup, which usually takes less than a minute.",
+        "If this persists, look for backup.not_made in the members' logs:",
+        "logs",
+    ),
+    "BackupNotReported": Advice("The backup status appears once a leader reports it."),
+    "BackupStoreUnusable": _BACKUPS_FAIL,
+    "BackupFailed": _BACKUPS_FAIL,
+    "BackupDamaged": _BACKUPS_FAIL,
+    "BackupOverdue": _BACKUPS_FAIL,
+    "BackupLogBehind": _BACKUPS_FAIL,
     "ObjectsInTheWay": Advice(
         "The operator retries within minutes, or immediately if the spec changes.",
         "Resolve the conflict or API server error described above.",

@@ -9,6 +9,7 @@ from bitebyte_operator.model import BarCluster, MemberRecord, Pod, StatusRecord
 from bitebyte_operator.parsing import UnreadableBarCluster, read_cluster, read_pod
 from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.status import UnreadableStatus, read_status
+from bitebyte_operator.timestamps import to_text
 
 BARCLUSTERS: Final = "barclusters.bitebyte.io"
 BARBACKUPS: Final = "barbackups.bitebyte.io"
@@ -33,6 +34,12 @@ class ClusterState(msgspec.Struct, frozen=True):
     def is_observed(self) -> bool:
         """Whether the status reflects the current spec."""
         return self.status.observed_generation == self.cluster.generation
+
+    @property
+    def last_verified_backup(self) -> str:
+        """The time of the newest verified backup, for display."""
+        at_s = self.status.last_verified_backup_s
+        return "none known" if at_s is None else to_text(at_s)
 
     def is_true(self, condition_type: str) -> bool:
         """Returns whether the condition is true for the current spec."""

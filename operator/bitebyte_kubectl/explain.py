@@ -40,6 +40,8 @@ def explanation(bar: ClusterState, operator: OperatorLiveness, pods: tuple[Pod, 
         ]
     elif (ready := bar.status.condition(READY)) is not None:
         parts.append(ready.message)
+    if bar.cluster.spec.backup is not None:
+        parts.append(f"Last verified backup: {bar.last_verified_backup}")
     return "\n\n".join([*parts, f"Operator: {operator.text}"])
 
 
@@ -54,6 +56,8 @@ def _headline(bar: ClusterState, *, is_in_doubt: bool) -> str:
         "Unknown": "may be accepting orders",
     }
     doubt = "The status may be out of date. Last reported: " if is_in_doubt else ""
+    if bar.status.are_members_unreachable:
+        return f"{doubt}The operator cannot see the members of {bar.name}. It {orders['Unknown']}."
     return f"{doubt}{bar.name} {state}. It {orders[available.status]}."
 
 
@@ -122,8 +126,10 @@ def _of_conditions(bar: ClusterState) -> Iterator[_Point]:
     available = bar.status.condition(AVAILABLE)
     is_quorum_lost = available is not None and available.reason == "QuorumLost"
     for one in bar.status.conditions:
-        # These repeat the Initialized and Paused conditions.
-        is_echo = one.reason in ("NotInitialized", "Paused")
+        # These repeat the Initialized and Paused conditions, or follow from having no leader.
+        is_echo = one.reason in ("NotInitialized", "Paused") or (
+            one.reason == "BackupNotReported" and bar.status.leader is None
+        )
         if one.reason in HEALTHY_REASONS or is_echo:
             continue
         lines = [line for line in one.message.splitlines() if line not in said]

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.operator_liveness import OperatorLiveness
 from bitebyte_operator.model import MemberRecord, RecoveryOffer
-from bitebyte_operator.model.status import AVAILABLE, READY
+from bitebyte_operator.model.status import AVAILABLE, BACKED_UP, READY
 from bitebyte_operator.timestamps import to_text
 
 
@@ -19,18 +19,20 @@ def table(rows: Iterable[Sequence[object]]) -> str:
 def status_screen(bar: ClusterState, operator: OperatorLiveness) -> str:
     """Returns the output of `kubectl bar status`."""
     status, leader = bar.status, bar.status.leader
+    is_unknown = status.are_members_unreachable
+    no_leader = "unknown" if is_unknown else "none"
     rows = [
         ("Cluster:", f"{bar.name} in namespace {bar.cluster.namespace}"),
         ("Ready:", _condition(bar, READY)),
         ("Accepting orders:", _condition(bar, AVAILABLE)),
-        ("Leader:", f"{leader.name} (term {leader.term})" if leader else "none"),
+        ("Leader:", f"{leader.name} (term {leader.term})" if leader else no_leader),
         (
             "Voters:",
             f"{status.voters} of {bar.cluster.spec.replicas}, fault tolerance "
-            f"{status.fault_tolerance}",
+            f"{'unknown' if is_unknown else status.fault_tolerance}",
         ),
-        ("Can lose:", _tolerance(bar)),
-        ("Backups:", bar.cluster.spec.backup.store if bar.cluster.spec.backup else "none"),
+        ("Can lose:", "unknown" if is_unknown else _tolerance(bar)),
+        *_backup_rows(bar),
         ("Operator:", operator.text),
     ]
     available = status.condition(AVAILABLE)
@@ -43,6 +45,9 @@ def status_screen(bar: ClusterState, operator: OperatorLiveness) -> str:
     parts = [table(rows), members_screen(bar)]
     if status.placement_warning and leader is not None:
         parts.append(f"Warning: {status.placement_warning}")
+    if status.unchecked_references:
+        unchecked = ", ".join(status.unchecked_references)
+        parts.append(f"Not checked, because the operator may not read them: {unchecked}")
     if available is not None and available.status != "True":
         # Show only the first sentence. The rest may have a destructive command that needs context.
         parts.append(available.message.partition(". ")[0].removesuffix(".") + ".")
@@ -87,6 +92,17 @@ def offer_screen(offer: RecoveryOffer) -> str:
         for one in offer.survivors
     ]
     return f"{table([head, *rows])}\n\n{offer.message}"
+
+
+def _backup_rows(bar: ClusterState) -> list[tuple[str, str]]:
+    backup = bar.cluster.spec.backup
+    if backup is None:
+        return [("Backups:", "none")]
+    return [
+        ("Backups:", backup.store),
+        ("Backed up:", _condition(bar, BACKED_UP)),
+        ("Last verified backup:", bar.last_verified_backup),
+    ]
 
 
 def _tolerance(bar: ClusterState) -> str:

@@ -80,6 +80,8 @@ class StepExecutor:
                 await self._set_finalizer(cluster, is_held=isinstance(step, AddFinalizer))
             case ApplyObjects():
                 await self._apply(step, cluster, cluster_id)
+            case SetReplicas() if look.observed.is_stateful_set_held:
+                await self._set_only_replicas(step, cluster)
             case SetReplicas():
                 await self._set_replicas(step, cluster, cluster_id)
             case DeletePod() | DeleteClaim() | DeleteStatefulSet() | OrphanPods():
@@ -179,6 +181,11 @@ class StepExecutor:
         (manifest,) = (stamped(one) for one in wanted if one["kind"] == "StatefulSet")
         same_one = {"uid": step.uid, "resourceVersion": step.resource_version}
         await self._kube.apply(manifest | {"metadata": manifest["metadata"] | same_one})
+
+    async def _set_only_replicas(self, step: SetReplicas, cluster: BarCluster) -> None:
+        same_one = {"uid": step.uid, "resourceVersion": step.resource_version}
+        change = {"metadata": same_one, "spec": {"replicas": step.replicas}}
+        await self._kube.merge("StatefulSet", cluster.namespace, cluster.name, change)
 
     async def _delete(self, step: _Deletion, cluster: BarCluster, look: Observation) -> None:
         if isinstance(step, DeletePod) and step.unless_leader:

@@ -14,7 +14,7 @@ import msgspec
 
 from bitebyte_operator.model import ConfirmedMembers, Identity, Member, VolumeUsage
 from bitebyte_operator.model.backups import BackupResponse
-from bitebyte_operator.model.observed import Halt
+from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth, Halt
 from bitebyte_operator.resources.naming import ADMIN_PORT
 from bitebyte_operator.timestamps import to_text
 
@@ -81,6 +81,8 @@ class _IdentityAnswer(msgspec.Struct):
     volume: VolumeUsage | None = None
     halt: Halt | None = None
     setup_problem: str = ""
+    backups: BackupHealth | None = None
+    encryption: EncryptionHealth | None = None
 
 
 class _MemberAnswer(msgspec.Struct):
@@ -142,6 +144,8 @@ class AdminClient:
             volume=answer.volume,
             halt=answer.halt,
             setup_problem=answer.setup_problem,
+            backups=answer.backups,
+            encryption=answer.encryption,
         )
 
     async def leader_seen_by(self, pod: PodAddress) -> str | None:

@@ -3,7 +3,7 @@
 import secrets
 from typing import Final
 
-from bitebyte_operator.kube import Kube
+from bitebyte_operator.kube import Kube, KubeForbidden
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.resources import Manifest
 
@@ -15,7 +15,10 @@ PASSWORD_BYTES: Final = 16
 async def find_secret_without_password(kube: Kube, cluster: BarCluster) -> Manifest | None:
     """Returns the administrator's Secret if it needs a generated password. Raises KubeError."""
     name = cluster.spec.administrator_secret_name
-    secret = await kube.get("Secret", cluster.namespace, name) if name else None
+    try:
+        secret = await kube.get("Secret", cluster.namespace, name) if name else None
+    except KubeForbidden:  # The members can mount a Secret that the operator may not read.
+        return None
     if secret is None or "password" in secret.get("data", {}):
         return None
     is_asked = secret["metadata"].get("annotations", {}).get(GENERATE_PASSWORD) == "true"

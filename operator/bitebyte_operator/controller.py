@@ -17,6 +17,7 @@ import structlog
 from bitebyte_operator.act import StepDropped, StepExecutor, is_race
 from bitebyte_operator.admin_client import AdminError
 from bitebyte_operator.decide import AT_REST_S, decide
+from bitebyte_operator.decide.backup_health import FAILURE_REASONS
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube, KubeError
 from bitebyte_operator.metrics import Metrics, Outcome
@@ -45,6 +46,10 @@ EXPECTED_ERRORS: Final = (
     UnreadableStatus,
 )
 """The expected errors of a reconciliation. Any other exception is a bug."""
+
+EXTERNAL_REASONS: Final = FAILURE_REASONS | {"ReferenceMissing"}
+"""Problems that can affect all clusters at once and need no repair. They stay in the routine lane,
+so that they neither flood the API server nor delay the clusters that do need one."""
 
 Key = tuple[str, str]
 """The namespace and name of a BarCluster."""
@@ -299,7 +304,9 @@ class Reconciler:
 
 def _is_at_rest(decision: Decision) -> bool:
     degraded = decision.status.condition(DEGRADED)
-    is_well = degraded is not None and degraded.status == "False"
+    is_well = degraded is not None and (
+        degraded.status == "False" or degraded.reason in EXTERNAL_REASONS
+    )
     return is_well and decision.requeue_after_s >= AT_REST_S
 
 

@@ -45,6 +45,7 @@ _KINDS: Final[dict[str, tuple[str, str, str]]] = {
     "EndpointSlice": ("discovery.k8s.io", "v1", "endpointslices"),
     "Event": ("events.k8s.io", "v1", "events"),
     "Ingress": ("networking.k8s.io", "v1", "ingresses"),
+    "IngressClass": ("networking.k8s.io", "v1", "ingressclasses"),
     "Lease": ("coordination.k8s.io", "v1", "leases"),
     "NetworkPolicy": ("networking.k8s.io", "v1", "networkpolicies"),
     "Node": ("", "v1", "nodes"),
@@ -52,6 +53,7 @@ _KINDS: Final[dict[str, tuple[str, str, str]]] = {
     "PersistentVolumeClaim": ("", "v1", "persistentvolumeclaims"),
     "Pod": ("", "v1", "pods"),
     "PodDisruptionBudget": ("policy", "v1", "poddisruptionbudgets"),
+    "PriorityClass": ("scheduling.k8s.io", "v1", "priorityclasses"),
     "Role": ("rbac.authorization.k8s.io", "v1", "roles"),
     "RoleBinding": ("rbac.authorization.k8s.io", "v1", "rolebindings"),
     "Secret": ("", "v1", "secrets"),
@@ -63,7 +65,9 @@ _KINDS: Final[dict[str, tuple[str, str, str]]] = {
 """The group, version and plural of every kind that the operator uses. This avoids the client's
 discovery, which would fetch them at every start and cache them in a file."""
 
-_OF_NO_NAMESPACE: Final = frozenset({"Node", "PersistentVolume", "StorageClass"})
+_OF_NO_NAMESPACE: Final = frozenset(
+    {"IngressClass", "Node", "PersistentVolume", "PriorityClass", "StorageClass"}
+)
 
 _RESOURCES: Final = {
     kind: Resource(
@@ -206,16 +210,23 @@ class Kube:
         except KubeNotFound:
             return None
 
-    async def list(self, kind: str, namespace: str, *, selector: str) -> list[Manifest]:
+    async def list(
+        self, kind: str, namespace: str, *, selector: str, fields: str | None = None
+    ) -> list[Manifest]:
         """Returns a consistent snapshot of all matching objects. It never returns a partial list,
-        because missing objects would be treated as deleted."""
+        because missing objects would be treated as deleted. `fields` is a field selector."""
         target = _Target(_RESOURCES[kind], namespace)
         found: list[Manifest] = []
         token: str | None = None
         for _ in range(LIST_PAGES_MAX):
             try:
                 page = await self._call(
-                    "list", target, label_selector=selector, limit=LIST_PAGE_MAX, _continue=token
+                    "list",
+                    target,
+                    label_selector=selector,
+                    field_selector=fields,
+                    limit=LIST_PAGE_MAX,
+                    _continue=token,
                 )
             except KubeExpired:
                 found, token = [], None

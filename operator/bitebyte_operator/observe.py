@@ -9,7 +9,13 @@ from typing import Final, TypeVar
 import msgspec
 
 from bitebyte_operator import administrator, parsing, tls_secrets
-from bitebyte_operator.admin_client import AdminClient, AdminError, AdminNotNow, PodAddress
+from bitebyte_operator.admin_client import (
+    AdminClient,
+    AdminError,
+    AdminNotNow,
+    AdminUnreachable,
+    PodAddress,
+)
 from bitebyte_operator.certificates import CertificateUnusable
 from bitebyte_operator.drift import is_as_wanted, stamped
 from bitebyte_operator.kube import Kube
@@ -23,6 +29,8 @@ from bitebyte_operator.model import (
     Observed,
     Pod,
 )
+from bitebyte_operator.pod_rejections import PodRejections
+from bitebyte_operator.reference_checks import ReferenceChecker
 from bitebyte_operator.resources import (
     OPERATOR_TLS,
     Manifest,
@@ -95,6 +103,10 @@ class Observer:
         """The inputs to the desired manifests at the time of the last drift check."""
         self.volumes: Final = Volumes(kube, monotonic)
         self._zones = Zones(kube, monotonic)
+        self._references = ReferenceChecker(kube, monotonic)
+        self._rejections = PodRejections(kube, monotonic)
+        self._held: frozenset[str] = frozenset()
+        """The kinds that are not updated, because an object that they would refer to is missing."""
 
     async def close(self) -> None:
         if self._admin is not None:
@@ -124,6 +136,9 @@ class Observer:
             self._kube.list("Pod", namespace, selector=selector),
             self._kube.list("PersistentVolumeClaim", namespace, selector=selector),
         )
+        own_claims = _claims(cluster, claims)
+        references = await self._references.check(cluster, own_claims)
+        self._held = frozenset(filter(None, (one.reference.holds for one in references.missing)))
         objects = await self._compare(cluster, cluster_id, stateful_set)
         if self._is_secret_due or self._admin is None:
             await self._connect(cluster)
@@ -140,12 +155,16 @@ class Observer:
             if stateful_set is not None and is_ours
             else None,
             pods=_pods(cluster, pods, identities, zones),
-            claims=_claims(cluster, claims),
+            claims=own_claims,
             members=members,
             objects_that_differ=objects.differ,
             is_tried_again=objects.is_tried_again,
             objects_in_the_way=objects.in_the_way,
+            missing_references=references.missing,
+            unchecked_references=references.unchecked,
         )
+        rejections = await self._rejections.find(cluster, observed.stateful_set, observed.pods)
+        observed = msgspec.structs.replace(observed, pod_rejections=rejections)
         observed = await self.volumes.look_closer(cluster, observed)
         return Observation(observed=observed, addresses=addresses, leader=leader)
 
@@ -156,7 +175,7 @@ class Observer:
     ) -> _Objects:
         if cluster_id is None or cluster.deletion_requested_s is not None:
             return _Objects((), (), self._monotonic())
-        spec = (cluster.uid, cluster.generation, cluster.fenced_pods, cluster.recovery)
+        spec = (cluster.uid, cluster.generation, cluster.fenced_pods, cluster.recovery, self._held)
         if self._spec_seen != spec:
             self._spec_seen = spec
             self._objects = None
@@ -179,6 +198,8 @@ class Observer:
 
     def _differs(self, cluster: BarCluster, cluster_id: str, stateful_set: Manifest | None) -> bool:
         """Checks only the StatefulSet for drift, since every observation reads it anyway."""
+        if stateful_set is not None and "StatefulSet" in self._held:
+            return False
         wanted = self._wanted(cluster, cluster_id)[("StatefulSet", cluster.name)]
         return ObjectRef("StatefulSet", cluster.name) not in self._refusals and _differs(
             wanted, stateful_set
@@ -207,7 +228,7 @@ class Observer:
             if there is not None and not naming.owns(there):
                 if ours is not None:
                     in_the_way.append(why_in_the_way(kind, there))
-            elif _differs(ours, there):
+            elif _differs(ours, there) and (there is None or kind not in self._held):
                 differ.append(ObjectRef(kind, name))
         return self._without_refused(differ, in_the_way)
 
@@ -284,11 +305,12 @@ class Observer:
                 leader = by_id[self._leader_id]
                 return await admin.confirmed_members(leader), leader
         believed = await _outcomes([admin.leader_seen_by(addresses[name]) for name in identities])
-        told = ""
+        told, is_out_of_reach = "", all(isinstance(one, AdminUnreachable) for one in believed)
         for leader_id in dict.fromkeys(one for one in believed if isinstance(one, str)):
             leader = by_id.get(leader_id)
             if leader is None:
                 told = f"The leader (member {leader_id}) is not responding to the operator."
+                is_out_of_reach = len(identities) < len(addresses)
                 continue
             try:
                 confirmed = await admin.confirmed_members(leader)
@@ -296,7 +318,9 @@ class Observer:
                 return confirmed, leader
             except AdminError as error:
                 told = error.detail if isinstance(error, AdminNotNow) else str(error)
-        return MembershipUnknown(reason="NoLeader", message=told), None
+                is_out_of_reach = isinstance(error, AdminUnreachable)
+        reason = "Unreachable" if is_out_of_reach else "NoLeader"
+        return MembershipUnknown(reason=reason, message=told), None
 
 
 def _differs(ours: Manifest | None, there: Manifest | None) -> bool:

@@ -51,6 +51,7 @@ def read_cluster(manifest: Manifest) -> BarCluster:
         orders=msgspec.convert(_annotations(manifest), AdminRequests),
         fenced_pods=tuple(fence.name for fence in status.fences),
         recovery=status.recovery,
+        is_initialized=status.is_initialized,
     )
 
 
@@ -85,7 +86,7 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
     ready = _condition(status, "Ready")
     is_ready = ready.get("status") == "True"
     changed = ready.get("lastTransitionTime") or metadata.get("creationTimestamp")
-    reason, message = _waiting(status)
+    reason, message, waiting_image = _waiting(status)
     containers = manifest.get("spec", {}).get("containers", ())
     return Pod(
         name=metadata["name"],
@@ -99,6 +100,7 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
         away_since_s=to_seconds(changed) if changed and not is_ready else None,
         waiting_reason=reason,
         waiting_message=message,
+        waiting_image=waiting_image,
         node=manifest.get("spec", {}).get("nodeName", ""),
         zone=metadata.get("labels", {}).get(ZONE, ""),
         is_deleting="deletionTimestamp" in metadata,
@@ -157,17 +159,18 @@ def controller_of(manifest: Manifest) -> Manifest | None:
     return next((owner for owner in owners if owner.get("controller")), None)
 
 
-def _waiting(status: Manifest) -> tuple[str, str]:
-    """Returns the first abnormal waiting reason and message of the pod or its containers."""
+def _waiting(status: Manifest) -> tuple[str, str, str]:
+    """Returns the reason, message and image of the first abnormal wait of the pod or a
+    container."""
     states = (*status.get("initContainerStatuses", ()), *status.get("containerStatuses", ()))
     for state in states:
         waiting = state.get("state", {}).get("waiting")
         if waiting and waiting.get("reason", "") not in _NORMAL_WAITING:
-            return waiting.get("reason", ""), waiting.get("message", "")
+            return waiting.get("reason", ""), waiting.get("message", ""), state.get("image", "")
     scheduled = _condition(status, "PodScheduled")
     if scheduled.get("status") == "False" and scheduled.get("reason") == "Unschedulable":
-        return "Unschedulable", scheduled.get("message", "")
-    return "", ""
+        return "Unschedulable", scheduled.get("message", ""), ""
+    return "", "", ""
 
 
 def _condition(status: Manifest, condition_type: str) -> Manifest:

@@ -8,7 +8,9 @@ from bitebyte_operator.model import BarCluster, StatusRecord
 from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.timestamps import to_seconds, to_text
 
-_MOMENTS: Final = frozenset({"lastTransitionTime", "startedAt", "deadline"})
+_MOMENTS: Final = frozenset(
+    {"lastTransitionTime", "startedAt", "deadline", "lastVerifiedBackupTime"}
+)
 """The fields that are RFC 3339 strings in Kubernetes and epoch seconds in the model."""
 
 

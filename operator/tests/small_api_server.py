@@ -87,6 +87,9 @@ class SmallApiServer:
             return self._store(path, body)
         if request.method == "PATCH" and "apply-patch" in request.content_type:
             return self._apply(path, body)
+        if uid := request.query.get("fieldSelector", "").partition("regarding.uid=")[2]:
+            events = (one for one in self.objects.values() if one["kind"] == "Event")
+            return {"items": [one for one in events if one["regarding"]["uid"] == uid]}
         if request.method == "GET" and path not in self.objects:
             return self._list(path, request.query.get("labelSelector", ""))
         found = self.objects.get(path)

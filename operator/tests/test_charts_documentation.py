@@ -75,6 +75,7 @@ def test_the_page_has_every_reason_that_a_condition_can_have_and_no_other() -> N
 def test_the_page_has_every_condition() -> None:
     assert {condition for condition, _, _ in rows_of_the_page()} == {
         *CONDITION_TYPES,
+        "BackedUp",
         "Stalled",
         "all",
     }

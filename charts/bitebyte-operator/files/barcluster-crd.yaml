@@ -947,6 +947,7 @@ spec:
                     accepts orders. Ready: it matches the spec. Progressing: an operation is in
                     progress. Degraded: something needs attention. Paused: spec.paused is set.
                     Stalled (present only when true): the operator cannot continue without help.
+                    BackedUp (present only with spec.backup): backups are verified and current.
                   items:
                     type: object
                     description: One condition.
@@ -1045,7 +1046,7 @@ spec:
                   format: int32
                   description: >-
                     Number of healthy voters that can fail without stopping orders. 0 if quorum
-                    is already lost.
+                    is already lost, or if the operator cannot reach the members.
                 machineFaultTolerance:
                   type: integer
                   format: int32
@@ -1062,6 +1063,19 @@ spec:
                   type: string
                   maxLength: 4096
                   description: Present while one Kubernetes node holds a quorum of the voters.
+                lastVerifiedBackupTime:
+                  type: string
+                  format: date-time
+                  description: When the newest verified backup was made. Absent if none is known.
+                uncheckedReferences:
+                  type: array
+                  maxItems: 128
+                  x-kubernetes-list-type: atomic
+                  description: Objects named in the spec that the operator may not read.
+                  items:
+                    type: string
+                    maxLength: 512
+                    description: Kind and name of the object, and the field that names it.
                 members:
                   type: array
                   maxItems: 32

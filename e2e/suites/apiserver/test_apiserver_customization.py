@@ -102,6 +102,8 @@ def test_a_release_is_awaited_reapplied_without_change_and_stripped_of_its_extra
 
     node = {"name": "machine-0", "labels": {"topology.kubernetes.io/zone": "west"}}
     api_server.call("POST", "/api/v1/nodes", {"metadata": node})
+    trust = {"metadata": {"name": "trust"}, "data": {"ca.crt": "unused"}}
+    api_server.call("POST", f"{CORE}/configmaps", trust)
     with (
         FakeKubelets(api_server, "default", "owl", network=47).at_work(),
         running_operator(operator_kubeconfig, tmp_path / "operator.log", read_nodes="true"),

@@ -237,6 +237,8 @@ def test_an_operator_at_rest_writes_nothing_but_its_lease(
         FakeKubelets(api_server, "default", "rests", network=5).at_work() as machines,
         running_operator(operator_kubeconfig, logs) as operator,
     ):
+        secret = {"metadata": {"name": "c"}, "stringData": {"password": "not a real password"}}
+        api_server.call("POST", f"{CORE}/secrets", secret)
         backup = {"store": "s3://a/b", "secretName": "c", "endpoint": "http://d:9000"}
         audit = AuditLog(api_server.audit_log)
         create(api_server, "rests", resources=odd, backup=backup)

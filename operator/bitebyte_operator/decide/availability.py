@@ -1,23 +1,13 @@
 """Computes the Available condition: whether the cluster accepts orders, and the remedy if not."""
 
-import msgspec
-
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS, is_expired, why_not_running
 from bitebyte_operator.decide.halted_members import halt_degradations, is_halted
 from bitebyte_operator.decide.recovery import recovery_offer
 from bitebyte_operator.decide.situation import Situation, quorum_of
-from bitebyte_operator.decide.verdict import Degradation
+from bitebyte_operator.decide.verdict import ConditionState, Degradation
 from bitebyte_operator.model import MembershipUnknown, Operation
-from bitebyte_operator.model.status import AVAILABLE, PROGRESSING, ConditionStatus
-
-
-class ConditionState(msgspec.Struct, frozen=True):
-    """A condition's status, reason and message, without its timestamp."""
-
-    status: ConditionStatus
-    reason: str
-    message: str
+from bitebyte_operator.model.status import AVAILABLE, PROGRESSING
 
 
 def availability(
@@ -44,7 +34,8 @@ def availability(
         )
         told = [one.message for one in wrong if one.reason == "VolumeFull"]
         return ConditionState("False", "VolumeFull", " ".join([text, *told]))
-    if is_halted(situation) and not situation.is_quorum_lost:
+    is_cut_off = _is_operator_cut_off(situation)
+    if is_halted(situation) and not (situation.is_quorum_lost or is_cut_off):
         halts = list(halt_degradations(situation))
         return ConditionState("False", halts[0].reason, "\n".join(one.message for one in halts))
     leader = situation.leader
@@ -71,15 +62,28 @@ def availability(
         )
         way_out = _offered(situation) or _without_their_volumes(situation)
         return ConditionState("False", "QuorumLost", text + way_out)
-    answer = situation.observed.members
-    if isinstance(answer, MembershipUnknown) and answer.reason == "Unreachable":
+    if is_cut_off:
         return ConditionState(
             "Unknown",
             "NodesUnreachable",
-            "The pods are running, but the operator cannot reach any of them on the admin port "
-            "(9080). Check the NetworkPolicy and the operator's network connectivity.",
+            "The operator cannot see the members, which may still be accepting orders. Their pods "
+            "are running, but no leader responds on the admin port (9080). Check the "
+            "NetworkPolicy and the network of the operator's own node.",
         )
     return ConditionState("False", "NoLeader", "There is no leader; an election is in progress.")
+
+
+def _is_operator_cut_off(situation: Situation) -> bool:
+    """Returns whether there may be a leader that the operator cannot reach. A member that shares
+    the operator's isolated node knows of no leader, which says nothing about the majority."""
+    answer, voters = situation.observed.members, situation.recorded_voters
+    if not isinstance(answer, MembershipUnknown):
+        return False
+    silent = sum(
+        pod.name in voters and pod.is_ready and pod.identity is None
+        for pod in situation.observed.pods
+    )
+    return answer.reason == "Unreachable" or silent >= quorum_of(len(voters))
 
 
 def _is_most_full(situation: Situation) -> bool:
@@ -94,7 +98,8 @@ def _planned(
     """Returns the Available condition if the lack of a leader is expected, or else None."""
     if operation is not None and not is_expired(operation, situation):
         is_alone = len(situation.recorded_voters) == 1
-        if operation.type == "Upgrade" and is_alone and not wrong:
+        is_failing = any(one.is_obstacle or one.member for one in wrong)
+        if operation.type == "Upgrade" and is_alone and not is_failing:
             return ConditionState("False", "PlannedDowntime", operation.message)
         if operation.type == "Recover":
             return ConditionState("False", "Recovering", operation.message)

@@ -9,7 +9,8 @@ from typing import Final
 import msgspec
 
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.decide.availability import ConditionState, availability
+from bitebyte_operator.decide.availability import availability
+from bitebyte_operator.decide.backup_health import backed_up
 from bitebyte_operator.decide.creation import interruption
 from bitebyte_operator.decide.diagnosis import (
     degradations,
@@ -17,10 +18,11 @@ from bitebyte_operator.decide.diagnosis import (
 )
 from bitebyte_operator.decide.placement import placement_warning
 from bitebyte_operator.decide.situation import Situation
-from bitebyte_operator.decide.verdict import Degradation, Refusal
+from bitebyte_operator.decide.verdict import ConditionState, Degradation, Refusal
 from bitebyte_operator.model import Condition, Operation
 from bitebyte_operator.model.status import (
     AVAILABLE,
+    BACKED_UP,
     CONDITION_TYPES,
     DEGRADED,
     INITIALIZED,
@@ -49,6 +51,7 @@ NEED_A_QUORUM: Final = frozenset({"ScalingUp", "ScalingDown", "Repairing"})
 NEED_A_PERSON: Final = frozenset(
     {
         "BootstrapInterrupted",
+        "EncryptionKeyMissing",
         "ForeignClaim",
         "ForeignCluster",
         "Halted",
@@ -65,7 +68,8 @@ NEED_A_PERSON: Final = frozenset(
         "VolumeFull",
     }
 )
-"""Reasons that the operator cannot resolve by itself."""
+"""Reasons that the operator cannot resolve by itself. A missing reference is not among them,
+because another controller, such as cert-manager, may be about to create the object."""
 
 
 def conditions_after(
@@ -101,6 +105,8 @@ def conditions_after(
         DEGRADED: degraded,
         PAUSED: _paused(situation),
     }
+    if (backups := backed_up(situation)) is not None:
+        findings[BACKED_UP] = backups
     causes = (initialized, available, *wrong, progressing)
     cause = next((one for one in causes if one.reason in NEED_A_PERSON), None)
     # The operation in progress may be the fix, which a GitOps tool must not fail and roll back.
@@ -153,6 +159,8 @@ def _degraded(wrong: tuple[Degradation, ...], available: ConditionState) -> Cond
         return ConditionState("True", available.reason, "\n".join([available.message, *texts]))
     if wrong:
         return ConditionState("True", wrong[0].reason, "\n".join(texts))
+    if available.status == "Unknown":
+        return available
     return ConditionState("False", "AsWanted", "No problems detected.")
 
 
@@ -186,7 +194,9 @@ def _ready(
 ) -> ConditionState:
     for finding in needed:
         if finding.status != "True":
-            return ConditionState("False", finding.reason, finding.message)
+            is_explained = finding.reason == "Bootstrapping" and degraded.status == "True"
+            cause = degraded if is_explained else finding
+            return ConditionState("False", cause.reason, cause.message)
     if degraded.status == "True":
         return ConditionState("False", degraded.reason, degraded.message)
     if progressing.reason not in ("Settled", "Paused"):
@@ -201,6 +211,9 @@ def _ready(
     if len(situation.voters) != wanted:
         text = f"Voters: {len(situation.voters)}, desired: {wanted}."
         return ConditionState("False", "MembersDiffer", text)
+    backups = backed_up(situation)
+    if backups is not None and backups.reason == "AwaitingBackup":
+        return ConditionState("False", backups.reason, backups.message)
     text = f"Ready members: {wanted} of {wanted}."
     warning = placement_warning(situation)
     return ConditionState("True", "AllReady", f"{text} However, {warning}" if warning else text)

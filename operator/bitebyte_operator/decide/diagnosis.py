@@ -4,7 +4,9 @@ from collections.abc import Iterator
 from typing import Final
 
 from bitebyte_operator.decide import remedies
+from bitebyte_operator.decide.backup_health import backup_degradations
 from bitebyte_operator.decide.capacity import volume_degradations
+from bitebyte_operator.decide.encryption import encryption_degradations
 from bitebyte_operator.decide.halted_members import halt_degradations
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Degradation
@@ -36,6 +38,9 @@ statuses written by earlier releases, so it cannot be reworded."""
 WAITING_TEXT_MAX: Final = 200
 """The maximum length of a quoted waiting message. The scheduler's lists every machine."""
 
+UNSCHEDULABLE_S_MAX: Final = 60.0
+"""A new pod is unschedulable for a while if its volume or its machine is being provisioned."""
+
 
 def is_expired(operation: Operation | None, situation: Situation) -> bool:
     """Returns whether the deadline has passed with no spec change since (safety rule 9)."""
@@ -56,13 +61,18 @@ def degradations(
         *halt_degradations(situation),
         *_of_members(situation),
         *_of_volumes(situation),
+        *_of_rejected_pods(situation),
         *_of_the_rollout(situation, operation),
         *_of_the_deadline(situation, operation),
         *_of_fences(situation),
         *_of_health(situation, excused),
         *_of_stranded_newcomers(situation),
         *volume_degradations(situation),
+        *_of_references(situation),
+        *_of_new_pods(situation),
+        *encryption_degradations(situation),
         *_of_the_setup(situation),
+        *backup_degradations(situation),
     )
 
 
@@ -72,7 +82,7 @@ def why_not_running(pod: Pod | None) -> str:
     if pod is None:
         return "the pod does not exist yet"
     if pod.waiting_reason in ("ErrImagePull", "ImagePullBackOff"):
-        return f"its image cannot be pulled (ImagePullBackOff: {pod.image})"
+        return f"its image cannot be pulled (ImagePullBackOff: {pod.waiting_image or pod.image})"
     if pod.waiting_reason == "Unschedulable":
         return f"it cannot be scheduled (Unschedulable: {pod.waiting_message[:WAITING_TEXT_MAX]})"
     if pod.waiting_reason == "CreateContainerConfigError":
@@ -105,6 +115,77 @@ def _in_the_way(situation: Situation) -> Iterator[Degradation]:
                 f"{remedies.give_a_new_volume(situation.desired, claim.ordinal)}",
                 member=situation.desired.pod_name(claim.ordinal),
             )
+
+
+def _of_references(situation: Situation) -> Iterator[Degradation]:
+    for missing in situation.observed.missing_references:
+        reference = missing.reference
+        problem = (
+            f"has no key {' and no key '.join(missing.absent_keys)}. Add it"
+            if missing.absent_keys
+            else "does not exist. Create it"
+        )
+        is_held = reference.holds is not None and situation.status.is_initialized
+        held = (
+            f" Until then, the operator does not update the {reference.holds}." if is_held else ""
+        )
+        yield Degradation(
+            reason="ReferenceMissing",
+            message=f"{reference} {problem}, or correct the spec.{held}",
+            is_obstacle=False,
+            blocks_upgrade=reference.holds == "StatefulSet",
+        )
+
+
+def _of_rejected_pods(situation: Situation) -> Iterator[Degradation]:
+    for name, why in situation.observed.pod_rejections:
+        fix = (
+            "Raise that ResourceQuota, or adjust spec.resources, spec.postgres.resources or "
+            "spec.replicas."
+            if "quota: " in why
+            else "Change the spec or the policy that rejects it."
+        )
+        yield Degradation(
+            reason="PodRejected",
+            message=f"Kubernetes cannot create {name} or its PVC: {why.rstrip('.')}. {fix}",
+            member=name,
+            is_obstacle=False,
+        )
+
+
+def _of_new_pods(situation: Situation) -> Iterator[Degradation]:
+    """Reports pods that fail before they become voters, without waiting for the deadline."""
+    if situation.status.is_initialized and situation.confirmed is None:
+        return
+    for pod in situation.observed.pods:
+        member = situation.member_of(pod)
+        is_voter = member is not None and member.state != "learner"
+        is_going = pod.is_deleting or pod.ordinal >= situation.replicas_wanted
+        if is_voter or is_going or pod.is_ready or situation.is_outdated(pod):
+            continue
+        subject = f"{pod.name} cannot start"
+        # A crash-looping pod runs briefly between crashes, so keep reporting an earlier failure.
+        message = _reported_line(subject, situation)
+        if pod.waiting_reason in FAILING_REASONS or _stays_unschedulable(pod, situation):
+            see = remedies.describe_pod(situation.desired, pod.name)
+            message = f"{with_reason(subject, why_not_running(pod))} See: {see}"
+        if message:
+            yield Degradation(
+                reason="PodCannotStart", message=message, member=pod.name, is_obstacle=False
+            )
+
+
+def _stays_unschedulable(pod: Pod, situation: Situation) -> bool:
+    since_s = pod.away_since_s
+    is_overdue = since_s is not None and situation.now_s >= since_s + UNSCHEDULABLE_S_MAX
+    return pod.waiting_reason == "Unschedulable" and is_overdue
+
+
+def _reported_line(beginning: str, situation: Situation) -> str:
+    known = situation.status.condition(DEGRADED)
+    if known is None or known.observed_generation != situation.desired.generation:
+        return ""
+    return next((line for line in known.message.splitlines() if line.startswith(beginning)), "")
 
 
 def _of_the_setup(situation: Situation) -> Iterator[Degradation]:

@@ -53,7 +53,9 @@ def _of_conditions(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
         elif condition_type == INITIALIZED:
             if after.status == "True" or after.reason == "BootstrapInterrupted":
                 yield Event("Warning" if is_bad else "Normal", after.reason, after.message)
-        elif is_bad and after.reason not in TOLD_ELSEWHERE[condition_type]:
+        elif (condition_type == AVAILABLE and new.are_members_unreachable) or (
+            is_bad and after.reason not in TOLD_ELSEWHERE[condition_type]
+        ):
             yield Event("Warning", after.reason, after.message)
         elif after.status != "Unknown" and was_bad and not is_bad:
             reason = "Available" if condition_type == AVAILABLE else "Recovered"

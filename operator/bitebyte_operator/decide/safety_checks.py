@@ -87,7 +87,7 @@ def obstacle(
     is_own_turn = recorded is not None and recorded.type == operation == "Upgrade"
     excused = recorded.member if recorded is not None and is_own_turn else ""
     for found in degradations(situation, recorded, excused=excused):
-        if not found.is_obstacle:
+        if not (found.is_obstacle or (found.blocks_upgrade and operation == "Upgrade")):
             continue
         is_own = found.operation == operation
         is_the_victims = bool(victim) and found.member == victim

@@ -129,14 +129,18 @@ class Situation:
 
     @cached_property
     def claims_of_another_class(self) -> tuple[Claim, ...]:
+        """The PVCs to migrate. There are none while a new PVC would still get the old class."""
+        if self.observed.is_stateful_set_held:
+            return ()
         wanted = self.desired.spec.storage.storage_class_name
         return tuple(claim for claim in self.claims_in_use if claim.is_of_another_class(wanted))
 
     @property
     def has_other_claim_template(self) -> bool:
-        """Whether the PVC template's size or StorageClass differs from the spec."""
+        """Whether the PVC template's size or StorageClass differs from the spec and is to be
+        updated."""
         found, storage = self.stateful_set, self.desired.spec.storage
-        if found is None or found.claim_template is None:
+        if found is None or found.claim_template is None or self.observed.is_stateful_set_held:
             return False
         return found.claim_template != (to_bytes(storage.size), storage.storage_class_name)
 

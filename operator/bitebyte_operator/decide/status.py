@@ -4,6 +4,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte_operator.decide.backup_health import last_verified_backup_s
 from bitebyte_operator.decide.conditions import conditions_after
 from bitebyte_operator.decide.placement import domain_tolerance, fault_tolerance, placement_warning
 from bitebyte_operator.decide.recovery import recovery_offer
@@ -56,6 +57,8 @@ def status_after(
         machine_fault_tolerance=domain_tolerance(situation, lambda pod: pod.node),
         zone_fault_tolerance=domain_tolerance(situation, lambda pod: pod.zone),
         placement_warning=placement_warning(situation),
+        last_verified_backup_s=last_verified_backup_s(situation),
+        unchecked_references=tuple(map(str, situation.observed.unchecked_references)),
         members=members,
         operation=operation,
         fences=step.fences if isinstance(step, LatchFences) else old.fences,

@@ -1,6 +1,7 @@
 """The rolling upgrade rule: one pod at a time, the leader last, stopping at the first failure."""
 
 from bitebyte_operator.decide.diagnosis import why_not_running, with_reason
+from bitebyte_operator.decide.encryption import key_problem, stops_rollout
 from bitebyte_operator.decide.safety_checks import is_change_in_flight, may_restart, obstacle
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
@@ -15,9 +16,10 @@ def upgrade_one_pod(situation: Situation) -> Verdict | Refusal | None:
         return None
     waits_for = unsettled_pod(situation)
     if waits_for is not None:
+        awaited = situation.pods.get(waits_for)
         message = with_reason(
             f"Waiting for {waits_for} to become ready with the new template",
-            why_not_running(situation.pods.get(waits_for)),
+            why_not_running(awaited) or (key_problem(awaited, situation) if awaited else ""),
         )
         return Verdict(step=Wait(message), plan=_upgrading(waits_for, message))
     pod = _next_pod(situation)
@@ -26,7 +28,7 @@ def upgrade_one_pod(situation: Situation) -> Verdict | Refusal | None:
 
 def unsettled_pod(situation: Situation) -> str | None:
     """Returns the name of the first member pod that is restarting, or has the new template but has
-    not yet caught up and been ready for `minReadySeconds`."""
+    not yet caught up, been ready for `minReadySeconds` and found its encryption keys."""
     for member in situation.members:
         pod = situation.pod_of(member)
         if pod is None:
@@ -41,6 +43,8 @@ def unsettled_pod(situation: Situation) -> str | None:
 
 
 def _is_settled(pod: Pod, member: Member, situation: Situation) -> bool:
+    if stops_rollout(pod, situation):
+        return False
     patience_s = situation.desired.spec.update.min_ready_seconds
     is_steady = pod.ready_since_s is None or situation.now_s >= pod.ready_since_s + patience_s
     return pod.is_ready and is_steady and (member.state == "learner" or situation.is_fit(member))
@@ -48,14 +52,15 @@ def _is_settled(pod: Pod, member: Member, situation: Situation) -> bool:
 
 def _next_pod(situation: Situation) -> Pod | None:
     """Picks the next pod: unready pods, then non-voters, then followers, then the leader. Ties go
-    to the pod with the most lag."""
+    to a pod that lacks an encryption key, then to the one with the most lag."""
 
-    def turn(pod: Pod) -> tuple[bool, bool, bool, int, int]:
+    def turn(pod: Pod) -> tuple[bool, bool, bool, bool, int, int]:
         member = situation.member_of(pod)
         return (
             pod.is_ready,
             member is not None and member.state != "learner",
             member is not None and situation.is_leader(member),
+            not key_problem(pod, situation),
             -(member.lag or 0) if member is not None else 0,
             -pod.ordinal,
         )

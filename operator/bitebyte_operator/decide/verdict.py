@@ -6,7 +6,7 @@ import msgspec
 
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.model import Step
-from bitebyte_operator.model.status import OperationType
+from bitebyte_operator.model.status import ConditionStatus, OperationType
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True):
@@ -35,6 +35,14 @@ class Refusal(msgspec.Struct, frozen=True, kw_only=True):
     message: str
 
 
+class ConditionState(msgspec.Struct, frozen=True):
+    """A condition's status, reason and message, without its timestamp."""
+
+    status: ConditionStatus
+    reason: str
+    message: str
+
+
 class Degradation(msgspec.Struct, frozen=True, kw_only=True):
     """One problem with the cluster."""
 
@@ -48,6 +56,8 @@ class Degradation(msgspec.Struct, frozen=True, kw_only=True):
     """Whether the remedy is to scale up, in which case the problem does not block that."""
     is_obstacle: bool = True
     """Whether the problem blocks voluntary changes."""
+    blocks_upgrade: bool = False
+    """Whether it blocks an upgrade, even if it is no obstacle to other changes."""
 
 
 Rule = Callable[[Situation], Verdict | Refusal | None]

@@ -162,7 +162,7 @@ def _why_not_released(name: str, claim: Claim, situation: Situation) -> str:
     bar, voter = situation.desired, situation.working_voter(name)
     if voter is not None and (why_not := why_not_stopped(situation, voter)):
         return why_not
-    if situation.observed.is_storage_class_missing:
+    if situation.observed.is_storage_class_missing and not _keeps_the_old_class(situation):
         return f"StorageClass {bar.spec.storage.storage_class_name} does not exist."
     if situation.is_applying or situation.has_other_claim_template:
         return "the StatefulSet does not match the spec yet."
@@ -174,6 +174,15 @@ def _why_not_released(name: str, claim: Claim, situation: Situation) -> str:
     if other is not None:
         return f"the replacement of {other} must finish first."
     return "" if claim.can_be_kept else _why_not_kept(claim, situation)
+
+
+def _keeps_the_old_class(situation: Situation) -> bool:
+    """Returns whether a new PVC gets the previous StorageClass, because the StatefulSet is held."""
+    found, wanted = situation.stateful_set, situation.desired.spec.storage.storage_class_name
+    template = found.claim_template if found is not None else None
+    return (
+        situation.observed.is_stateful_set_held and template is not None and template[1] != wanted
+    )
 
 
 def _why_not_kept(claim: Claim, situation: Situation) -> str:

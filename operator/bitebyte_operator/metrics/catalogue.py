@@ -164,7 +164,8 @@ UPGRADE_IN_PROGRESS: Final = gauge(
 )
 FAULT_TOLERANCE: Final = gauge(
     "bitebyte_barcluster_fault_tolerance",
-    "Number of voters that can fail without stopping orders.",
+    "Number of voters that can fail without stopping orders. NaN while the operator cannot "
+    "reach the members.",
     *BARCLUSTER,
 )
 DELETION_REQUESTED: Final = gauge(

@@ -1,6 +1,7 @@
 """Records the operator's metrics and renders them for Prometheus, in one event loop."""
 
 import itertools
+import math
 from typing import Any, Final
 
 import prometheus_client
@@ -118,7 +119,8 @@ class Metrics:
             self._gauge(catalogue.PHASE, *key, phase).set(phase == phase_now)
         is_upgrading = current < len(observed.pods) or phase_now == "Upgrading"
         self._gauge(catalogue.UPGRADE_IN_PROGRESS, *key).set(is_upgrading)
-        self._gauge(catalogue.FAULT_TOLERANCE, *key).set(status.fault_tolerance)
+        tolerance = math.nan if status.are_members_unreachable else status.fault_tolerance
+        self._gauge(catalogue.FAULT_TOLERANCE, *key).set(tolerance)
         self._gauge(catalogue.GENERATION_LAG, *key).set(0)
         self._gauge(catalogue.LAST_SUCCESS, *key).set(now_s)
 

@@ -12,6 +12,7 @@ REPLACE: Final = "bitebyte.io/replace"
 FENCE: Final = "bitebyte.io/fence"
 TRANSFER: Final = "bitebyte.io/transfer"
 RECOVER: Final = "bitebyte.io/recover"
+LOST_KEYS: Final = "bitebyte.io/lost-keys"
 
 
 class AdminRequests(msgspec.Struct, frozen=True, kw_only=True):
@@ -25,6 +26,12 @@ class AdminRequests(msgspec.Struct, frozen=True, kw_only=True):
     """`POD@TERM`: the pod that should take over from the leader of that term."""
     recover: str = msgspec.field(name=RECOVER, default="")
     """The token of the recovery offer in the status."""
+    lost_keys: str = msgspec.field(name=LOST_KEYS, default="")
+    """The comma-separated ids of encryption keys that are gone for good."""
+
+    @property
+    def lost_key_ids(self) -> tuple[str, ...]:
+        return tuple(self.lost_keys.replace(",", " ").split())
 
     @property
     def pods_to_fence(self) -> tuple[str, ...]:

@@ -183,6 +183,8 @@ class BarCluster(msgspec.Struct, frozen=True, kw_only=True):
     fenced_pods: tuple[str, ...] = ()
     """Copied from the status, as is `recovery`, because both affect the generated manifests."""
     recovery: Recovery | None = None
+    is_initialized: bool = False
+    """Copied from the status, because some referenced objects are needed only for bootstrap."""
 
     def pod_name(self, ordinal: int) -> str:
         return f"{self.name}-{ordinal}"

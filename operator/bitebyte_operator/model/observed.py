@@ -15,6 +15,30 @@ class ObjectRef(msgspec.Struct, frozen=True, order=True):
     name: str
 
 
+HeldKind = Literal["StatefulSet", "Ingress"]
+
+
+class Reference(msgspec.Struct, frozen=True, kw_only=True):
+    """An object that the spec names and the user provides."""
+
+    field: str
+    kind: str
+    name: str
+    keys: tuple[str, ...] = ()
+    """The keys that the Secret or ConfigMap must have."""
+    holds: HeldKind | None = None
+    """The owned object that is not updated while this one is missing."""
+
+    def __str__(self) -> str:
+        return f"{self.kind} {self.name} ({self.field})"
+
+
+class MissingReference(msgspec.Struct, frozen=True):
+    reference: Reference
+    absent_keys: tuple[str, ...] = ()
+    """Empty if the object itself does not exist."""
+
+
 class StatefulSet(msgspec.Struct, frozen=True, kw_only=True):
     uid: str
     resource_version: str
@@ -51,6 +75,26 @@ class Halt(msgspec.Struct, frozen=True, kw_only=True):
     command: str
 
 
+class BackupHealth(msgspec.Struct, frozen=True, kw_only=True):
+    """The backup status of the whole cluster, as one node knows it."""
+
+    made_at_ms: int | None = None
+    """The time of the newest verified backup."""
+    is_late: bool = False
+    log_behind_since_ms: int | None = None
+    problem: str | None = None
+    """`unreachable`, `damaged` or `failed`."""
+
+
+class EncryptionHealth(msgspec.Struct, frozen=True, kw_only=True):
+    """A node's ability to decrypt the secrets in its database."""
+
+    file_problem: str = ""
+    """Why the key file cannot be used."""
+    missing_key_ids: tuple[str, ...] | None = None
+    """None until the node has checked its database."""
+
+
 class Identity(msgspec.Struct, frozen=True, kw_only=True):
     """A node's response to `GET /admin/v1/identity`."""
 
@@ -71,6 +115,8 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     halt: Halt | None = None
     setup_problem: str = ""
     """Why the administrator's Secret cannot be used. Only the leader's value is current."""
+    backups: BackupHealth | None = None
+    encryption: EncryptionHealth | None = None
 
 
 class Pod(msgspec.Struct, frozen=True, kw_only=True):
@@ -89,6 +135,8 @@ class Pod(msgspec.Struct, frozen=True, kw_only=True):
     waiting_reason: str = ""
     """`Unschedulable`, a container's waiting reason such as `CrashLoopBackOff`, or empty."""
     waiting_message: str = ""
+    waiting_image: str = ""
+    """The image of the waiting container, which may be PostgreSQL's."""
     node: str = ""
     zone: str = ""
     is_deleting: bool = False
@@ -198,7 +246,7 @@ class MembershipUnknown(msgspec.Struct, frozen=True, kw_only=True):
     """The membership could not be confirmed.
 
     `reason` is `NoLeader` if a node responded but no leader confirmed it, `Unreachable` if no node
-    responded, or `NoPods` if no node is running.
+    responded or the leader that they name did not, or `NoPods` if no node is running.
     """
 
     reason: str
@@ -223,3 +271,14 @@ class Observed(msgspec.Struct, frozen=True, kw_only=True):
     """Messages about name conflicts with foreign objects, and changes the API server rejected."""
     is_storage_class_missing: bool = False
     """Whether the target of a StorageClass migration does not exist."""
+    missing_references: tuple[MissingReference, ...] = ()
+    unchecked_references: tuple[Reference, ...] = ()
+    pod_rejections: tuple[tuple[str, str], ...] = ()
+    """The name of each pod that the API server does not admit, and its reason."""
+
+    @property
+    def is_stateful_set_held(self) -> bool:
+        """Whether the StatefulSet keeps its templates, because the spec's would not work."""
+        return self.stateful_set is not None and any(
+            one.reference.holds == "StatefulSet" for one in self.missing_references
+        )

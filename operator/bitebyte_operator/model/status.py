@@ -19,6 +19,8 @@ PAUSED: Final = "Paused"
 CONDITION_TYPES: Final = (INITIALIZED, AVAILABLE, READY, PROGRESSING, DEGRADED, PAUSED)
 STALLED: Final = "Stalled"
 """This condition is present only while it is true. kstatus reports it as Failed."""
+BACKED_UP: Final = "BackedUp"
+"""This condition is present only if the spec has a backup store."""
 
 
 class Condition(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -154,6 +156,11 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     machine_fault_tolerance: int | None = None
     zone_fault_tolerance: int | None = None
     placement_warning: str = ""
+    last_verified_backup_s: float | None = msgspec.field(
+        name="lastVerifiedBackupTime", default=None
+    )
+    unchecked_references: tuple[str, ...] = ()
+    """The objects in the spec that the operator has no permission to read."""
     members: tuple[MemberRecord, ...] = ()
     operation: Operation | None = None
     fences: tuple[Fence, ...] = ()
@@ -172,3 +179,10 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
         """Whether the cluster has been bootstrapped. This never becomes false again."""
         condition = self.condition(INITIALIZED)
         return condition is not None and condition.status == "True"
+
+    @property
+    def are_members_unreachable(self) -> bool:
+        """Whether the operator cannot see the members, so that the leader and the fault tolerance
+        are unknown."""
+        condition = self.condition(AVAILABLE)
+        return condition is not None and condition.reason == "NodesUnreachable"

@@ -1,0 +1,83 @@
+"""Computes the BackedUp condition from the backup status that the leader reports."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from bitebyte_operator.decide.situation import Situation
+from bitebyte_operator.decide.verdict import ConditionState, Degradation
+from bitebyte_operator.model.observed import BackupHealth
+from bitebyte_operator.model.status import BACKED_UP
+
+FAILURE_REASONS: Final = frozenset(
+    {"BackupStoreUnusable", "BackupFailed", "BackupDamaged", "BackupOverdue", "BackupLogBehind"}
+)
+
+_SEE_LOG: Final = "The members log the cause as backup.not_made."
+
+
+def backed_up(situation: Situation) -> ConditionState | None:
+    """Returns the condition, or None if the spec has no backup store."""
+    backup = situation.desired.spec.backup
+    if backup is None:
+        return None
+    health = _reported(situation)
+    if health is not None and (failure := _failure(health, backup.store, backup.secret_name)):
+        return failure
+    if health is not None and health.made_at_ms:
+        text = f"{backup.store} has a verified backup, and the log archive is up to date."
+        return ConditionState("True", "BackupVerified", text)
+    known = situation.status.condition(BACKED_UP)
+    # Restarted members have not tried the store yet, so only a verified backup ends a failure.
+    is_expected = health is not None or (situation.leader is None and not situation.is_hibernated)
+    if known is not None and known.status == "False" and is_expected:
+        return ConditionState("False", known.reason, known.message)
+    if health is None:
+        text = "No leader reports a backup status. Members of older releases do not report one."
+        return ConditionState("Unknown", "BackupNotReported", text)
+    text = f"Waiting for a verified backup in {backup.store}."
+    return ConditionState("Unknown", "AwaitingBackup", text)
+
+
+def backup_degradations(situation: Situation) -> Iterator[Degradation]:
+    """Reports failing backups. They block nothing, because the fix may be a change to the spec."""
+    found = backed_up(situation)
+    if found is not None and found.status == "False":
+        yield Degradation(reason=found.reason, message=found.message, is_obstacle=False)
+
+
+def last_verified_backup_s(situation: Situation) -> float | None:
+    """Returns when the newest verified backup was made. Members forget this if they restart while
+    the store is down, so the recorded value is kept."""
+    if situation.desired.spec.backup is None:
+        return None
+    health = _reported(situation)
+    if health is None or not health.made_at_ms:
+        return situation.status.last_verified_backup_s
+    return health.made_at_ms // 1000
+
+
+def _reported(situation: Situation) -> BackupHealth | None:
+    pod = situation.pod_of(situation.leader) if situation.leader is not None else None
+    return pod.identity.backups if pod is not None and pod.identity is not None else None
+
+
+def _failure(health: BackupHealth, store: str, secret_name: str) -> ConditionState | None:
+    if health.problem == "unreachable":
+        text = (
+            f"Nothing is being backed up: no member can use {store}. Check the store, "
+            f"spec.backup.endpoint, and the credentials and password in Secret {secret_name}."
+        )
+        return ConditionState("False", "BackupStoreUnusable", f"{text} {_SEE_LOG}")
+    if health.problem == "damaged":
+        text = f"The newest backup in {store}, or the log after it, is damaged."
+        return ConditionState("False", "BackupDamaged", f"{text} A member will make a new backup.")
+    if health.problem is not None:
+        text = f"The last backup to {store} failed."
+        return ConditionState("False", "BackupFailed", f"{text} {_SEE_LOG}")
+    if health.is_late:
+        text = f"The newest verified backup in {store} is more than 36 hours old."
+        return ConditionState("False", "BackupOverdue", f"{text} {_SEE_LOG}")
+    if health.log_behind_since_ms is not None:
+        text = f"The log has not been archived to {store} for more than five minutes."
+        return ConditionState("False", "BackupLogBehind", f"{text} {_SEE_LOG}")
+    return None

@@ -1,0 +1,68 @@
+"""Finds out why the StatefulSet controller cannot create a pod.
+
+A ResourceQuota, a LimitRange or an admission policy rejects the pod or its PVC, which leaves no
+trace except for an event on the StatefulSet.
+"""
+
+import re
+from collections.abc import Callable, Sequence
+from typing import Final
+
+from bitebyte_operator.kube import Kube, KubeError
+from bitebyte_operator.model import BarCluster, Pod, StatefulSet
+from bitebyte_operator.resources.naming import Manifest
+
+ABSENT_S_MIN: Final = 5.0
+"""A deleted pod is normally back sooner, so an ordinary restart causes no request."""
+REFRESH_S: Final = 15.0
+TEXT_MAX: Final = 400
+"""Long enough for a quota's name and its requested, used and allowed amounts."""
+
+_REJECTION: Final = re.compile(r"(?:is forbidden|is invalid|denied the request): (.+)", re.DOTALL)
+
+
+class PodRejections:
+    """Reads the events of one StatefulSet, only while one of its pods is absent."""
+
+    def __init__(self, kube: Kube, monotonic: Callable[[], float]) -> None:
+        self._kube = kube
+        self._monotonic = monotonic
+        self._absent: list[str] = []
+        self._reasons: dict[str, str] = {}
+        self._refresh_at_s = 0.0
+
+    async def find(
+        self, cluster: BarCluster, stateful_set: StatefulSet | None, pods: Sequence[Pod]
+    ) -> tuple[tuple[str, str], ...]:
+        """Returns the name of each rejected pod, and the API server's reason."""
+        wanted = range(stateful_set.replicas if stateful_set is not None else 0)
+        present = {pod.ordinal for pod in pods}
+        absent = [cluster.pod_name(ordinal) for ordinal in wanted if ordinal not in present]
+        if absent != self._absent:
+            self._absent, self._refresh_at_s = absent, self._monotonic() + ABSENT_S_MIN
+            self._reasons = {name: why for name, why in self._reasons.items() if name in absent}
+        if stateful_set is not None and absent and self._monotonic() >= self._refresh_at_s:
+            self._refresh_at_s = self._monotonic() + REFRESH_S
+            await self._refresh(cluster.namespace, stateful_set.uid)
+        return tuple(self._reasons.items())
+
+    async def _refresh(self, namespace: str, uid: str) -> None:
+        try:
+            events = await self._kube.list(
+                "Event", namespace, selector="", fields=f"regarding.uid={uid}"
+            )
+        except KubeError:  # A failed lookup must not block repairs.
+            return
+        self._reasons = {name: why for name in self._absent if (why := _rejection_of(name, events))}
+
+
+def _rejection_of(pod_name: str, events: Sequence[Manifest]) -> str:
+    """Returns the reason in the newest event about the pod, or "" if that is not a rejection."""
+    about_pod: list[tuple[str, str]] = []
+    for event in events:
+        note = event.get("note", "")
+        if f"Pod {pod_name} " in note:
+            found = _REJECTION.search(note)
+            at = event.get("deprecatedLastTimestamp") or event.get("eventTime") or ""
+            about_pod.append((at, found[1][:TEXT_MAX] if found else ""))
+    return max(about_pod, default=("", ""))[1]

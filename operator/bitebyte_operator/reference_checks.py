@@ -1,0 +1,93 @@
+"""Checks that the objects named in a BarCluster's spec exist, by reading each one by name."""
+
+import asyncio
+from collections.abc import Callable, Sequence
+from typing import Final, Literal
+
+import msgspec
+
+from bitebyte_operator.kube import Kube, KubeForbidden, KubeRefused, KubeUnavailable
+from bitebyte_operator.model import BarCluster, Claim
+from bitebyte_operator.model.observed import MissingReference, Reference
+from bitebyte_operator.resources.references import references_of
+
+RECHECK_S: Final = 300.0
+"""The interval for an object that is in order or may not be read. For 1,000 clusters with five
+references each, that is 17 requests a second. A spec change triggers a check at once."""
+RECHECK_MISSING_S: Final = 10.0
+"""The interval for a missing object or key, which someone is probably about to create."""
+
+
+class ReferenceReport(msgspec.Struct, frozen=True):
+    missing: tuple[MissingReference, ...] = ()
+    unchecked: tuple[Reference, ...] = ()
+    """The references that the operator has no permission to read."""
+
+
+class _Lookup(msgspec.Struct, frozen=True):
+    outcome: Literal["found", "absent", "forbidden"]
+    absent_keys: tuple[str, ...]
+    expires_s: float
+
+
+class ReferenceChecker:
+    """Checks the references of one BarCluster, and caches the results."""
+
+    def __init__(self, kube: Kube, monotonic: Callable[[], float]) -> None:
+        self._kube = kube
+        self._monotonic = monotonic
+        self._lookups: dict[Reference, _Lookup] = {}
+        self._spec_seen: tuple[str, int] | None = None
+
+    async def check(self, cluster: BarCluster, claims: Sequence[Claim]) -> ReferenceReport:
+        """Raises KubeError only if a reference has no earlier result to fall back on."""
+        if cluster.deletion_requested_s is not None:
+            return ReferenceReport()
+        is_new_spec = self._spec_seen != (cluster.uid, cluster.generation)
+        needed = [one for one in references_of(cluster) if not _is_class_in_use(one, claims)]
+        lookups = await asyncio.gather(
+            *(self._look_up(one, cluster.namespace, is_due=is_new_spec) for one in needed)
+        )
+        self._lookups = dict(zip(needed, lookups, strict=True))
+        self._spec_seen = (cluster.uid, cluster.generation)
+        return ReferenceReport(
+            missing=tuple(
+                MissingReference(reference, lookup.absent_keys)
+                for reference, lookup in self._lookups.items()
+                if lookup.outcome == "absent" or lookup.absent_keys
+            ),
+            unchecked=tuple(
+                reference
+                for reference, lookup in self._lookups.items()
+                if lookup.outcome == "forbidden"
+            ),
+        )
+
+    async def _look_up(self, reference: Reference, namespace: str, *, is_due: bool) -> _Lookup:
+        known, now_s = self._lookups.get(reference), self._monotonic()
+        if known is not None and now_s < known.expires_s and not is_due:
+            return known
+        try:
+            found = await self._kube.get(reference.kind, namespace, reference.name)
+        except KubeForbidden:
+            return _Lookup("forbidden", (), now_s + RECHECK_S)
+        except KubeRefused:  # No object can have this name, such as one with a slash.
+            found = None
+        except KubeUnavailable:
+            if known is None:
+                raise
+            return msgspec.structs.replace(known, expires_s=now_s + RECHECK_MISSING_S)
+        if found is None:
+            return _Lookup("absent", (), now_s + RECHECK_MISSING_S)
+        present = {*(found.get("data") or ()), *(found.get("binaryData") or ())}
+        absent_keys = tuple(key for key in reference.keys if key not in present)
+        interval_s = RECHECK_MISSING_S if absent_keys else RECHECK_S
+        return _Lookup("found", absent_keys, now_s + interval_s)
+
+
+def _is_class_in_use(reference: Reference, claims: Sequence[Claim]) -> bool:
+    """Returns whether the reference is a StorageClass whose PVCs are all bound. Statically
+    provisioned volumes have a class name, but need no StorageClass object."""
+    of_class = [claim for claim in claims if claim.storage_class == reference.name]
+    is_bound = bool(of_class) and all(claim.volume_name for claim in of_class)
+    return reference.kind == "StorageClass" and is_bound

@@ -1,0 +1,214 @@
+"""Failures that leave the pods ready, or precede them, still show in the status."""
+
+from typing import Any
+
+import pytest
+from decide_looks import (
+    NO_LEADER,
+    NOW_S,
+    UNREACHABLE,
+    bar,
+    decided,
+    look,
+    message,
+    name,
+    pod,
+    pods,
+    reasons,
+    remembered,
+    settled,
+    under_way,
+    voters,
+)
+from msgspec.structs import replace
+from small_bar import Scene, play
+from test_kubectl_bar import ALIVE, bar_with
+from test_operator_observe import settle
+
+from bitebyte_kubectl.explain import explanation
+from bitebyte_kubectl.status_tables import status_screen
+from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.model import BarCluster, Decision, DeletePod, MembershipUnknown, Pod, Wait
+from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth
+from bitebyte_operator.status import read_status, write_status
+
+BACKED_UP = bar(backup={"store": "s3://bucket/owl", "secretName": "backups"})
+ENCRYPTED = bar(sealingSecretName="keys")
+MADE_AT_MS = 1_798_000_000_000
+MADE_AT = "2026-12-23T04:26:40Z"
+NOT_BEGUN = remembered(initialized=False, bootstrap=None)
+
+
+def reporting(one: Pod, **facts: Any) -> Pod:
+    assert one.identity is not None
+    return replace(one, identity=replace(one.identity, **facts))
+
+
+def warnings_of(decision: Decision) -> list[str]:
+    return [event.reason for event in decision.events if event.type == "Warning"]
+
+
+def screens(cluster: BarCluster, decision: Decision) -> tuple[str, str]:
+    shown = replace(bar_with(), cluster=cluster, status=decision.status)
+    return " ".join(status_screen(shown, ALIVE).split()), explanation(shown, ALIVE, None)
+
+
+# Backups
+
+
+def with_backups(before: Decision | None = None, *, new: bool = True, **health: Any) -> Decision:
+    seen = [reporting(one, backups=BackupHealth(**health)) for one in pods(3, new=new)]
+    return decided(BACKED_UP, look(seen), before and before.status)
+
+
+def test_a_cluster_is_ready_only_after_its_first_verified_backup() -> None:
+    waiting = with_backups()
+    assert reasons(waiting)["Ready"] == ("False", "AwaitingBackup")
+    done = with_backups(waiting, made_at_ms=MADE_AT_MS)
+    assert reasons(done)["Ready"] == ("True", "AllReady")
+    assert reasons(done)["BackedUp"] == ("True", "BackupVerified")
+    written = write_status(done.status)
+    assert written["lastVerifiedBackupTime"] == MADE_AT
+    assert read_status({"status": written}) == done.status
+
+
+@pytest.mark.parametrize(
+    ("health", "reason"),
+    [
+        ({"problem": "unreachable"}, "BackupStoreUnusable"),
+        ({"problem": "failed"}, "BackupFailed"),
+        ({"problem": "damaged", "made_at_ms": 1000}, "BackupDamaged"),
+        ({"is_late": True, "made_at_ms": 1000}, "BackupOverdue"),
+        ({"log_behind_since_ms": 1000, "made_at_ms": 1000}, "BackupLogBehind"),
+    ],
+)
+def test_failing_backups_degrade_the_cluster_and_block_no_rollout(
+    health: dict[str, Any], reason: str
+) -> None:
+    decision = with_backups(**health)
+    assert reasons(decision)["BackedUp"] == reasons(decision)["Ready"] == ("False", reason)
+    assert warnings_of(decision) == [reason]
+    assert isinstance(with_backups(new=False, **health).step, DeletePod)
+
+
+def test_a_restart_hides_neither_a_broken_store_nor_the_last_backup() -> None:
+    broken = with_backups(problem="unreachable", made_at_ms=MADE_AT_MS)
+    restarted = with_backups(decided(BACKED_UP, look(members=NO_LEADER), broken.status))
+    assert reasons(restarted)["Ready"] == ("False", "BackupStoreUnusable")
+    status, explained = screens(BACKED_UP, restarted)
+    assert f"Backed up: no (BackupStoreUnusable) Last verified backup: {MADE_AT}" in status
+    assert "no member can use s3://bucket/owl" in explained
+    assert MADE_AT in explained
+    assert reasons(with_backups(restarted, made_at_ms=MADE_AT_MS))["Ready"] == ("True", "AllReady")
+
+
+def test_older_members_leave_the_backup_status_unknown() -> None:
+    decision = decided(BACKED_UP)
+    assert reasons(decision)["BackedUp"] == ("Unknown", "BackupNotReported")
+    assert reasons(decision)["Ready"] == ("True", "AllReady")
+
+
+# Encryption keys
+
+
+def lacking(one: Pod, *key_ids: str) -> Pod:
+    return reporting(one, encryption=EncryptionHealth(missing_key_ids=key_ids))
+
+
+@pytest.mark.parametrize(
+    ("report", "text"),
+    [
+        (EncryptionHealth(missing_key_ids=("0a",)), "lacks key 0a"),
+        (EncryptionHealth(missing_key_ids=(), file_problem="it holds no key"), "has no usable key"),
+    ],
+)
+def test_a_wrong_key_stops_the_rollout_at_a_ready_pod(report: EncryptionHealth, text: str) -> None:
+    seen = look([*map(lacking, pods(2, new=False)), reporting(pod(2), encryption=report)])
+    decision = decided(ENCRYPTED, seen, remembered(operation=under_way("Upgrade", name(2))))
+    assert isinstance(decision.step, Wait)
+    assert warnings_of(decision) == ["EncryptionKeyMissing"]
+    assert f"Secret keys (spec.sealingSecretName) {text}" in message(decision, "Ready")
+
+
+def test_a_rollout_waits_for_the_key_check() -> None:
+    seen = look([*pods(2, new=False), reporting(pod(2), encryption=EncryptionHealth())])
+    decision = decided(ENCRYPTED, seen)
+    assert isinstance(decision.step, Wait)
+    assert reasons(decision)["Degraded"] == ("False", "AsWanted")
+
+
+def test_a_corrected_spec_restarts_the_pod_with_the_wrong_key_first() -> None:
+    seen = look([pod(0, new=False), lacking(pod(1, new=False), "0a"), pod(2, new=False)])
+    step = decided(ENCRYPTED, seen).step
+    assert isinstance(step, DeletePod)
+    assert step.name == name(1)
+
+
+def test_a_key_that_all_members_lack_blocks_no_upgrade_and_can_be_given_up() -> None:
+    seen = look([lacking(one, "0a") for one in (*pods(2, new=False), pod(2))])
+    assert isinstance(decided(ENCRYPTED, seen).step, DeletePod)
+    updated = look([lacking(one, "0a") for one in pods(3)])
+    assert reasons(decided(ENCRYPTED, updated))["Stalled"] == ("True", "EncryptionKeyMissing")
+    given_up = replace(ENCRYPTED, orders=AdminRequests(lost_keys="0a"))
+    assert reasons(decided(given_up, updated))["Ready"] == ("True", "AllReady")
+
+
+# New pods
+
+
+def test_a_wrong_image_degrades_a_new_cluster() -> None:
+    failing = replace(pod(0, ready=False, waiting="ErrImagePull"), waiting_image="database:typo")
+    decision = decided(bar(), look([failing], UNREACHABLE), NOT_BEGUN)
+    assert reasons(decision)["Degraded"] == ("True", "PodCannotStart")
+    assert warnings_of(decision) == ["PodCannotStart"]
+    assert "database:typo" in message(decision, "Ready")
+
+
+def test_a_crash_loop_stays_reported_between_crashes() -> None:
+    crashed = look([pod(0, ready=False, waiting="CrashLoopBackOff")], UNREACHABLE)
+    first = decided(bar(), crashed, NOT_BEGUN)
+    between = decided(bar(), look([pod(0, ready=False)], UNREACHABLE), first.status)
+    assert reasons(between)["Degraded"] == ("True", "PodCannotStart")
+    assert not between.events
+
+
+def test_a_joining_pod_may_be_unschedulable_for_a_minute() -> None:
+    waiting = replace(pod(1, ready=False, waiting="Unschedulable"), away_since_s=NOW_S)
+    seen = look([pod(0), waiting], voters(1), replicas=3)
+    found = [reasons(decided(bar(), seen, now_s=NOW_S + s))["Degraded"][1] for s in (59, 60)]
+    assert found == ["AsWanted", "PodCannotStart"]
+
+
+# The operator's own view
+
+
+def test_an_operator_cut_off_with_one_member_does_not_report_an_outage() -> None:
+    isolated = pod(0, ready=False, answers=True)
+    seen = look([isolated, pod(1, answers=False), pod(2, answers=False)], NO_LEADER)
+    decision = decided(bar(), seen, settled().status)
+    unknown = ("Unknown", "NodesUnreachable")
+    assert reasons(decision)["Available"] == reasons(decision)["Degraded"] == unknown
+    assert warnings_of(decision) == ["NodesUnreachable"]
+    assert not decided(bar(), seen, decision.status).events
+
+    status, explained = screens(bar(), decision)
+    assert "Accepting orders: unknown (NodesUnreachable) Leader: unknown" in status
+    assert explained.startswith("The operator cannot see the members of night-owl.")
+    metrics = Metrics()
+    metrics.tell(bar(), seen, decision.status, NOW_S)
+    lines = metrics.exposition()[0].decode().splitlines()
+    for part, value in (('condition="Available"', "-1.0"), ("fault_tolerance{", "NaN")):
+        assert [line.split()[-1] for line in lines if part in line] == [value]
+
+
+def test_a_leader_that_only_the_operator_cannot_reach_is_not_an_election() -> None:
+    async def scene(scene: Scene) -> None:
+        await settle(scene)
+        scene.stop_node(0)
+        scene.members.nodes[name(0)].is_up = True  # for the other members
+        members = (await scene.look()).observed.members
+        assert isinstance(members, MembershipUnknown)
+        assert members.reason == "Unreachable"
+
+    play(scene)
