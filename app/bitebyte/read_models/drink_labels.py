@@ -5,6 +5,7 @@ The menu, search, cart and orders all use `label_of`. No command does, so its ru
 
 from collections.abc import Collection, Mapping
 from fractions import Fraction
+from math import gcd
 from typing import Final
 
 import msgspec
@@ -218,22 +219,21 @@ def _undiluted(recipe: Recipe, contents: Contents) -> Fraction:
     return Fraction(poured) / (poured + squeezed)
 
 
-def _shares(recipe: Recipe) -> dict[str, Fraction]:
-    """Returns each liquid ingredient's share of the total volume."""
-    liquids = [line for line in recipe if base_unit_of(line) == "ul"]
-    volume = sum(line.quantity_base for line in liquids)
-    shares = dict[str, Fraction]()
-    for line in liquids:
-        share = Fraction(line.quantity_base, volume)
-        shares[line.ingredient_id] = shares.get(line.ingredient_id, 0) + share
-    return shares
+def _shares(recipe: Recipe) -> dict[str, int]:
+    """Returns each liquid ingredient's parts of the volume, in lowest terms."""
+    volumes = dict[str, int]()
+    for line in recipe:
+        if base_unit_of(line) == "ul":
+            volumes[line.ingredient_id] = volumes.get(line.ingredient_id, 0) + line.quantity_base
+    part = gcd(*volumes.values())
+    return {ingredient_id: volume // part for ingredient_id, volume in volumes.items()}
 
 
-def _mixed(shares: Mapping[str, Fraction], contents: Contents) -> Fraction | None:
-    total = Fraction(0)
+def _mixed(shares: Mapping[str, int], contents: Contents) -> Fraction | None:
+    total = 0
     for ingredient_id, share in shares.items():
         abv = _abv_of(ingredient_id, contents)
         if abv is None:
             return None
         total += share * abv
-    return total
+    return Fraction(total, sum(shares.values()) or 1)
