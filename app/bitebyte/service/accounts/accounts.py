@@ -81,7 +81,9 @@ class Accounts:
         account = await self._backend.row(Account, (caller.account_id,), intent)
         if account is None:
             raise not_authenticated()
-        factor = await self._backend.row(SecondFactor, (account.id,), intent)
+        # A table guest cannot have a second factor, and a missing row costs a call to the leader.
+        is_guest = account.role == Role.GUEST
+        factor = None if is_guest else await self._backend.row(SecondFactor, (account.id,), intent)
         has_second_factor = factor is not None and factor.is_active
         if account.role != Role.MERCHANT:
             index = await self._backend.settle(intent)
