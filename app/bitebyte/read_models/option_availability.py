@@ -32,6 +32,13 @@ millions; an option that is not found within the limit is not offered."""
 _NOTHING: Final[Selection] = frozenset()
 
 
+def search_lines_max(product: Product, groups: Groups) -> int:
+    """Returns an upper bound on the recipe lines that one `OptionSearch` evaluates."""
+    options = [option for group in groups for option in group.options]
+    lines = len(product.recipe) + sum(len(option.changes) for option in options)
+    return min(2 ** len(options), TRIES_MAX + len(options) + 2) * max(lines, len(options))
+
+
 class OptionSearch:
     """An availability search for one product. Use it for one query: calls share `TRIES_MAX`."""
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from dataclasses import dataclass
+from functools import partial
 
 import msgspec
 
@@ -43,6 +44,7 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
+from bitebyte.service.menu.listing import searched
 from bitebyte.service.menu.prices import Identify, in_force
 from bitebyte.service.menu.products import Products
 
@@ -184,13 +186,14 @@ class Choices:
         rules = (await in_force(self._backend, bar.id, minute, identify)).rules
         extra_minor = extra_minor_of(drink.groups, selection)
         is_served = not product.is_eighty_sixed and is_served_at(product.details, minute)
+        offer = drink.offer()
         tried = Tried(
             drink.variant(selection),
             price_by(rules, product, extra_minor),
             bar.currency,
-            is_served and drink.offer().is_orderable(selection),
+            is_served and offer.is_orderable(selection),
             drink.groups,
-            await asyncio.to_thread(drink.offer().options_beside, selection),
+            await searched(partial(offer.options_beside, selection), [(product, drink.groups)]),
         )
         return At(tried, found.index)
 

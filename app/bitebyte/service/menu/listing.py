@@ -1,23 +1,31 @@
-"""Builds a product's entry for the menu and for search results."""
+"""Builds the products' entries for the menu and for search results."""
 
-from collections.abc import Mapping
+import asyncio
+from collections.abc import Callable, Collection, Iterable, Mapping
+from typing import Final, TypeVar
 
 import msgspec
 
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.choices import Groups, ingredients_in
 from bitebyte.domain.menu.product import Product
-from bitebyte.domain.menu.product_details import is_served_at
+from bitebyte.domain.menu.product_details import ANY_MINUTE, is_served_at
 from bitebyte.domain.menu.variants import Place, defaults_of
 from bitebyte.read_models.drink_labels import UNDECLARED, Label
-from bitebyte.read_models.option_availability import OptionSearch
+from bitebyte.read_models.option_availability import OptionSearch, search_lines_max
 from bitebyte.read_models.servings import orderable_servings
+
+T = TypeVar("T")
+
+SEARCH_LINES_ON_LOOP_MAX: Final = 2_000
+"""A search over this many recipe lines takes a few milliseconds. Most take far less than their
+bound, and less than handing them to a thread."""
 
 Choosable = Mapping[str, tuple[Product, Groups]]
 """The products that have choices, by id, each with its base recipe and its choice groups."""
 
 
-class MenuProduct(msgspec.Struct, frozen=True):
+class MenuProduct(msgspec.Struct, frozen=True, gc=False):
     """A product with its default choices. `servings_left` is None if its stock is untracked or
     depends on what is chosen."""
 
@@ -32,6 +40,60 @@ class MenuProduct(msgspec.Struct, frozen=True):
     choice_texts: tuple[str, ...] = ()
     """The names of the groups, options and ingredients that a guest may see while choosing."""
     label: Label = UNDECLARED
+
+
+class MenuSection(msgspec.Struct, frozen=True):
+    name: str
+    products: tuple[MenuProduct, ...]
+
+
+def build_sections(
+    products: tuple[Product, ...],
+    ingredients: tuple[Ingredient, ...],
+    minute: int = ANY_MINUTE,
+    choosable: Choosable | None = None,
+    labels: Mapping[str, Label] | None = None,
+) -> tuple[MenuSection, ...]:
+    """Groups products, already in menu order, into sections for that minute of the week."""
+    by_id = {ingredient.id: ingredient for ingredient in ingredients}
+    grouped: dict[str, list[MenuProduct]] = {}
+    for product in products:
+        label = (labels or {}).get(product.id, UNDECLARED)
+        listed = list_product(product, choosable or {}, by_id, minute, label)
+        grouped.setdefault(product.section, []).append(listed)
+    return tuple(MenuSection(name, tuple(items)) for name, items in grouped.items())
+
+
+def relist(
+    sections: tuple[MenuSection, ...],
+    product_ids: Collection[str],
+    choosable: Choosable,
+    stock: Mapping[str, Ingredient],
+    minute: int,
+) -> tuple[MenuSection, ...]:
+    """Returns the sections with new entries for these products."""
+    return tuple(
+        MenuSection(
+            section.name,
+            tuple(
+                list_product(one.product, choosable, stock, minute, one.label)
+                if one.product.id in product_ids
+                else one
+                for one in section.products
+            ),
+        )
+        for section in sections
+    )
+
+
+async def searched(work: Callable[[], T], drinks: Iterable[tuple[Product, Groups]]) -> T:
+    """Runs `work`, which searches the options of `drinks`, in a thread if it could delay orders."""
+    lines = 0
+    for product, groups in drinks:
+        lines += search_lines_max(product, groups)
+        if lines > SEARCH_LINES_ON_LOOP_MAX:
+            return await asyncio.to_thread(work)
+    return work()
 
 
 def list_product(

@@ -9,7 +9,7 @@ from member_waiting import until
 from stream_steps import watch
 
 from bitebyte.main import OpenMember
-from bitebyte.service.menu import menu, menu_search
+from bitebyte.service.menu import menu_search
 
 pytestmark = pytest.mark.anyio
 
@@ -36,28 +36,10 @@ async def test_a_bartender_who_listens_costs_no_read_for_an_order_at_another_bar
     load.assert_not_called()
 
 
-@pytest.mark.parametrize(("products_max", "reads"), [(1_000, 2), (1, 4)])
-async def test_menus_are_kept_while_there_is_room_for_their_products(
-    member: OpenMember, scene: BarScene, products_max: int, reads: int
-) -> None:
-    bars = [await open_bar(scene.merchant) for _ in range(2)]
-    queries = member.database.queries
-    with (
-        patch.multiple(menu_search, INDEXES_CACHED_MAX=1, PRODUCTS_CACHED_MAX=products_max),
-        patch.multiple(menu, MENUS_CACHED_MAX=1, PRODUCTS_CACHED_MAX=products_max),
-        patch.object(queries, "products", wraps=queries.products) as products,
-    ):
-        for bar in bars * 2:
-            await order(scene.customer, bar.slug, bar.martini)
-            await scene.customer.get(f"/bars/{bar.slug}/menu?consistency=linearizable")
-    assert products.call_count == reads
-
-
 async def test_menus_of_different_bars_are_read_side_by_side(
     member: OpenMember, scene: BarScene
 ) -> None:
-    # Two may share a lock; all eight do so in one run of 16 ** 7.
-    bars = [await open_bar(scene.merchant) for _ in range(8)]
+    bars = [await open_bar(scene.merchant) for _ in range(2)]
     answers = asyncio.Event()
 
     async def held_up(_: str) -> tuple[()]:

@@ -13,7 +13,7 @@ from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.read_models.search_index import fold_for_search
 from bitebyte.service.bars.business_days import business_day
 from bitebyte.service.kernel.ids import Uuid7Source
-from bitebyte.service.menu.menu import build_sections
+from bitebyte.service.menu.listing import build_sections
 from bitebyte.service.orders.placement import request_hash
 
 NOON_UTC_MS = 1_800_014_400_000  # 2027-01-15 12:00

@@ -1,0 +1,84 @@
+"""Derives the part of a menu that only an edit changes: default recipes, labels and texts."""
+
+from collections.abc import Hashable
+from itertools import chain
+from typing import Any, TypeVar
+
+import msgspec
+
+from bitebyte.domain.menu.choices import BarChoices, ingredients_in
+from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.translations import TextTranslations, TranslatedText, translations_of
+from bitebyte.domain.menu.variants import defaults_of
+from bitebyte.read_models.drink_labels import Label, label_as_chosen, with_default_options
+from bitebyte.service.menu.listing import Choosable
+
+H = TypeVar("H", bound=Hashable)
+
+
+class ReadyMenu(msgspec.Struct, frozen=True):
+    """A cached menu: its products in menu order, each with its default choices."""
+
+    products: tuple[Product, ...]
+    ingredient_names: tuple[tuple[str, ...], ...]
+    translations: TextTranslations
+    choosable: Choosable
+    labels: dict[str, Label] = {}
+    """Drink labels by product id."""
+
+
+def prepare_menu(
+    products: tuple[Product, ...],
+    names: dict[str, str],
+    said: tuple[TranslatedText, ...],
+    choices: BarChoices,
+) -> ReadyMenu:
+    """Prepares the products, which are in menu order. `names` has ingredient names by id."""
+    intern = _Interner()
+    choosable = {
+        intern(one.id): intern((one, choices.of(one.id))) for one in products if choices.of(one.id)
+    }
+    groups = [group for _, of_one in choosable.values() for group in of_one]
+    of_choices = [
+        *(one.name for group in groups for one in (group, *group.options)),
+        *(names.get(ingredient_id, "") for ingredient_id in ingredients_in(groups)),
+    ]
+    labels = {
+        intern(one.id): intern(
+            label_as_chosen(
+                one, choices.of(one.id), defaults_of(choices.of(one.id)), choices.contents
+            )
+        )
+        for one in products
+    }
+    products = tuple(
+        intern(with_default_options(one, choices.of(one.id), choices.contents)) for one in products
+    )
+    of_products = tuple(
+        intern(tuple(dict.fromkeys(names.get(line.ingredient_id, "") for line in product.recipe)))
+        for product in products
+    )
+    sections = (product.section for product in products)
+    translations = translations_of(chain(sections, *of_products, of_choices), said)
+    return ReadyMenu(products, of_products, translations, choosable, labels)
+
+
+class _Interner:
+    """Returns an equal value that shares its parts with earlier ones. Rows from the database repeat
+    ids, units and whole recipe lines, which would otherwise be most of a menu's memory."""
+
+    def __init__(self) -> None:
+        self._known = dict[Hashable, Any]()
+
+    def __call__(self, value: H) -> H:
+        if value is None or isinstance(value, bool):  # True would be mistaken for 1.
+            return value
+        if value not in self._known:
+            copy: Any = value
+            if isinstance(value, msgspec.Struct):
+                copy = type(value)(*map(self, msgspec.structs.astuple(value)))
+            elif isinstance(value, tuple):
+                copy = tuple(map(self, copy))
+            self._known[copy] = copy
+            return copy
+        return self._known[value]
