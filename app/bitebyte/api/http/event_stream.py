@@ -240,6 +240,7 @@ class OpenStreams:
     def close(self) -> None:
         """Ends all streams and refuses new ones."""
         self._is_closed = True
+        self.views.close()
         for task in self._tasks:
             task.cancel()
 

@@ -26,6 +26,13 @@ from bitebyte.service.services import Services
 PROMPT_S: Final = 0.1
 """The shortest interval between two reads of a view. Changes within it share one update."""
 
+LINGER_S: Final = 5.0
+"""How long a lingering view outlives its last subscriber. A page that changes its topics opens a
+new stream well within this time."""
+
+LINGERING_MAX: Final = 1_000
+"""Further views close at once, so that opening and closing streams cannot use up memory."""
+
 READS_AT_ONCE_MAX: Final = 16
 """Also limits the reads that start per event loop iteration. After a failover, thousands of views
 start together, and orders and Raft heartbeats must not queue behind them."""
@@ -77,6 +84,8 @@ class Topic:
     audience: Hashable
     """Identifies the view among those of its subject, by resolved ids and never by typed text."""
     create: Callable[[], View] = field(compare=False)
+    lingers: bool = field(default=False, compare=False)
+    """Whether the view is kept for `LINGER_S` without subscribers, to save its first read."""
 
 
 class _Feed:
@@ -199,6 +208,8 @@ class ViewHub:
         self._feeds = dict[str, dict[Topic, _Feed]]()
         """The feeds, by subject id and topic."""
         self._orders = dict[str, ActiveOrderCache]()
+        self._lingering = dict[Topic, asyncio.TimerHandle]()
+        self._is_closed = False
         self._reader: asyncio.Task[None] | None = None
 
     def working_orders(self, services: Services, bar_id: str) -> ActiveOrderCache:
@@ -214,6 +225,8 @@ class ViewHub:
         feeds = self._feeds.setdefault(topic.subject_id, {})
         if topic not in feeds:
             feeds[topic] = _Feed(self, topic)
+        if topic in self._lingering:
+            self._lingering.pop(topic).cancel()
         feeds[topic].subscriptions[subscriber, topic.name] = False
         feeds[topic].read_within(PROMPT_S)
 
@@ -223,8 +236,25 @@ class ViewHub:
         if topic not in feeds:
             return
         feeds[topic].subscriptions.pop((subscriber, topic.name), None)
-        if not feeds[topic].subscriptions:
-            feeds.pop(topic).close()
+        if feeds[topic].subscriptions or topic in self._lingering:
+            return
+        if topic.lingers and not self._is_closed and len(self._lingering) < LINGERING_MAX:
+            loop, context = asyncio.get_running_loop(), contextvars.Context()
+            self._lingering[topic] = loop.call_later(LINGER_S, self._drop, topic, context=context)
+        else:
+            self._drop(topic)
+
+    def close(self) -> None:
+        """Ends all lingering, so that the hub stops with its last subscriber."""
+        self._is_closed = True
+        for topic in list(self._lingering):
+            self._drop(topic)
+
+    def _drop(self, topic: Topic) -> None:
+        if topic in self._lingering:
+            self._lingering.pop(topic).cancel()
+        feeds = self._feeds[topic.subject_id]
+        feeds.pop(topic).close()
         if not feeds:
             del self._feeds[topic.subject_id]
             self._orders.pop(topic.subject_id, None)
@@ -250,7 +280,9 @@ class ViewHub:
             # stale.
             if self._reader is asyncio.current_task():
                 feeds = [feed for some in self._feeds.values() for feed in some.values()]
-                self._feeds, self._orders, self._reader = {}, {}, None
+                for timer in self._lingering.values():
+                    timer.cancel()
+                self._feeds, self._orders, self._lingering, self._reader = {}, {}, {}, None
                 for feed in feeds:
                     feed.close()
                     feed.end_streams()

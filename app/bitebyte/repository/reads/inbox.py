@@ -1,6 +1,8 @@
 """Derives an account's notifications from order histories, alerts, the audit log and webhooks.
 Notifications have no rows of their own (`docs/internals/notifications.md`)."""
 
+from collections.abc import Iterable
+from itertools import chain
 from typing import Any, Final
 
 import asyncpg
@@ -8,8 +10,10 @@ import msgspec
 
 from bitebyte.domain.kernel.ids import derive_id, is_id
 from bitebyte.domain.kernel.limits import NOTIFICATIONS_MAX
-from bitebyte.domain.orders.status import RECALLS, OrderStatus, recall_notifies_customer
+from bitebyte.domain.orders.order import Order
+from bitebyte.read_models.order_notifications import notified_steps
 from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.tables import ORDERS
 
 ORDERS_LOOKED_AT_MAX: Final = 50
 """How many recent orders are scanned per customer, and per bar and status."""
@@ -32,31 +36,47 @@ class Notification(msgspec.Struct, frozen=True, gc=False):
     """The bar's note on the status change, or the reason for a stock alert."""
 
 
-_NEWS: Final = ", ".join(f"'{status}'" for status in OrderStatus if status.is_news)
-_RECALLS: Final = ", ".join(f"('{source}', '{target}')" for source, target in RECALLS.items())
-_TOLD_RECALLS: Final = ", ".join(
-    f"('{source}', '{target}')"
-    for source, target in RECALLS.items()
-    if recall_notifies_customer(source)
-)
+class InboxSources(msgspec.Struct, frozen=True):
+    """An account's notifications, grouped so that one order's can be replaced."""
 
-_OF_CUSTOMER: Final = f"""
-SELECT 'order.' || (step ->> 0), orders.id, nth::int, (step ->> 1)::bigint,
-       orders.bar_id, orders.id, orders.number::text, step ->> 3
+    of_orders: dict[tuple[int, str], tuple[Notification, ...]]
+    """Those of the account's latest orders, by each order's time of placement and id."""
+    of_workplaces: tuple[Notification, ...]
+
+    def newest(self) -> tuple[Notification, ...]:
+        """Returns up to NOTIFICATIONS_MAX notifications, newest first."""
+        told = chain(self.of_workplaces, *self.of_orders.values())
+        newest = sorted(told, key=lambda one: (one.at_ms, one.id), reverse=True)
+        return tuple(newest[:NOTIFICATIONS_MAX])
+
+    def with_orders(self, orders: Iterable[tuple[Order, str, str]]) -> "InboxSources":
+        """Adds or replaces orders of the account, each given with its bar's slug and name."""
+        of_orders = self.of_orders | {
+            (order.placed_at_ms, order.id): _of_order(order, slug, name)
+            for order, slug, name in orders
+        }
+        latest = sorted(of_orders)[-ORDERS_LOOKED_AT_MAX:]
+        return InboxSources({one: of_orders[one] for one in latest}, self.of_workplaces)
+
+
+def _of_order(order: Order, bar_slug: str, bar_name: str) -> tuple[Notification, ...]:
+    about = (order.bar_id, bar_slug, bar_name, order.id, str(order.number))
+    return tuple(
+        Notification(
+            derive_id(order.id, nth), f"order.{step.status}", step.at_ms, *about, step.reason_text
+        )
+        for nth, step in notified_steps(order)
+    )
+
+
+_OWN_ORDERS: Final = f"""
+SELECT bars.slug, bars.name, {ORDERS.select_list}
 FROM (
     SELECT * FROM orders WHERE customer_id = $1
     ORDER BY placed_at_ms DESC, id DESC LIMIT {ORDERS_LOOKED_AT_MAX}
 ) AS orders
-CROSS JOIN LATERAL json_array_elements(orders.history) WITH ORDINALITY AS steps (step, nth)
-CROSS JOIN LATERAL (
-    SELECT CASE WHEN nth > 1 THEN orders.history -> (nth - 2)::int ->> 0 ELSE '' END AS status
-) AS before
-WHERE (step ->> 0 IN ({_NEWS}) AND (before.status, step ->> 0) NOT IN ({_RECALLS})
-       OR (before.status, step ->> 0) IN ({_TOLD_RECALLS}))
-  AND step ->> 0 <> before.status AND step ->> 2 <> orders.customer_id::text
+JOIN bars ON bars.id = orders.bar_id
 """
-"""Status changes that other people made to the account's orders. A recall is included only if the
-customer may be on their way to collect a drink that is now being remade."""
 
 _LOST_ORDERS: Final = f"""
 SELECT 'order.' || orders.status, orders.id, json_array_length(orders.history),
@@ -102,13 +122,13 @@ WHERE workplaces.role = 'owner' AND (webhook ->> 3)::boolean
 """
 """Disabled webhooks. Only the URL's host is shown, because the rest may be a secret."""
 
-_NOTIFICATIONS: Final = f"""
+_OF_WORKPLACES: Final = f"""
 WITH workplaces AS (
     SELECT bar_id, role FROM bar_members WHERE account_id = $1 AND role <> ''
     AND NOT EXISTS (SELECT FROM bar_standings WHERE bar_id = bar_members.bar_id AND is_suspended)
 ),
 told (kind, source_id, nth, at_ms, bar_id, subject_id, subject_name, reason) AS (
-    {" UNION ALL ".join((_OF_CUSTOMER, _LOST_ORDERS, _LOW_STOCK, _JOINED, _GIVEN_UP))}
+    {" UNION ALL ".join((_LOST_ORDERS, _LOW_STOCK, _JOINED, _GIVEN_UP))}
 )
 SELECT told.kind, told.source_id::text, told.nth, told.at_ms, told.bar_id::text, bars.slug,
        bars.name, told.subject_id::text, told.subject_name, told.reason
@@ -119,13 +139,26 @@ ORDER BY told.at_ms DESC, told.source_id DESC, told.nth DESC LIMIT {NOTIFICATION
 
 async def notifications_of(pool: asyncpg.Pool, account_id: str) -> tuple[Notification, ...]:
     """Returns up to NOTIFICATIONS_MAX notifications, newest first. Raises DatabaseUnavailable."""
+    return (await inbox_sources(pool, account_id)).newest()
+
+
+async def inbox_sources(pool: asyncpg.Pool, account_id: str) -> InboxSources:
+    """Raises DatabaseUnavailable."""
     if not is_id(account_id):
-        return ()
+        return InboxSources({}, ())
     with reaching_the_database():
-        rows = await pool.fetch(_NOTIFICATIONS, account_id)
-    return tuple(
-        sorted(map(_notification, rows), key=lambda one: (one.at_ms, one.id), reverse=True)
-    )
+        async with pool.acquire() as connection:
+            orders = await connection.fetch(_OWN_ORDERS, account_id)
+            of_workplaces = await connection.fetch(_OF_WORKPLACES, account_id)
+    sources = InboxSources({}, tuple(map(_notification, of_workplaces)))
+    return sources.with_orders(map(_own_order, orders))
+
+
+def _own_order(row: Any) -> tuple[Order, str, str]:
+    bar_slug, bar_name, *columns = row
+    order = ORDERS.to_entity(columns)
+    assert isinstance(order, Order)
+    return order, bar_slug, bar_name
 
 
 def _notification(row: Any) -> Notification:

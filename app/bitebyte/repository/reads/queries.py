@@ -35,7 +35,12 @@ from bitebyte.repository.reads.access_queries import AccessQueries
 from bitebyte.repository.reads.bar_rows import BarRows
 from bitebyte.repository.reads.cursors import NameCursor, TimeCursor, decode_cursor, encode_cursor
 from bitebyte.repository.reads.future_rows import FutureRows
-from bitebyte.repository.reads.inbox import Notification, notifications_of
+from bitebyte.repository.reads.inbox import (
+    InboxSources,
+    Notification,
+    inbox_sources,
+    notifications_of,
+)
 from bitebyte.repository.reads.notification_queries import NotificationQueries
 from bitebyte.repository.reads.reports import ReportQueries
 from bitebyte.repository.reads.shift_queries import ShiftQueries
@@ -486,6 +491,10 @@ class Queries:
     async def notifications(self, account_id: str) -> tuple[Notification, ...]:
         """Returns the account's inbox, newest first."""
         return await notifications_of(self._pool, account_id)
+
+    async def inbox_sources(self, account_id: str) -> InboxSources:
+        """Returns the account's inbox in a form that can be updated."""
+        return await inbox_sources(self._pool, account_id)
 
     async def webhooks(self) -> tuple[Webhooks, ...]:
         """Returns the webhooks of every bar that has any."""

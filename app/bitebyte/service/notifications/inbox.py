@@ -1,13 +1,16 @@
 """Each account's notifications and their read markers."""
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
 import msgspec
 
-from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.kernel.results import Event
 from bitebyte.domain.notifications.inbox import InboxMarks, ReadMark, ReadNotifications
+from bitebyte.domain.orders.order import Order
 from bitebyte.repository.reads.cursors import TimeCursor, decode_cursor, encode_cursor
-from bitebyte.repository.reads.inbox import Notification
+from bitebyte.repository.reads.inbox import ORDERS_LOOKED_AT_MAX, InboxSources, Notification
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
@@ -36,8 +39,8 @@ class Inbox:
         """Raises InvalidCursor."""
         after = None if cursor is None else decode_cursor(cursor, TimeCursor, _LIST)
         index = await self._backend.settle_flushed(intent)
-        told = await self._visible(caller)
-        read_ids = await self._read_ids(caller)
+        told = _visible(caller, await self._backend.queries.notifications(caller.account_id))
+        read_ids = await _read_ids(self._backend, caller)
         rest = [
             one for one in told if after is None or (one.at_ms, one.id) < (after.at_ms, after.id)
         ]
@@ -56,11 +59,11 @@ class Inbox:
         """Marks one notification as read, or all current ones by default. Returns the log index.
         Raises Denied `notification_not_found`."""
         index = await self._backend.settle_flushed(ReadIntent())
-        told = await self._visible(caller)
+        told = _visible(caller, await self._backend.queries.notifications(caller.account_id))
         meant = [one for one in told if notification_id in (None, one.id)]
         if notification_id is not None and not meant:
             raise Denied("notification_not_found", "This notification does not exist any more.")
-        read_ids = await self._read_ids(caller)
+        read_ids = await _read_ids(self._backend, caller)
         unread = tuple(ReadMark(one.id, one.at_ms) for one in meant if one.id not in read_ids)
         if not unread:
             return index
@@ -73,17 +76,66 @@ class Inbox:
         )
         return (await self._backend.propose(None, command)).index
 
-    async def _visible(self, caller: Caller) -> list[Notification]:
-        """A PIN session sees only its bar's notifications, and none that name a webhook's host."""
+    def unread_counter(self, caller: Caller) -> "UnreadCounter":
+        """Returns a new counter. The caller must pass it all of the account's events."""
+        return UnreadCounter(self._backend, caller)
+
+
+class UnreadCounter:
+    """Keeps an inbox's `unread_count` current. The account's own orders are reloaded from memory,
+    so serving them costs no flush and no query."""
+
+    def __init__(self, backend: Backend, caller: Caller) -> None:
+        self._backend = backend
+        self._caller = caller
+        self._known: InboxSources | None = None
+        self._order_ids = set[str]()
+        self._is_outdated = False
+
+    def note(self, event: Event) -> None:
+        """Must be called with each event of the account's orders, and with each other event that
+        may change its inbox."""
+        if event.kind.startswith("order.") and len(self._order_ids) < ORDERS_LOOKED_AT_MAX:
+            self._order_ids.add(event.payload["order_id"])
+        else:
+            self._is_outdated = True
+
+    async def read(self) -> int:
+        """Returns the count as of the last noted event. Calls must not overlap. Raises NodeError or
+        DatabaseUnavailable."""
+        backend, caller = self._backend, self._caller
+        # Clear the cache first, so that a failed or cancelled read leaves nothing stale.
+        known, ids = None if self._is_outdated else self._known, self._order_ids
+        self._known, self._order_ids, self._is_outdated = None, set(), False
+        if known is None:
+            await backend.settle_flushed(ReadIntent())
+            known = await backend.queries.inbox_sources(caller.account_id)
+        elif ids:
+            known = known.with_orders(await self._orders(ids))
+        self._known = known
+        read_ids = await _read_ids(backend, caller)
+        return sum(one.id not in read_ids for one in _visible(caller, known.newest()))
+
+    async def _orders(self, ids: Iterable[str]) -> list[tuple[Order, str, str]]:
+        rows = await self._backend.rows([Order.at(one) for one in ids])
+        orders = [row for row in rows.values() if isinstance(row, Order)]
+        bars = await self._backend.rows({Bar.at(order.bar_id) for order in orders})
         return [
-            one
-            for one in await self._backend.queries.notifications(caller.account_id)
-            if caller.may_see(one.bar_id) and not (caller.pin_bar_id and one.kind == "webhook.off")
+            (order, bar.slug, bar.name)
+            for order in orders
+            if isinstance(bar := bars.get(Bar.at(order.bar_id)), Bar)
         ]
 
-    async def _read_ids(self, caller: Caller) -> frozenset[str]:
-        key = Key(InboxMarks.KIND, (caller.account_id,))
-        marks = (await self._backend.rows((key,))).get(key)
-        if not isinstance(marks, InboxMarks):
-            return frozenset()
-        return frozenset(mark.notification_id for mark in marks.marks)
+
+def _visible(caller: Caller, told: Iterable[Notification]) -> list[Notification]:
+    """A PIN session sees only its bar's notifications, and none that name a webhook's host."""
+    return [
+        one
+        for one in told
+        if caller.may_see(one.bar_id) and not (caller.pin_bar_id and one.kind == "webhook.off")
+    ]
+
+
+async def _read_ids(backend: Backend, caller: Caller) -> frozenset[str]:
+    marks = (await backend.row_or(InboxMarks(caller.account_id))).marks
+    return frozenset(mark.notification_id for mark in marks)

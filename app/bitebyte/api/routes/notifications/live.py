@@ -120,7 +120,10 @@ async def _authorise(
     if kind == "cluster":
         return Topic(name, own, shows, lambda: views.ClusterView(services, caller)), None
     if kind == "me":
-        return Topic(name, own, shows, lambda: views.AccountView(services, caller, since())), None
+        account = Topic(
+            name, own, shows, lambda: views.AccountView(services, caller, since()), lingers=True
+        )
+        return account, None
     if kind == "order":
         if not is_id(ref):
             raise order_not_found()

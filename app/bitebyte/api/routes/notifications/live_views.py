@@ -1,6 +1,7 @@
 """The view behind each topic of `GET /live`. See `View` for the meaning of their methods."""
 
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Any, Final
 
 from typing_extensions import override
@@ -21,6 +22,7 @@ from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.menu.listing import MenuProduct
 from bitebyte.service.notifications.events import NOTIFICATION, STOCK_CHANGED, Audience, seen_by
+from bitebyte.service.notifications.inbox import UnreadCounter
 from bitebyte.service.orders.active_orders import ActiveOrderCache
 from bitebyte.service.services import Services
 
@@ -70,9 +72,11 @@ class AccountView(View):
     _services: Services
     _caller: Caller
     _latest: dict[str, int]
-    _counted: tuple[int, int] | None = None
-    """A cached pair of the `inbox` index and the unread count at that index."""
+    _unread: UnreadCounter = field(init=False)
     refresh_s = None
+
+    def __post_init__(self) -> None:
+        self._unread = self._services.inbox.unread_counter(self._caller)
 
     @override
     def note(self, event: Event, index: int) -> float | None:
@@ -80,21 +84,19 @@ class AccountView(View):
             return None
         is_notice = event.kind == NOTIFICATION
         kind = event.payload["kind"] if is_notice else event.kind
-        if kind not in _UNTOLD and not kind.startswith("tab."):
+        is_news = kind not in _UNTOLD and not kind.startswith("tab.")
+        if is_news:
             self._latest["inbox"] = index
         elif is_notice:
             return None
+        if is_news or kind in _UNTOLD:
+            self._unread.note(event)
         self._latest[event.kind] = index
         return GATHER_S
 
     @override
     async def read(self) -> dict[str, Any]:
-        latest = dict(self._latest)
-        index = latest.get("inbox", 0)
-        if self._counted is None or self._counted[0] != index:
-            page = await self._services.inbox.page(self._caller, ReadIntent(), limit=1, cursor=None)
-            self._counted = index, page.value.unread_count
-        return {**latest, "unread": self._counted[1]}
+        return {**self._latest, "unread": await self._unread.read()}
 
 
 @dataclass
@@ -131,15 +133,25 @@ async def _nobody() -> None:
 def _limits_of(item: MenuProduct) -> dict[str, Any]:
     """Returns the limits on ordering the drink: availability, servings left and sold-out
     options."""
-    limits = dict[str, Any]()
-    if not item.is_available:
-        limits["available"] = False
-    if item.servings_left is not None and item.servings_left < ORDER_LINE_QUANTITY_MAX:
-        limits["servings_left"] = item.servings_left
-    if item.needs_choice:
-        limits["needs_choice"] = True
+    left = item.servings_left
+    if left is not None and left >= ORDER_LINE_QUANTITY_MAX:
+        left = None
+    limits = _limits(item.is_available, left, item.needs_choice)
     if item.groups and (out := [one for one in places_of(item.groups) if one not in item.offered]):
-        limits["sold_out_options"] = out
+        return {**limits, "sold_out_options": out}
+    return limits
+
+
+@cache
+def _limits(is_available: bool, servings_left: int | None, needs_choice: bool) -> dict[str, Any]:
+    """There are only a few hundred results, which all menus share. They must not be mutated."""
+    limits = dict[str, Any]()
+    if not is_available:
+        limits["available"] = False
+    if servings_left is not None:
+        limits["servings_left"] = servings_left
+    if needs_choice:
+        limits["needs_choice"] = True
     return limits
 
 
