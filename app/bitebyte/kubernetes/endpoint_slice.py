@@ -3,6 +3,9 @@
 An annotation holds the term of the last writer. Raft terms only increase and have one leader each,
 so a writer that finds a higher term knows that it was deposed, however long it was paused. The
 resourceVersion guards against changes between the read and the write.
+
+Another annotation holds the published member's id. Clearing it is a challenge: it leaves the
+address in place, and the published member, if it is alive, restores the id.
 """
 
 from typing import Final
@@ -68,7 +71,7 @@ class StoredSlice(msgspec.Struct, frozen=True, rename="camel"):
 
     @property
     def member_id(self) -> str:
-        """The member id of the last leader to write the slice, or "" if there was none."""
+        """The id of the last member to write the slice, or "" if it was challenged."""
         return (self.metadata.annotations or {}).get(MEMBER_ANNOTATION, "")
 
     @property
@@ -107,6 +110,12 @@ def patch_to_point(stored: StoredSlice, own: Leadership) -> bytes | None:
         "targetRef": {"kind": "Pod", "name": own.pod_name},
     }
     return _patch(stored, own, [endpoint])
+
+
+def patch_to_challenge(stored: StoredSlice) -> bytes:
+    """Returns a patch that clears the member id, and changes neither the term nor the address."""
+    version, cleared = stored.metadata.resource_version, {MEMBER_ANNOTATION: ""}
+    return msgspec.json.encode({"metadata": {"resourceVersion": version, "annotations": cleared}})
 
 
 def patch_to_empty(stored: StoredSlice, own: Leadership) -> bytes | None:

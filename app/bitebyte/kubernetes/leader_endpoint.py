@@ -3,12 +3,17 @@
 The slice affects only routing, never safety: a write needs a majority, so a request to a former
 leader is either forwarded or fails. Nothing here blocks the node. Failed updates are retried, and a
 leader that cannot update the slice remains the leader.
+
+While there is no leader, one member stands in: it serves the site and refuses writes with 503. A
+member without a leader may merely be cut off from a working majority, so it replaces another
+address only after a challenge (see `endpoint_slice`) has gone unanswered. It never changes the
+term, so the next leader always replaces it.
 """
 
 import asyncio
 import contextlib
 import random
-from collections.abc import AsyncGenerator
+from collections.abc import AsyncGenerator, Callable
 from typing import Final, Protocol
 
 import msgspec
@@ -18,8 +23,10 @@ from bitebyte.kubernetes.api_server import ApiServer, ApiServerError
 from bitebyte.kubernetes.endpoint_slice import (
     Leadership,
     SliceName,
+    StoredSlice,
     is_superseded,
     parse_slice,
+    patch_to_challenge,
     patch_to_empty,
     patch_to_point,
 )
@@ -35,8 +42,12 @@ COLLISIONS_MAX: Final = 5
 """The number of immediate attempts after write conflicts, before backing off."""
 
 EMPTY_AFTER_S: Final = 3.0
-"""How long a former leader waits for a successor before removing its address. This covers several
-elections, so that a failover leaves no gap."""
+"""How long a member is without a leader before it stands in or, if it cannot, removes its address.
+This covers several elections, so that a failover leaves no gap."""
+
+CHALLENGE_TIMEOUT_S: Final = 2 * LOOK_INTERVAL_S
+"""How long the published member has to answer a challenge: until its next read, plus the timeouts
+of that read and of its write."""
 
 RELEASE_TIMEOUT_S: Final = 1.0
 """The timeout for removing this node's address at shutdown."""
@@ -65,7 +76,10 @@ class LeadershipSource(Protocol):
 
 
 class LeaderEndpoint:
-    """Maintains the slice for one node. Start `run` as a task, and call `release` at shutdown."""
+    """Maintains the slice for one node. Start `run` as a task, and call `release` at shutdown.
+
+    `can_stand_in` returns whether the node has a state from which it can serve menus.
+    """
 
     def __init__(
         self,
@@ -78,6 +92,8 @@ class LeaderEndpoint:
         pod_ip: str,
         look_interval_s: float = LOOK_INTERVAL_S,
         empty_after_s: float = EMPTY_AFTER_S,
+        challenge_timeout_s: float = CHALLENGE_TIMEOUT_S,
+        can_stand_in: Callable[[], bool] = lambda: False,
     ) -> None:
         self._api = api
         self._name = name
@@ -85,7 +101,12 @@ class LeaderEndpoint:
         self._own = Leadership(0, member_id, pod_name, pod_ip)
         self._look_interval_s = look_interval_s
         self._empty_after_s = empty_after_s
+        self._challenge_timeout_s = challenge_timeout_s
+        self._can_stand_in = can_stand_in
         self._held: Leadership | None = None
+        self._leaderless_since_s: float | None = None
+        self._challenge: tuple[str, float] | None = None
+        """The resourceVersion of an unanswered challenge, and when this node first saw it."""
         self._failures = 0
         self._told_s = float("-inf")
         self._is_superseded_told = 0
@@ -114,12 +135,17 @@ class LeaderEndpoint:
     async def _look(self) -> float | None:
         """Reconciles once. Returns the delay until the next run, or None to await a new leader."""
         term = self._node.leading_term
+        if self._node.has_leader:
+            self._leaderless_since_s = self._challenge = None
         try:
             if term:
                 pause_s = await self._point(msgspec.structs.replace(self._own, term=term))
+            elif self._node.has_leader:
+                pause_s = self._held = None  # the leader overwrites the slice
             else:
-                pause_s = await self._let_go()
+                pause_s = await self._look_without_leader()
         except (ApiServerError, msgspec.DecodeError) as error:
+            self._challenge = None  # The API server may have kept the other member from answering.
             return self._failed(error)
         if self._failures:
             log.info("leader_endpoint.recovered", failures=self._failures)
@@ -158,23 +184,46 @@ class LeaderEndpoint:
             self._is_superseded_told = term
             log.warning("leader_endpoint.superseded", stored_term=stored_term, term=term)
 
-    # After losing leadership ----------------------------------------------------------------
+    # Without a leader -----------------------------------------------------------------------
 
-    async def _let_go(self) -> float | None:
-        if self._held is None:
-            return None
-        changed = self._node.leader_changed
-        if not self._node.has_leader:
+    async def _look_without_leader(self) -> float:
+        now_s = asyncio.get_running_loop().time()
+        if self._leaderless_since_s is None:
+            self._leaderless_since_s = now_s
+        if (left_s := self._leaderless_since_s + self._empty_after_s - now_s) > 0:
+            return left_s
+        if self._can_stand_in():
             try:
-                async with asyncio.timeout(self._empty_after_s):
-                    await changed.wait()
-            except TimeoutError:
-                await self._empty(self._held)
-                self._held = None
-                return None
-            return 0.0
-        self._held = None  # the new leader overwrites the slice
-        return None
+                await self._stand_in()
+            except ApiServerError as error:
+                if error.status != 409:  # A conflict means that another member is alive.
+                    raise
+        elif self._held is not None:
+            await self._empty(self._held)
+            self._held = None
+        return self._look_interval_s
+
+    async def _stand_in(self) -> None:
+        """Publishes this node, unless another live member is published."""
+        stored = parse_slice(await self._api.get(self._name.path))
+        if stored.addresses not in ([], [self._own.pod_ip]) and not await self._is_dead(stored):
+            return
+        if self._node.has_leader:
+            return
+        self._held = own = msgspec.structs.replace(self._own, term=stored.term)
+        if (patch := patch_to_point(stored, own)) is not None:
+            await self._api.patch(self._name.path, patch)
+            if stored.addresses != [own.pod_ip]:
+                log.warning("leader_endpoint.standing_in", term=own.term, pod_ip=own.pod_ip)
+
+    async def _is_dead(self, stored: StoredSlice) -> bool:
+        """Challenges the published member, and returns whether it has failed to answer in time."""
+        if stored.member_id:
+            stored = parse_slice(await self._api.patch(self._name.path, patch_to_challenge(stored)))
+        version, now_s = stored.metadata.resource_version, asyncio.get_running_loop().time()
+        if self._challenge is None or self._challenge[0] != version:
+            self._challenge = version, now_s
+        return now_s - self._challenge[1] >= self._challenge_timeout_s
 
     async def _empty(self, held: Leadership) -> None:
         stored = parse_slice(await self._api.get(self._name.path))

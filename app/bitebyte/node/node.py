@@ -382,20 +382,27 @@ class Node:
         return self.traffic.sender.has_lost_rows
 
     @property
+    def can_serve_reads(self) -> bool:
+        """Whether the node is a running member with a readable, though possibly stale, state."""
+        return (
+            not self._loop.is_stopping
+            and not self.is_leaving
+            and not self.is_database_refusing
+            and not self.keeper.is_removed
+            and self.conf_state != ConfState(voters=())
+        )
+
+    @property
     def is_caught_up(self) -> bool:
         """Whether the node is ready: in contact with a leader, with little left to apply. A member
         that has lost rows is ready only as leader, which it remains if no peer is healthier."""
         contact_s_max = 2 * self.options.election_ticks * self.options.tick_s
         lag = self.lag_entries
         return (
-            not self._loop.is_stopping
-            and not self.is_leaving
-            and not self.is_database_refusing
-            and not self.keeper.is_removed
+            self.can_serve_reads
             and not self.halting.is_left_behind
             and not (self.has_lost_rows and self._loop.raw.role != Role.LEADER)
             and self.leader_contact_age_s <= contact_s_max
-            and self.conf_state != ConfState(voters=())
             and lag is not None
             and (lag < LAG_ENTRIES_MAX or self.halting.own is not None)
         )

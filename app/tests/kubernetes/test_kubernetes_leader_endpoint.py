@@ -22,6 +22,7 @@ pytestmark = pytest.mark.anyio
 NAME = SliceName("bar", "night-owl-leader")
 LOOK_S = 0.05
 EMPTY_AFTER_S = 0.15
+CHALLENGE_TIMEOUT_S = 1.0
 
 
 class Member:
@@ -30,6 +31,7 @@ class Member:
     def __init__(self) -> None:
         self.leading_term = 0
         self.has_leader = False
+        self.can_stand_in = False
         self.leader_changed = asyncio.Event()
 
     def change(self, *, leads_term: int = 0, has_leader: bool = True) -> None:
@@ -49,12 +51,17 @@ def endpoint(server: SliceServer, member: Member, number: int) -> LeaderEndpoint
         pod_ip=f"10.0.0.{number}",
         look_interval_s=LOOK_S,
         empty_after_s=EMPTY_AFTER_S,
+        challenge_timeout_s=CHALLENGE_TIMEOUT_S,
+        can_stand_in=lambda: member.can_stand_in,
     )
 
 
 @contextlib.asynccontextmanager
-async def kept(server: SliceServer, number: int) -> AsyncGenerator[Member]:
+async def kept(
+    server: SliceServer, number: int, *, can_stand_in: bool = False
+) -> AsyncGenerator[Member]:
     member = Member()
+    member.can_stand_in = can_stand_in
     kept_endpoint = endpoint(server, member, number)
     try:
         async with keeping(kept_endpoint):
@@ -203,6 +210,60 @@ async def test_who_steps_down_never_takes_out_the_address_of_another(server: Sli
         old.change(has_leader=False)
         await asyncio.sleep(2 * EMPTY_AFTER_S)
         assert server.addresses == ["10.0.0.2"]
+
+
+async def test_without_quorum_the_former_leader_keeps_the_service_while_it_can_serve(
+    server: SliceServer,
+) -> None:
+    async with kept(server, 1, can_stand_in=True) as member:
+        member.change(leads_term=7)
+        await until(lambda: server.addresses == ["10.0.0.1"])
+        member.change(has_leader=False)
+        await looks(server, 5)
+        assert len(server.writes) == 1
+        member.can_stand_in = False
+        await until(lambda: server.addresses == [])
+
+
+@pytest.mark.parametrize("endpoints", [[], [{"addresses": ["10.0.0.1"]}]])
+async def test_without_quorum_a_survivor_stands_in_for_a_dead_leader_until_the_next_one(
+    server: SliceServer, endpoints: list[object]
+) -> None:
+    annotations = {TERM_ANNOTATION: "7", MEMBER_ANNOTATION: "1"}
+    server.write({"metadata": {"annotations": annotations}, "endpoints": endpoints})
+    async with kept(server, 2, can_stand_in=True) as survivor, kept(server, 3) as returning:
+        await until(lambda: server.addresses == ["10.0.0.2"])
+        assert server.annotations == {TERM_ANNOTATION: "7", MEMBER_ANNOTATION: "2"}
+        survivor.change(has_leader=True)
+        returning.change(leads_term=8)
+        await until(lambda: server.addresses == ["10.0.0.3"])
+
+
+async def test_a_stand_in_that_stops_removes_its_address(server: SliceServer) -> None:
+    async with kept(server, 2, can_stand_in=True):
+        await until(lambda: server.addresses == ["10.0.0.2"])
+    assert server.addresses == []
+
+
+@pytest.mark.parametrize("has_successor", [True, False])
+async def test_a_deposed_leader_never_takes_the_service_from_a_live_member(
+    server: SliceServer, has_successor: bool
+) -> None:
+    """It is cut off from its peers, but still reaches the API server."""
+    annotations = {TERM_ANNOTATION: "8", MEMBER_ANNOTATION: "2"}
+    server.write(
+        {"metadata": {"annotations": annotations}, "endpoints": [{"addresses": ["10.0.0.2"]}]}
+    )
+    async with kept(server, 2, can_stand_in=True) as live:
+        live.change(leads_term=8 if has_successor else 0, has_leader=False)
+        await looks(server, 1)
+        async with kept(server, 1, can_stand_in=True) as deposed:
+            deposed.change(leads_term=7)
+            await looks(server, 4)
+            deposed.change(has_leader=False)
+            await until(lambda: len(server.writes) >= 6)
+        published = {one["addresses"][0] for w in server.writes for one in w.get("endpoints", [])}
+    assert published == {"10.0.0.2"}
 
 
 async def test_a_leader_that_ends_without_a_successor_takes_its_address_out(

@@ -155,3 +155,12 @@ async def test_a_hand_over_moves_the_slice_and_never_empties_it(
                 while server.addresses != ["10.0.0.2"]:
                     await asyncio.sleep(0.01)
             assert all(len(write["endpoints"]) == 1 for write in server.writes)
+
+            # One of two members is no quorum, so the survivor steps down and then stands in.
+            async with asyncio.timeout(20):
+                while (await second.http.get("/readyz")).is_success:
+                    await asyncio.sleep(0.05)
+                server.write({"endpoints": []})
+                while server.addresses != ["10.0.0.2"]:
+                    await asyncio.sleep(0.05)
+            assert (await second.http.get("/api/v1/cluster")).json()["node"]["role"] != "leader"

@@ -34,6 +34,9 @@ spec:
       expression: oldObject.metadata.labels['app.kubernetes.io/instance']
     - name: endpoints
       expression: 'has(object.endpoints) && object.endpoints != null ? object.endpoints : []'
+    - name: oldEndpoints
+      expression: >-
+        has(oldObject.endpoints) && oldObject.endpoints != null ? oldObject.endpoints : []
     - name: pods
       expression: >-
         'authentication.kubernetes.io/pod-name' in request.userInfo.extra ?
@@ -54,7 +57,9 @@ spec:
         variables.endpoints.all(endpoint, size(endpoint.addresses) == 1)
       message: a member may publish at most one leader, with one address
       reason: Forbidden
+    # A member without a leader checks whether the published one is alive by editing an annotation.
     - expression: >-
+        variables.endpoints == variables.oldEndpoints ||
         variables.endpoints.all(endpoint, !has(endpoint.targetRef) ||
         (endpoint.targetRef.kind == 'Pod' &&
         (size(variables.pods) == 0 ? endpoint.targetRef.name.startsWith(variables.instance + '-') :

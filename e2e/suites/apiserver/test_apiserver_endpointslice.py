@@ -1,10 +1,12 @@
 """What a member may write into the EndpointSlice of its leader Service."""
 
+import json
 from collections.abc import Iterator
 from typing import Any
 
 import pytest
 
+from bitebyte.kubernetes.endpoint_slice import MEMBER_ANNOTATION, parse_slice, patch_to_challenge
 from bitebyte_e2e.api_server import ApiServer, Refusal
 from bitebyte_e2e.waiting import wait_until
 
@@ -90,6 +92,21 @@ def test_a_leader_names_itself_and_steps_down(api_server: ApiServer) -> None:
     _write(api_server, _led_in(7, "10.0.0.1"))
     _write(api_server, _led_in(8, "10.0.0.2"))
     _write(api_server, {"endpoints": []})
+
+
+@pytest.mark.usefixtures("member_slice")
+def test_a_member_may_challenge_another_but_not_change_its_address(api_server: ApiServer) -> None:
+    other = {"endpoints": _endpoints("10.0.0.1", pod="other-0")}
+    path, merge = f"{SLICES}/led-leader", "application/merge-patch+json"
+    stored = parse_slice(
+        json.dumps(api_server.call("PATCH", path, other, content_type=merge)).encode()
+    )
+
+    challenged = _write(api_server, json.loads(patch_to_challenge(stored)))
+    assert challenged["metadata"]["annotations"] == {MEMBER_ANNOTATION: ""}
+    assert challenged["endpoints"][0]["addresses"] == ["10.0.0.1"]
+    moved = {"endpoints": _endpoints("10.0.0.2", pod="other-0")}
+    assert "only its own pod" in _refusal(api_server, moved)
 
 
 @pytest.mark.usefixtures("member_slice")

@@ -2,7 +2,10 @@
 
 from pathlib import Path
 
+import httpx
+
 from bitebyte_e2e.k8s import faults
+from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
@@ -71,4 +74,34 @@ def test_a_survivor_whose_peers_came_back_empty_is_enough(
         )
         with healing(cluster, guests, figures, "recovery after two volumes of three"):
             owner.type(told_to_type(cluster, "Available", "bitebyte.io/recover"))
+    guests.judge(pods=3)
+
+
+def test_a_follower_that_survives_alone_serves_the_menu_and_refuses_writes(
+    kubernetes: Kubernetes, night_owl: BarCluster
+) -> None:
+    guests = Guests(night_owl, "menu-only")
+    survivor = min(set(night_owl.pods()) - {night_owl.wait_leader()})
+    address = night_owl.pods()[survivor]["status"]["podIP"]
+    bar = f"{guests.url}/api/v1/bars/menu-only"
+
+    def serves_menu() -> bool:
+        try:
+            return night_owl.slice_address() == address and httpx.get(f"{bar}/menu").is_success
+        except httpx.TransportError:
+            return False
+
+    with step(f"every machine but that of {survivor} loses its power"):
+        for node in set(kubernetes.machines.nodes) - {night_owl.node_of(survivor)}:
+            kubernetes.machines.power_off(node)
+        wait_until(serves_menu, what="the leader Service serves the menu", timeout_s=60)
+    assert "<html" in httpx.get(guests.url).text
+    owner = {"Authorization": f"Bearer {guests.merchant_token}"}
+    refused = httpx.patch(bar, json={"ordering_state": "paused"}, headers=owner, timeout=30)
+    assert (refused.status_code, refused.json()["code"]) == (503, "no_leader")
+    with step("the machines return, and so do orders"):
+        faults.restore(kubernetes.machines, kubernetes.api)
+        night_owl.wait_ready()
+        with guests:
+            guests.wait_more()
     guests.judge(pods=3)
