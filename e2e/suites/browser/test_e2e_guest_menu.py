@@ -13,7 +13,7 @@ from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
 from bitebyte_e2e.browser import PHONE, Person
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import open_session, sign_in, store_for_site
+from bitebyte_e2e.site_steps import add_to_order, open_session, sign_in, store_for_site
 from bitebyte_e2e.waiting import wait_until
 
 pytestmark = pytest.mark.shared_cluster
@@ -289,3 +289,31 @@ def test_a_search_from_the_middle_of_a_long_menu_shows_the_best_first(long_page:
     long_page.get_by_text("Show full menu").click()
     expect(search).to_have_value("")
     expect(long_page.get_by_test_id("drink").first).to_be_in_viewport()
+
+
+def test_without_a_quorum_guests_see_the_menu_and_that_ordering_is_paused(
+    devices: Devices, cluster: Cluster, bar: Bar, artifacts_dir: Path
+) -> None:
+    signed_in, anonymous = devices.phone("node-1").page, devices.phone("node-1").page
+    open_session(signed_in, bar.merchant_email)
+    lost = ("node-2", "node-3")
+    for name in lost:
+        cluster.kill(name)
+    try:
+        wait_until(lambda: not cluster.is_ready("node-1"), what="no quorum", timeout_s=10)
+        for page in (signed_in, anonymous):
+            page.goto(f"/bars/{SLUG}")
+        for name, page in (("signed-in", signed_in), ("anonymous", anonymous)):
+            expect(page.get_by_role("button", name="Add Negroni", exact=True)).to_be_visible()
+            expect(page.get_by_text("Ordering is paused")).to_be_visible()
+            page.screenshot(path=artifacts_dir / f"no-quorum-{name}.png")
+        add_to_order(anonymous, "Negroni")
+        anonymous.get_by_role("link", name="View order").click()
+        expect(anonymous.get_by_role("link", name="Sign in and order")).to_be_visible()
+        expect(anonymous.get_by_text("Ordering is paused")).to_be_visible()
+    finally:
+        for name in lost:
+            cluster.start(name)
+        cluster.wait_ready()
+    for page in (signed_in, anonymous):
+        expect(page.get_by_text("Ordering is paused")).to_be_hidden()

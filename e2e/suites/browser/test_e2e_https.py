@@ -4,21 +4,27 @@ by it."""
 import re
 import socket
 import threading
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
+from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import httpx
 import pytest
-from playwright.sync_api import Browser
+from playwright.sync_api import Browser, expect
 
+from bitebyte_e2e.bar import PASSWORD, Bar, open_bar
 from bitebyte_e2e.browser import PHONE, Person, running_chromium
+from bitebyte_e2e.client import Client
+from bitebyte_e2e.http_client import readiness_status
 from bitebyte_e2e.node_process import NodeProcess, NodeSpec
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.runbook_shell import of_page, type_line
 from bitebyte_e2e.served_bar import ServedBar
+from bitebyte_e2e.site_steps import add_to_order, check_out_as
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.webdrivers import Device, running_webkit
 
 PAGE = REPOSITORY / "docs" / "installing" / "https.md"
 HOST = "bar.home"
@@ -70,14 +76,33 @@ def site_port(tmp_path_factory: pytest.TempPathFactory, site_dir: Path) -> Itera
     """Of a bar that has just opened, with a certificate."""
     folder = tmp_path_factory.mktemp("https")
     type_line(of_page(PAGE, MAKE_CERTIFICATE), folder=folder)
+    files = ("--site-certificate-file", str(folder / "site.crt"))
+    with single_node(folder, site_dir, *files, "--site-key-file", str(folder / "site.key")) as port:
+        yield port
+
+
+@pytest.fixture(scope="module")
+def pod(tmp_path_factory: pytest.TempPathFactory, site_dir: Path) -> Iterator[tuple[int, Bar, str]]:
+    """A node that expects an ingress with TLS, as in a pod: its port, its bar and a table link."""
+    with single_node(tmp_path_factory.mktemp("pod"), site_dir, "--http-proxies", "1") as port:
+        url = f"http://127.0.0.1:{port}"
+        wait_until(lambda: readiness_status(url) == 200, what="ready", timeout_s=START_S_MAX)
+        with Client(url) as owner:
+            bar = open_bar(owner, slug="pod")
+            table = owner.expect(201, "POST", "/bars/pod/tables", json={"name": "Window"})
+        yield port, bar, f"/bars/pod/tables/{table['id']}#{table['code']}"
+
+
+@contextmanager
+def single_node(folder: Path, site_dir: Path, *options: str) -> Generator[int]:
+    """Runs a cluster of one member, and yields its HTTP port."""
     http, peer, admin, metrics = free_ports(4)
     spec = NodeSpec("node-1", 17, http, peer, admin, metrics, folder / "data")
     arguments = (
         *("--name", spec.name, "--cluster-id", "5", "--member", spec.member, "--bootstrap"),
         *("--data-dir", str(spec.data_dir), "--site-dir", str(site_dir)),
         *("--http-listen", f"127.0.0.1:{http}", "--peer-listen", f"127.0.0.1:{peer}"),
-        *("--site-certificate-file", str(folder / "site.crt")),
-        *("--site-key-file", str(folder / "site.key")),
+        *options,
     )
     node = NodeProcess(spec, arguments, folder / "node.log")
     node.start()
@@ -127,6 +152,63 @@ def test_a_guest_who_types_no_https_signs_in_by_it_and_stays(
     assert page.evaluate("fetch('/api/v1/me').then((answer) => answer.status)") == 200
     assert not guest.complaints
     guest.close()
+
+
+def test_every_way_to_open_a_session_over_plain_http_names_https(
+    chromium: Browser, pod: tuple[int, Bar, str], artifacts_dir: Path
+) -> None:
+    port, bar, table = pod
+    url = f"http://{HOST}:{port}"
+    guest = Person(chromium, url, size=PHONE, scheme="light", screenshots=artifacts_dir)
+    page = guest.page
+    cause = page.get_by_text(f"needs HTTPS for signing in and ordering. Open https://{HOST},")
+
+    page.goto("/sign-in")
+    page.get_by_label("Email").fill(bar.merchant_email)
+    page.get_by_label("Password").fill(PASSWORD)
+    page.get_by_role("button", name="Sign in").click()
+    expect(cause).to_be_visible()
+
+    page.goto("/register")
+    page.get_by_label("Your name").fill("Ann")
+    page.get_by_label("Email").fill("ann@example.org")
+    page.get_by_label("Password").fill("a night to remember")
+    page.get_by_role("button", name="Create account").click()
+    expect(cause).to_be_visible()
+
+    page.goto(table)
+    add_to_order(page, "Negroni")
+    check_out_as(page, "Noor")
+    expect(cause).to_be_visible()
+    page.screenshot(path=artifacts_dir / "needs-https.png")
+    guest.close()
+
+
+def test_webkit_keeps_a_session_through_a_forwarded_port(
+    pod: tuple[int, Bar, str], tmp_path: Path
+) -> None:
+    port, bar, _ = pod
+    with running_webkit(tmp_path / "webkit") as driver:
+        owner = Device(driver, f"http://127.0.0.1:{port}", PHONE)
+        owner.open("/sign-in")
+        owner.fill("Email", bar.merchant_email)
+        owner.fill("Password", PASSWORD)
+        owner.tap("//form//button[normalize-space()='Sign in']")
+        owner.see("//*[@data-testid='board']")
+        driver.refresh()
+        owner.see("//*[@data-testid='board']")
+
+
+@pytest.mark.parametrize("headers", [{"Host": HOST}, {"X-Forwarded-For": "192.0.2.1"}])
+def test_a_proxy_on_the_same_machine_still_gets_secure_cookies(
+    pod: tuple[int, Bar, str], headers: dict[str, str]
+) -> None:
+    port, bar, _ = pod
+    credentials = {"email": bar.merchant_email, "password": PASSWORD}
+    opened = httpx.post(
+        f"http://127.0.0.1:{port}/api/v1/session", json=credentials, headers=headers
+    )
+    assert [one.endswith("; Secure") for one in opened.headers.get_list("set-cookie")] == [True] * 3
 
 
 def test_a_bar_at_home_speaks_https_as_soon_as_the_files_are_there(tmp_path: Path) -> None:

@@ -6859,7 +6859,8 @@ export type ServiceList = {
 /**
  * SessionAnswer
  *
- * A new session. `token` is returned only once.
+ * A new session. `token` is returned only once. With `is_cookie_secure`, a browser needs HTTPS
+ * to keep the session's cookie.
  */
 export type SessionAnswer = {
     account: AccountAnswer;
@@ -6867,6 +6868,10 @@ export type SessionAnswer = {
      * Expires At
      */
     expires_at: string;
+    /**
+     * Is Cookie Secure
+     */
+    is_cookie_secure: boolean;
     /**
      * Token
      */

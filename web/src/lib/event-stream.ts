@@ -136,6 +136,9 @@ export async function followEventStream(
         response.headers.get("content-type")?.startsWith("application/problem+json") === true
       )
         return;
+      // Without a leader no session can be checked, so a signed-in page gets this instead of the event.
+      if (response.status === 503 && parseData(await response.text()).code === "no_leader")
+        handlers.onEvent({ kind: "no_leader", data: {} });
       if (response.ok && response.body !== null) {
         handlers.onOpen();
         failures = 0;

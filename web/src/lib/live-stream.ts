@@ -1,7 +1,7 @@
 import { accountStore, endSession } from "~/lib/account-store";
 import { reportFound, reportLost } from "~/lib/connection";
 import { followEventStream, type StreamEvent } from "~/lib/event-stream";
-import { followers, type Follower, type TopicState } from "~/lib/live";
+import { followers, isLeaderless, type Follower, type TopicState } from "~/lib/live";
 import { createStore } from "~/lib/store";
 
 /** The page's one stream: over HTTP/1.1 a browser has six connections for all its tabs. */
@@ -50,6 +50,7 @@ function tellFollowers(): void {
 
 function onEvent({ kind, data }: StreamEvent): void {
   if (kind === "heartbeat") heardAt.set(Date.now());
+  if (kind === "heartbeat" || kind === "no_leader") isLeaderless.set(kind === "no_leader");
   if (kind !== "snapshot" && kind !== "update") return;
   const { topic, index, items } = data as { topic: string; index: number; items: object };
   const before = kind === "update" ? states.get(topic) : undefined;

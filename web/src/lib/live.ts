@@ -26,6 +26,9 @@ export interface Follower {
   handlers: { current: TopicHandlers };
 }
 
+/** Whether the stream's node has been without a leader for longer than an election, so that it can take no orders. */
+export const isLeaderless = createStore(false);
+
 export const followers = createStore<readonly Follower[]>([]);
 
 /** Follows a topic of `GET /live` while the component is on the page; null follows nothing. */

@@ -40,6 +40,8 @@ ADDRESS_LENGTH_MAX: Final = 64
 """Longer than an IPv6 address with a port."""
 
 _HOST: Final = re.compile(r"[A-Za-z0-9.-]{1,253}(:\d{1,5})?|\[[0-9A-Fa-f:.]{2,45}\](:\d{1,5})?")
+_LOOPBACK_HOST: Final = re.compile(r"(localhost|127\.0\.0\.1|\[::1\])(:\d{1,5})?")
+_LOOPBACK_PEERS: Final = frozenset({"127.0.0.1", "::1", "::ffff:127.0.0.1"})
 
 ANSWER_HEADERS: Final = (INDEX_HEADER, "X-Request-Id")
 
@@ -96,8 +98,27 @@ def token_of(request: Request) -> str | None:
     return cookie_token_of(request)
 
 
+def expects_https(request: Request) -> bool:
+    """Returns whether the client's cookies are `Secure` and its links use HTTPS.
+
+    The exception is a request to a loopback address that bypassed the configured proxies, as with
+    `kubectl port-forward`. It is plain HTTP, on which WebKit drops `Secure` cookies.
+    """
+    settings = app_state(request).settings
+    if not settings.cookie_secure or not settings.proxies:
+        return settings.cookie_secure
+    is_port_forward = (
+        request.client is not None
+        and request.client.host in _LOOPBACK_PEERS
+        and request.scope["scheme"] == "http"
+        and "x-forwarded-for" not in request.headers
+        and _LOOPBACK_HOST.fullmatch(request.headers.get("host", "")) is not None
+    )
+    return not is_port_forward
+
+
 def cookie_token_of(request: Request) -> str | None:
-    name = session_cookie_name(is_secure=app_state(request).settings.cookie_secure)
+    name = session_cookie_name(is_secure=expects_https(request))
     return cookie_value(request.headers.get("cookie", ""), name)
 
 
@@ -123,7 +144,7 @@ def site_url_of(request: Request) -> str:
     host = request.headers.get("host", "")
     if _HOST.fullmatch(host) is None:
         raise Denied("validation_failed", "The Host header is not valid.")
-    scheme = "https" if app_state(request).settings.cookie_secure else "http"
+    scheme = "https" if expects_https(request) else "http"
     return f"{scheme}://{host}"
 
 

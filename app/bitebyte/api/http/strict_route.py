@@ -13,7 +13,7 @@ from bitebyte.api.http.body_memory_budget import BodyMemoryBudget
 from bitebyte.api.http.call_plan import NO_BODY, CallPlan
 from bitebyte.api.http.cookies import index_cookie
 from bitebyte.api.http.cross_site import has_session_cookie, refuse_cross_site
-from bitebyte.api.http.deps import app_state, caller_if_known, is_public
+from bitebyte.api.http.deps import app_state, caller_if_known, expects_https, is_public
 from bitebyte.api.http.request import ApiRequest
 from bitebyte.api.http.response_types import JsonAnswer, NoContent
 from bitebyte.api.http.strict_json import parse_json
@@ -111,7 +111,7 @@ def _remember_index(request: Request, answer: Response) -> None:
         state.cluster_id,
         answer.written_index,
         age_s_max=SESSION_LIFETIME_MS // 1000,
-        is_secure=state.settings.cookie_secure,
+        is_secure=expects_https(request),
     )
     answer.raw_headers.append((b"set-cookie", cookie.encode()))
 

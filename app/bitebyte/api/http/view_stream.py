@@ -21,6 +21,11 @@ QUEUE_BYTES_MAX: Final = 1024 * 1024
 """A client that is further behind is dropped, since fresh snapshots are cheaper than the
 backlog."""
 
+LEADERLESS_ROUNDS: Final = 4
+"""The rounds without a leader, about three seconds, after which the page is told. An election is
+over sooner."""
+
+_NO_LEADER: Final = Frame(b"event: no_leader\ndata: {}\n\n")
 _HEARTBEAT: Final = Frame(b"event: heartbeat\ndata: {}\n\n")
 _KEEP_ALIVE: Final = Frame(b": still here\n\n")
 
@@ -63,6 +68,7 @@ class _Body(StreamBody):
         self._viewers = subscription.viewers
         self._subscription = subscription
         self._heartbeat_due_s = 0.0
+        self._leaderless_rounds = 0
 
     def put(self, frame: Frame) -> None:
         if sum(len(one.data) for one in self._queue) > QUEUE_BYTES_MAX:
@@ -86,7 +92,11 @@ class _Body(StreamBody):
     def _keep_alive(self, silent_s: float) -> None:
         # An update does not count as a heartbeat: a partitioned node still refreshes its views.
         now_s = self._loop.time()
-        if now_s + PERMISSION_CHECK_S > self._heartbeat_due_s and self._events.is_current:
+        self._leaderless_rounds = 0 if self._events.has_leader else self._leaderless_rounds + 1
+        if self._leaderless_rounds == LEADERLESS_ROUNDS:
+            self._heartbeat_due_s = 0.0  # The next heartbeat ends the outage, so it must not wait.
+            self.put(_NO_LEADER)
+        elif now_s + PERMISSION_CHECK_S > self._heartbeat_due_s and self._events.is_current:
             self._heartbeat_due_s = now_s + self._subscription.heartbeat_s
             self.put(_HEARTBEAT)
         elif silent_s > HEARTBEAT_S:

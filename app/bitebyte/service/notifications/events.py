@@ -139,6 +139,10 @@ class Events:
         """Whether this node is caught up with the leader, so that a silent stream is up to date."""
         return self._backend.node.is_caught_up
 
+    @property
+    def has_leader(self) -> bool:
+        return self._backend.node.has_leader
+
     async def can_resume(self, after_index: int) -> bool:
         """Returns whether this node has reached the index, or does so soon. An index far ahead
         comes from a cluster that this one has replaced."""

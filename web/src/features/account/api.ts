@@ -1,13 +1,14 @@
 import { t } from "@lingui/core/macro";
 import { useMutation } from "@tanstack/react-query";
 import { LANGUAGES } from "~/client/languages.gen";
-import { getProfile, registerAccount, signIn as openSession, updateProfile } from "~/client/sdk.gen";
+import { getProfile, registerAccount, signIn as createSession, updateProfile } from "~/client/sdk.gen";
 import { showToast } from "~/components/toasts";
 import { endSession, forgetAccount, rememberAccount } from "~/lib/account-store";
 import { ALLERGENS, type Allergen } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
 import { currentLanguage } from "~/lib/language";
 import { currentMember } from "~/lib/member";
+import { openSession } from "~/lib/open-session";
 import { closeSession, closeSessionLater } from "./sign-out";
 
 export type Role = "customer" | "merchant";
@@ -25,7 +26,7 @@ export interface Registration extends Credentials {
 }
 
 async function signIn(credentials: Credentials): Promise<void> {
-  const { account } = await unwrap(openSession({ body: credentials }));
+  const account = await openSession(createSession({ body: credentials }));
   rememberAccount(account);
   // Mail is written in the account's language. If this fails, the next sign-in tries again.
   const locale = LANGUAGES.find((one) => one === currentLanguage() && one !== account.locale);

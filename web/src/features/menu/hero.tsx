@@ -1,4 +1,5 @@
 import { plural, t } from "@lingui/core/macro";
+import { OutageNotice } from "~/components/outage-notice";
 import { Notice, Pill } from "~/components/states";
 import { lookOf } from "~/lib/bar-look";
 import type { Menu } from "./api";
@@ -37,6 +38,7 @@ export function Hero({ menu: { bar, sections }, tableName }: { menu: Menu; table
       {bar.ordering_state === "paused" && (
         <Notice tone="warn">{t`The bar isn’t taking orders right now. Check back soon.`}</Notice>
       )}
+      <OutageNotice />
     </header>
   );
 }

@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { useNavigate } from "@tanstack/react-router";
 import { useEffect, useRef } from "react";
 import { ButtonLink } from "~/components/button";
+import { OutageNotice } from "~/components/outage-notice";
 import { EmptyState, Notice, Skeleton } from "~/components/states";
 import { isOffered, priceOf } from "~/lib/choices";
 import { warnOf } from "~/lib/allergens";
@@ -100,6 +101,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
   });
   const summary = (
     <>
+      <OutageNotice />
       {isPaused && (
         <Notice tone="warn">{t`The bar isn’t taking orders right now. We’ve saved your drinks for later.`}</Notice>
       )}

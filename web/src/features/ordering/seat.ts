@@ -3,6 +3,7 @@ import { sitDown, updateProfile } from "~/client/sdk.gen";
 import { accountStore, rememberAccount, type Account } from "~/lib/account-store";
 import { ALLERGENS } from "~/lib/allergens";
 import { unwrap } from "~/lib/api";
+import { openSession } from "~/lib/open-session";
 import { ApiProblem, ConnectionLost } from "~/lib/problem";
 import { readStored, writeStored } from "~/lib/storage";
 import type { Scan } from "~/lib/visit";
@@ -38,7 +39,7 @@ export function useJoinTable() {
     mutationFn: async ({ barId, tableId, code, name }: Scan & { name: string }) => {
       const allergens = ALLERGENS.filter((one) => accountStore.get()?.allergens?.includes(one));
       const path = { bar: barId, table_id: tableId };
-      const { account } = await unwrap(sitDown({ path, body: { code, display_name: name } }));
+      const account = await openSession(sitDown({ path, body: { code, display_name: name } }));
       writeStored(STORED_AS, { accountId: account.id, barId, tableId } satisfies Seat);
       rememberAccount({ ...account, allergens });
       if (allergens.length > 0) rememberAccount(await unwrap(updateProfile({ body: { allergens } })));

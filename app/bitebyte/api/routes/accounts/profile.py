@@ -16,6 +16,7 @@ from bitebyte.api.http.deps import (
     address_of,
     app_state,
     cookie_token_of,
+    expects_https,
     limit_rate,
     user_agent_of,
 )
@@ -131,11 +132,13 @@ class ProfileAnswer(AccountAnswer):
 
 
 class SessionAnswer(TypedDict):
-    """A new session. `token` is returned only once."""
+    """A new session. `token` is returned only once. With `is_cookie_secure`, a browser needs HTTPS
+    to keep the session's cookie."""
 
     token: str
     expires_at: str
     account: AccountAnswer
+    is_cookie_secure: bool
 
 
 @router.on(
@@ -172,7 +175,7 @@ async def sign_in(
     hours of inactivity. 401 `second_factor_required`: retry with a `code`. 429 `too_many_attempts`:
     too many failures from your IP address; other clients' failures do not block a browser that has
     signed in to this account before."""
-    is_secure = state.settings.cookie_secure
+    is_secure = expects_https(request)
     devices = devices_of(request.headers.get("cookie", ""), is_secure=is_secure)
     signed_in = await state.services.sessions.sign_in(
         body.email,
@@ -191,12 +194,12 @@ async def sign_in(
 
 
 @router.on("DELETE /session", "Sign out", "The token is revoked on every node", status=204)
-async def sign_out(caller: SignedIn, state: WithState) -> Response:
+async def sign_out(request: Request, caller: SignedIn, state: WithState) -> Response:
     """Revokes the current session."""
     index = await state.services.sessions.sign_out(caller)
     answer = Response(status_code=204, headers={"BiteByte-Index": str(index)})
     answer.headers.append(
-        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=state.settings.cookie_secure)
+        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=expects_https(request))
     )
     return answer
 
@@ -243,7 +246,7 @@ async def hand_over_session(request: Request, opened: At[NewSession]) -> JsonAns
     while the client uses the tokens of several accounts.
     """
     state, signed_in = app_state(request), opened.value
-    is_secure = state.settings.cookie_secure
+    is_secure = expects_https(request)
     if is_from_browser(request.headers.raw) and (replaced := cookie_token_of(request)):
         await state.services.sessions.end_replaced(replaced)
     answer = JsonAnswer(
@@ -251,6 +254,7 @@ async def hand_over_session(request: Request, opened: At[NewSession]) -> JsonAns
             token=signed_in.token,
             expires_at=time_answer(signed_in.session.expires_at_ms),
             account=account_answer(signed_in.account),
+            is_cookie_secure=is_secure,
         ),
         index=opened.index,
         status=201,

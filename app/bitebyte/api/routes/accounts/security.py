@@ -8,7 +8,14 @@ from pydantic import Field
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.cookies import session_cookie
-from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices, WithState, address_of
+from bitebyte.api.http.deps import (
+    OwnRead,
+    SignedIn,
+    WithServices,
+    WithState,
+    address_of,
+    expects_https,
+)
 from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.api.http.response_types import NoContent
 from bitebyte.api.http.routing import Routes
@@ -92,11 +99,11 @@ async def list_sessions(
 
 
 @router.on("DELETE /sessions", "Sign out everywhere", "All your tokens are revoked on every node")
-async def end_all_sessions(caller: SignedIn, state: WithState) -> NoContent:
+async def end_all_sessions(request: Request, caller: SignedIn, state: WithState) -> NoContent:
     """Includes the current session."""
     answer = NoContent(index=await state.services.sessions.end_all(caller))
     answer.headers.append(
-        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=state.settings.cookie_secure)
+        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=expects_https(request))
     )
     return answer
 
@@ -142,7 +149,7 @@ async def delete_account(
     )
     answer = NoContent(index=await state.services.accounts.delete(account))
     answer.headers.append(
-        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=state.settings.cookie_secure)
+        "Set-Cookie", session_cookie("", age_s_max=0, is_secure=expects_https(request))
     )
     return answer
 

@@ -4,7 +4,7 @@ from fastapi import Request
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.cookies import session_cookie
-from bitebyte.api.http.deps import SignedIn, WithState, cookie_token_of, token_of
+from bitebyte.api.http.deps import SignedIn, WithState, cookie_token_of, expects_https, token_of
 from bitebyte.api.http.response_types import JsonAnswer
 from bitebyte.api.http.routing import Routes
 from bitebyte.service.accounts.sessions import SESSION_LIFETIME_MS
@@ -36,7 +36,7 @@ async def hand_over_own_session(
         if in_cookie:
             await state.services.sessions.end_replaced(in_cookie)
         cookie = session_cookie(
-            token, age_s_max=SESSION_LIFETIME_MS // 1000, is_secure=state.settings.cookie_secure
+            token, age_s_max=SESSION_LIFETIME_MS // 1000, is_secure=expects_https(request)
         )
         answer.headers.append("Set-Cookie", cookie)
     return answer
