@@ -59,11 +59,13 @@ RUN /opt/uv/bin/uv build --quiet --wheel --build-constraints requirements.lock -
     && /opt/uv/bin/uv pip install --quiet --python /opt/venv --no-deps /tmp/wheel/*.whl \
     && python3 -m compileall -q --invalidation-mode unchecked-hash \
     /opt/venv/lib/python3.13/site-packages/bitebyte
+# Two steps, because COPY can set a mode only with BuildKit.
+COPY images/app/bitebyte /opt/venv/bin/bitebyte
+RUN chmod 755 /opt/venv/bin/bitebyte
 
 FROM python AS app
 LABEL org.opencontainers.image.title="BiteByte node" org.opencontainers.image.licenses="Apache-2.0"
 COPY --from=app-packages /opt/venv /opt/venv
-COPY --chmod=755 images/app/bitebyte /opt/venv/bin/bitebyte
 # Whom storage of backups is signed by. Its client asks the system, and this one has no such list.
 ENV BITEBYTE_SITE_DIR=/opt/venv/lib/python3.13/site-packages/bitebyte/site \
     SSL_CERT_FILE=/opt/venv/lib/python3.13/site-packages/certifi/cacert.pem

@@ -15,10 +15,6 @@ x-confined: &confined
 x-database: &database
   <<: *confined
   image: localhost/bitebyte-postgres:${IMAGE_TAG:-dev}
-  build:
-    context: ../..
-    target: postgres
-    args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
   environment:
     BITEBYTE_VOLUME: /var/tmp
   healthcheck:
@@ -31,10 +27,6 @@ x-database: &database
 x-app: &app
   <<: *confined
   image: localhost/bitebyte-app:${IMAGE_TAG:-dev}
-  build:
-    context: ../..
-    target: app
-    args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
 
 x-node: &node
   <<: *app
@@ -69,6 +61,11 @@ services:
   # begin a second one.
   house:
     <<: *app
+    # One service builds each image for all. Parallel builds of one tag collide.
+    build:
+      context: ../..
+      target: app
+      args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
     entrypoint: [/bin/sh, -euc]
     command:
       - |
@@ -92,6 +89,10 @@ services:
 
   database-1:
     <<: *database
+    build:
+      context: ../..
+      target: postgres
+      args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
     volumes: ["member-1:/var/tmp", "member-1:/run/postgresql"]
   database-2:
     <<: *database

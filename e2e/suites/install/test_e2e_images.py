@@ -11,6 +11,7 @@ from pathlib import Path
 
 import certifi
 import pytest
+import yaml
 
 from bitebyte.repository.postgres.launch import find_launch
 from bitebyte.repository.postgres.settings import WAL_SEGMENT_MIB, build_postgresql_conf
@@ -50,6 +51,20 @@ def test_the_node_knows_who_signs_the_storage_of_backups() -> None:
     assert re.search(rf" SSL_CERT_FILE=/opt/venv/lib/python3\.\d+/{re.escape(str(named))}\n", stage)
     installed = importlib.metadata.requires("httpx") or []
     assert "certifi" in installed, "the node's own client brings it into the image"
+
+
+def test_the_dockerfile_needs_no_buildkit() -> None:
+    dockerfile = (REPOSITORY / "Dockerfile").read_text()
+    flags = re.findall(r"^(?:COPY|ADD|RUN)((?: --\S+)+)", dockerfile, re.MULTILINE)
+    assert set(re.findall(r" --(\w+)", "".join(flags))) <= {"from", "chown"}
+    assert "<<" not in dockerfile, "here-documents need BuildKit"
+
+
+@pytest.mark.parametrize("name", ["compose.yaml", "three-members.yaml"])
+def test_compose_builds_each_image_once(name: str) -> None:
+    services = yaml.safe_load((IMAGE.parent / "compose" / name).read_text())["services"].values()
+    built = [service["image"] for service in services if "build" in service]
+    assert sorted(built) == sorted({service["image"] for service in services})
 
 
 @pytest.fixture
