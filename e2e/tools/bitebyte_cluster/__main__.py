@@ -64,8 +64,10 @@ def _run(options: argparse.Namespace) -> None:
     match options.command:
         case "up":
             debian.require_root()
-            install_programs(paths, LEVELS[options.level])
+            programs = install_programs(paths, (*LEVELS[options.level], "helm"))
             lifecycle.up(paths, level=options.level, node_count=options.nodes)
+            lifecycle.place_program(programs["helm"].resolve(), paths.bin / "helm")
+            print(f"export PATH={paths.bin}:$PATH")
         case "down":
             lifecycle.down(paths)
         case "status":
