@@ -42,6 +42,7 @@ ingress:
   host: ""
   className: ""
   tlsSecretName: ""
+  trialCertificate: false
   backend: Leader
   annotations: {}
 gateway:

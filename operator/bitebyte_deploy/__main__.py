@@ -12,7 +12,7 @@ from bitebyte_deploy.images import plan_images
 from bitebyte_deploy.options import Options, parse_options
 from bitebyte_deploy.sample_menu import Administrator, find_administrator, stock
 from bitebyte_deploy.subprocesses import require
-from bitebyte_deploy.target import find_target, load_command
+from bitebyte_deploy.target import find_target, load_command, storage_warning
 from bitebyte_kubectl.kubectl import Failure, Kubectl
 from bitebyte_operator.resources.naming import HTTP_PORT, Manifest
 
@@ -31,6 +31,8 @@ def deploy(options: Options) -> None:
     print(f"Images     {images.describe()}")
     for label, planned in (("Operator", operator), ("Cluster", release)):
         print(f"{label:<10} {'install' if planned.is_new else 'upgrade'} {planned.name}")
+    if warning := storage_warning(target):
+        print(f"Warning    {warning}")
     if not options.context:
         _confirm(target.context)
 
@@ -64,8 +66,15 @@ def _confirm(context: str) -> None:
 def _print_address(kubectl: Kubectl, cluster: Manifest) -> None:
     name, ingress = cluster["metadata"]["name"], cluster["spec"].get("ingress", {})
     print(f"\n{name} is ready.\n")
-    if ingress.get("tlsSecretName"):
+    if secret := ingress.get("tlsSecretName"):
         print(f"Address    https://{ingress['host']}")
+        if secret == f"{name}-trial-tls":
+            create = kubectl.line("create", "secret", "tls", f"{name}-tls")
+            print(
+                "           Browsers warn about its self-signed trial certificate. To replace it:"
+            )
+            print(f"           {create} --cert=tls.crt --key=tls.key")
+            print(f"           then deploy again with ingress.tlsSecretName: {name}-tls in VALUES.")
     elif ingress:
         print(f"Address    http://{ingress['host']} (sign-in there needs ingress.tlsSecretName)")
     print(f"{'Or' if ingress else 'Address':<10} http://127.0.0.1:8080, while this command runs:")

@@ -2,9 +2,10 @@
 
 import json
 import time
+from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 import yaml
 
@@ -29,7 +30,7 @@ class Release:
     chart: str
     is_new: bool
     values_file: str
-    settings: dict[str, str]
+    settings: Mapping[str, str | bool]
 
     def check(self) -> None:
         """Raises Failure if Helm rejects the values or the cluster. Changes nothing."""
@@ -56,7 +57,9 @@ def plan_releases(target: Target, options: Options) -> tuple[Release, Release]:
     listed = json.loads(_helm(target, "list", "--deployed", "--failed", "--output=json"))
     installed = {item["name"]: item["chart"] for item in listed}
 
-    def release(name: str, chart: str, values_file: str, settings: dict[str, str]) -> Release:
+    def release(
+        name: str, chart: str, values_file: str, settings: Mapping[str, str | bool]
+    ) -> Release:
         # Helm would replace any release of that name, and delete its objects.
         if name in installed and installed[name].rpartition("-")[0] != chart:
             raise Failure(f"release {name} belongs to chart {installed[name]}: choose another NAME")
@@ -64,9 +67,17 @@ def plan_releases(target: Target, options: Options) -> tuple[Release, Release]:
 
     if options.name == OPERATOR_APP:
         raise Failure(f"NAME is {OPERATOR_APP}, the operator's release: choose another NAME")
-    settings = _image("image", "app", options) | _image("postgres.image", "postgres", options)
-    if options.name not in installed:
-        settings |= _default_administrator(options.values)
+    settings = dict[str, str | bool](_image("image", "app", options))
+    settings |= _image("postgres.image", "postgres", options)
+    values, earlier = _read_values(options.values), None
+    if options.name in installed:
+        earlier = json.loads(_helm(target, "get", "values", options.name, "--output=json"))
+    else:
+        settings |= _default_administrator(values)
+    # An existing Ingress without TLS may be behind a load balancer, so only HOST changes it.
+    is_chosen = any("trialCertificate" in _section(one, "ingress") for one in (values, earlier))
+    if not is_chosen and (options.host or not _section(earlier, "ingress").get("host")):
+        settings["ingress.trialCertificate"] = True
     chosen = {"ingress.host": options.host, "administrator.email": options.email}
     settings |= {key: value for key, value in chosen.items() if value}
     operator = _image("image", "operator", options)
@@ -119,13 +130,21 @@ def _image(key: str, component: str, options: Options) -> dict[str, str]:
     }
 
 
-def _default_administrator(values_file: str) -> dict[str, str]:
+def _read_values(values_file: str) -> object:
     try:
-        values = yaml.safe_load(Path(values_file).read_bytes()) if values_file else None
+        return yaml.safe_load(Path(values_file).read_bytes()) if values_file else None
     except (OSError, yaml.YAMLError) as error:
         raise Failure(f"cannot read VALUES: {error}") from None
-    own = values.get("administrator") if isinstance(values, dict) else None
-    given = {key for key in own if own[key]} if isinstance(own, dict) else set[str]()
+
+
+def _section(values: Any, name: str) -> Manifest:
+    """Returns a top-level mapping of the values, or {}. Helm reports malformed values later."""
+    section = values.get(name) if isinstance(values, dict) else None
+    return section if isinstance(section, dict) else {}
+
+
+def _default_administrator(values: object) -> dict[str, str]:
+    given = {key for key, value in _section(values, "administrator").items() if value}
     return {
         f"administrator.{key}": value
         for key, value in FIRST_ADMINISTRATOR.items()

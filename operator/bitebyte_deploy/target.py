@@ -58,3 +58,17 @@ def load_command(target: Target, options: Options) -> tuple[str, ...]:
         f"context {target.context} is not a kind, k3d or minikube cluster. Set REGISTRY=HOST/PATH"
         " to push the images there, or LOAD=COMMAND to load image archives into the nodes"
     )
+
+
+def storage_warning(target: Target) -> str:
+    """Returns a warning if the default StorageClass is known not to work here, otherwise ""."""
+    try:
+        nodes = target.kubectl.list("nodes", "minikube.k8s.io/name")
+    except Failure:  # Deploying through a registry needs no permission to list nodes.
+        return ""
+    if len(nodes) < 2:
+        return ""
+    return (
+        "minikube's default StorageClass does not support several nodes."
+        " Choose another: see docs/installing/kubernetes-clusters.md#minikube"
+    )

@@ -64,3 +64,27 @@ appVersion. Tags and label values cannot contain "+".
 {{- define "bitebyte-operator.imageTag" -}}
 {{- .Files.Get "image-tag" | trim | default .Chart.AppVersion | replace "+" "_" -}}
 {{- end -}}
+
+{{/*
+The API server's ports, as a JSON list: the configured ones and those of its EndpointSlice. A refused
+lookup fails the installation, so it is tried only by a release that also installs the CRDs.
+If nothing is found, the default list gains minikube's port.
+*/}}
+{{- define "bitebyte-operator.apiServerPorts" -}}
+{{- $ports := list -}}
+{{- range .Values.networkPolicy.apiServerPorts -}}
+{{- $ports = append $ports (int .) -}}
+{{- end -}}
+{{- $slice := dict -}}
+{{- if .Values.crds.create -}}
+{{- $slice = lookup "discovery.k8s.io/v1" "EndpointSlice" "default" "kubernetes" -}}
+{{- end -}}
+{{- range $slice.ports -}}
+{{- $ports = append $ports (int .port) -}}
+{{- else -}}
+{{- if eq (toJson $ports) "[443,6443]" -}}
+{{- $ports = append $ports 8443 -}}
+{{- end -}}
+{{- end -}}
+{{- $ports | uniq | toJson -}}
+{{- end -}}

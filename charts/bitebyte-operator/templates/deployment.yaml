@@ -87,7 +87,7 @@ spec:
                   fieldPath: status.podIP
             # For the network policies of the bars.
             - name: BITEBYTE_OPERATOR_API_SERVER_PORTS
-              value: {{ .Values.networkPolicy.apiServerPorts | join "," | quote }}
+              value: {{ include "bitebyte-operator.apiServerPorts" . | fromJsonArray | join "," | quote }}
             {{- if .Values.rbac.readNodes }}
             - name: BITEBYTE_OPERATOR_READ_NODES
               value: "true"

@@ -63,7 +63,7 @@ spec:
     {{- end }}
     # The API server, whose address a chart cannot know: everywhere, unless apiServerTo says where.
     - ports:
-        {{- range $policy.apiServerPorts }}
+        {{- range include "bitebyte-operator.apiServerPorts" . | fromJsonArray }}
         - protocol: TCP
           port: {{ . }}
         {{- end }}

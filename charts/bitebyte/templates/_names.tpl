@@ -41,6 +41,15 @@ appVersion. Tags and label values cannot contain "+".
 {{- .Files.Get "image-tag" | trim | default .Chart.AppVersion | replace "+" "_" -}}
 {{- end -}}
 
+{{/* The Ingress's TLS Secret: the user's, the chart's trial certificate, or none. */}}
+{{- define "bitebyte.tlsSecret" -}}
+{{- if .Values.ingress.tlsSecretName -}}
+{{ .Values.ingress.tlsSecretName }}
+{{- else if .Values.ingress.trialCertificate -}}
+{{ include "bitebyte.name" . }}-trial-tls
+{{- end -}}
+{{- end -}}
+
 {{/* The Secret that creates the administrator: the chart's own, the user's, or none. */}}
 {{- define "bitebyte.administratorSecret" -}}
 {{- if (.Values.administrator).email -}}

@@ -43,7 +43,7 @@ spec:
     {{- with .Values.ingress.className }}
     className: {{ . | quote }}
     {{- end }}
-    {{- with .Values.ingress.tlsSecretName }}
+    {{- with include "bitebyte.tlsSecret" . }}
     tlsSecretName: {{ . | quote }}
     {{- end }}
     backend: {{ .Values.ingress.backend }}

@@ -8,7 +8,7 @@ import pytest
 
 from bitebyte_deploy.helm_releases import plan_releases
 from bitebyte_deploy.options import Options, parse_options
-from bitebyte_deploy.target import find_target, load_command
+from bitebyte_deploy.target import find_target, load_command, storage_warning
 from bitebyte_e2e.api_server import ApiServer, running_api_server
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_kubectl.kubectl import Failure
@@ -74,6 +74,9 @@ def test_minikube_is_recognized_by_its_nodes(server: ApiServer, shell: UserShell
     server.call("POST", "/api/v1/nodes", {"metadata": node})
     expected = "minikube image load {archive} --profile lab"
     assert load_command(target, Options()) == tuple(expected.split())
+    assert storage_warning(target) == ""
+    server.call("POST", "/api/v1/nodes", {"metadata": node | {"name": "lab-m02"}})
+    assert "does not support several nodes" in storage_warning(target)
 
 
 def test_a_release_of_another_chart_is_not_replaced(shell: UserShell, tmp_path: Path) -> None:
@@ -93,6 +96,18 @@ def test_defaults_do_not_override_a_values_file(
     options = parse_options([f"VALUES={tmp_path}/values.yaml"])
     _, release = plan_releases(find_target(options), options)
     assert {key for key in release.settings if key.startswith("administrator")} == added
+
+
+@pytest.mark.parametrize(
+    ("own", "added"), [("{host: bar.example.com}", True), ("{trialCertificate: false}", None)]
+)
+def test_a_host_gets_a_trial_certificate_unless_the_values_decline_it(
+    shell: UserShell, tmp_path: Path, own: str, added: bool | None
+) -> None:
+    (tmp_path / "values.yaml").write_text(f"ingress: {own}")
+    options = parse_options([f"VALUES={tmp_path}/values.yaml"])
+    _, release = plan_releases(find_target(options), options)
+    assert release.settings.get("ingress.trialCertificate") == added
 
 
 @pytest.mark.parametrize(

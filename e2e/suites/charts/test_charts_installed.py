@@ -1,6 +1,7 @@
 """The charts on a real API server, without machines: installed, upgraded from an older definition,
 uninstalled, and what the operator may do afterwards."""
 
+import base64
 import contextlib
 import json
 import shutil
@@ -10,6 +11,7 @@ from typing import Any
 
 import pytest
 import yaml
+from cryptography import x509
 
 from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only
@@ -166,6 +168,47 @@ def test_a_bar_is_accepted_and_scaled_as_the_notes_say(operator: Cluster) -> Non
     assert operator.spec_of("night-owl")["ingress"]["host"] == "bar.example.com"
     operator.run("uninstall", "night-owl", "--namespace", "bar")
     assert operator.server.find(f"{BARS}/night-owl") is None
+
+
+def test_the_trial_certificate_is_kept_until_the_host_changes_or_it_is_replaced(
+    operator: Cluster,
+) -> None:
+    path = "/api/v1/namespaces/bar/secrets/night-owl-trial-tls"
+
+    def upgrade(setting: str) -> None:
+        words = ("night-owl", BAR, "--namespace", "bar", "--install", "--reset-then-reuse-values")
+        operator.run("upgrade", *words, "--set", setting)
+
+    def certificate() -> x509.Certificate:
+        pem = base64.b64decode(operator.server.call("GET", path)["data"]["tls.crt"])
+        return x509.load_pem_x509_certificate(pem)
+
+    upgrade("ingress.host=bar.example.com,ingress.trialCertificate=true")
+    first = certificate()
+    assert operator.spec_of("night-owl")["ingress"]["tlsSecretName"] == "night-owl-trial-tls"
+    upgrade("replicas=5")
+    assert certificate() == first
+    upgrade("ingress.host=order.example.com")
+    names = certificate().extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    assert names.get_values_for_type(x509.DNSName) == ["order.example.com"]
+    upgrade("ingress.tlsSecretName=own")
+    assert operator.spec_of("night-owl")["ingress"]["tlsSecretName"] == "own"
+    assert operator.server.find(path) is None
+
+
+def test_the_network_policies_allow_the_real_port_of_the_api_server(operator: Cluster) -> None:
+    server, objects = operator.server, "namespaces/bar/%s/bitebyte-operator"
+    slices = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"
+    # This API server listens on loopback, so it publishes no EndpointSlice of its own.
+    published = {"addressType": "IPv4", "endpoints": [], "ports": [{"port": 16443}]}
+    server.call("POST", slices, {"metadata": {"name": "kubernetes"}, **published})
+    operator.run("upgrade", "bitebyte-operator", OPERATOR, "--namespace", "bar")
+
+    policy = server.call("GET", "/apis/networking.k8s.io/v1/" + objects % "networkpolicies")
+    assert [one["port"] for one in policy["spec"]["egress"][-1]["ports"]] == [443, 6443, 16443]
+    pod = server.call("GET", "/apis/apps/v1/" + objects % "deployments")["spec"]["template"]
+    for_members = {"name": "BITEBYTE_OPERATOR_API_SERVER_PORTS", "value": "443,6443,16443"}
+    assert for_members in pod["spec"]["containers"][0]["env"]
 
 
 def scale(server: ApiServer, replicas: int) -> None:

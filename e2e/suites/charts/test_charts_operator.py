@@ -246,7 +246,7 @@ def test_the_network_is_closed_but_for_what_is_named(helm: Helm) -> None:
     assert admin["ports"] == [{"protocol": "TCP", "port": 9080}]
     assert admin["to"][0]["podSelector"]["matchLabels"] == {"app.kubernetes.io/name": "bitebyte"}
     assert {port["port"] for port in names["ports"]} == {53}
-    assert [port["port"] for port in api["ports"]] == [443, 6443]
+    assert [port["port"] for port in api["ports"]] == [443, 6443, 8443]
     assert "to" not in api
 
 
@@ -256,7 +256,7 @@ def test_the_network_can_be_closed_further_or_left_to_others(helm: Helm) -> None
     spec = only(rendered(helm, {"networkPolicy": policy}), "NetworkPolicy")["spec"]
     assert spec["ingress"] == []
     assert spec["egress"][2] == {"ports": [{"protocol": "TCP", "port": 16443}], "to": [server]}
-    assert env_of(rendered(helm))["BITEBYTE_OPERATOR_API_SERVER_PORTS"] == "443,6443"
+    assert env_of(rendered(helm))["BITEBYTE_OPERATOR_API_SERVER_PORTS"] == "443,6443,8443"
     # The members of bars reach it at the same ports.
     told = env_of(rendered(helm, {"networkPolicy": policy}))["BITEBYTE_OPERATOR_API_SERVER_PORTS"]
     assert told == "16443"

@@ -61,6 +61,11 @@ def test_notes_follow_the_values(helm4: Helm) -> None:
     assert "ingress.tlsSecretName" in reached
     secured = {"ingress": {"host": "bar.example.com", "tlsSecretName": "tls"}}
     assert "https://bar.example.com" in helm4.notes("bitebyte", secured)
+    trial = helm4.notes(
+        "bitebyte", {"ingress": {"host": "bar.example.com", "trialCertificate": True}}
+    )
+    assert "https://bar.example.com" in trial
+    assert "--set ingress.tlsSecretName=night-owl-tls" in trial
     assert "port-forward" not in reached
     assert "port-forward pod/night-owl-0" in helm4.notes("bitebyte")
     assert "kubectl --namespace bar scale" in helm4.notes("bitebyte")

@@ -1,10 +1,12 @@
 """`make deploy` on an empty cluster, the same again, and `helm test` on the result."""
 
 import re
+import ssl
 import uuid
 from pathlib import Path
 from typing import Any
 
+import httpx
 import pytest
 
 from bitebyte_deploy.sample_menu import UNFINISHED
@@ -13,6 +15,7 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 QUICK_START = REPOSITORY / "docs" / "installing" / "kubernetes-quick-start.md"
@@ -24,6 +27,7 @@ def test_one_command_opens_a_stocked_bar_and_is_safe_to_repeat(
     shell: UserShell,
     helm3_shell: UserShell,
     night_owl: BarCluster,
+    ingress_address: str,
     tmp_path: Path,
 ) -> None:
     with step("make deploy"):
@@ -59,10 +63,29 @@ def test_one_command_opens_a_stocked_bar_and_is_safe_to_repeat(
         values = tmp_path / "values.yaml"
         values.write_text("networkPolicy: {httpFrom: {kubernetes.io/metadata.name: ingress}}")
         shown = helm3_shell.run(f"{again} VALUES={values} HOST=bar.example.com")
-        assert "http://bar.example.com" in shown
+        assert "https://bar.example.com" in shown
+        stored = "kubectl --namespace bar get secret night-owl-trial-tls --output=jsonpath"
+        pem = shell.run(f"{stored}='{{.data.tls\\.crt}}' | base64 --decode")
+        wait_until(
+            lambda: serves_https(ingress_address, pem),
+            what="the ingress serves the trial certificate",
+            timeout_s=60,
+        )
         for user in (shell, helm3_shell):
             assert "ok: night-owl-2 serves linearizable reads" in user.run(HELM_TEST)
             assert night_owl.api.get("NetworkPolicy", "night-owl-test", "bar") is None
+
+
+def serves_https(address: str, trusted_pem: str) -> bool:
+    host = "bar.example.com"
+    with httpx.Client(verify=ssl.create_default_context(cadata=trusted_pem)) as client:
+        try:
+            menu = f"https://{address}/api/v1/bars/night-owl/menu"
+            return client.get(
+                menu, headers={"Host": host}, extensions={"sni_hostname": host}
+            ).is_success
+        except httpx.TransportError:
+            return False
 
 
 def ingredients(owner: Client) -> dict[str, tuple[str, Any]]:

@@ -52,6 +52,8 @@ spec:
           port: 443
         - protocol: TCP
           port: 6443
+        - protocol: TCP
+          port: 8443
 ---
 # Source: bitebyte-operator/templates/poddisruptionbudget.yaml
 apiVersion: policy/v1
@@ -321,7 +323,7 @@ spec:
                   fieldPath: status.podIP
             # For the network policies of the bars.
             - name: BITEBYTE_OPERATOR_API_SERVER_PORTS
-              value: "443,6443"
+              value: "443,6443,8443"
             - name: BITEBYTE_OPERATOR_LOG_FORMAT
               value: json
             - name: BITEBYTE_OPERATOR_LOG_LEVEL
