@@ -101,6 +101,13 @@ rules:
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
+  # The other classes that a spec can name, so that a missing one is reported.
+  - apiGroups: [networking.k8s.io]
+    resources: [ingressclasses]
+    verbs: [get]
+  - apiGroups: [scheduling.k8s.io]
+    resources: [priorityclasses]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -190,7 +197,7 @@ rules:
   - apiGroups: [""]
     resources: [services, configmaps, serviceaccounts]
     verbs: [get, list, watch, create, patch]
-  # Certificates and their keys. Without list and watch: only the names of its own are asked for.
+  # Certificates and their keys. Without list and watch: only its own and those in a spec are read.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
@@ -211,9 +218,10 @@ rules:
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [get, list, watch, create, patch]
+  # Listed only while a pod is absent: a quota's rejection shows only in the StatefulSet's events.
   - apiGroups: [events.k8s.io]
     resources: [events]
-    verbs: [create]
+    verbs: [list, create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

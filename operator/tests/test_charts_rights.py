@@ -96,6 +96,10 @@ def test_secrets_are_asked_for_by_name_and_never_listed() -> None:
     assert rights()["", "secrets"] == {"get", "create", "patch"}
 
 
+def test_events_are_neither_watched_nor_changed() -> None:
+    assert rights()["events.k8s.io", "events"] == {"list", "create"}
+
+
 def test_pods_are_never_written_and_bars_never_made_or_deleted() -> None:
     assert rights()["", "pods"] == {"list", "watch", "delete"}
     assert rights()["", "persistentvolumeclaims"] == {"list", "patch", "delete"}

@@ -52,7 +52,7 @@ bar's pods only what it holds itself, and what they get is one EndpointSlice by 
 - apiGroups: [""]
   resources: [services, configmaps, serviceaccounts]
   verbs: [get, list, watch, create, patch]
-# Certificates and their keys. Without list and watch: only the names of its own are asked for.
+# Certificates and their keys. Without list and watch: only its own and those in a spec are read.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, create, patch]
@@ -73,7 +73,8 @@ bar's pods only what it holds itself, and what they get is one EndpointSlice by 
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles, rolebindings]
   verbs: [get, list, watch, create, patch]
+# Listed only while a pod is absent: a quota's rejection shows only in the StatefulSet's events.
 - apiGroups: [events.k8s.io]
   resources: [events]
-  verbs: [create]
+  verbs: [list, create]
 {{- end -}}

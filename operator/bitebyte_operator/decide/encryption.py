@@ -20,8 +20,8 @@ def encryption_degradations(situation: Situation) -> Iterator[Degradation]:
     for problem, names in pods_by_problem.items():
         yield Degradation(
             reason="EncryptionKeyMissing",
-            message=f"Requests that need an encrypted secret, such as joining a table, fail on "
-            f"{', '.join(names)}: {problem}.",
+            message=f"Encryption keys are missing on {', '.join(names)}: {problem}. A member "
+            "without them rejects requests that need a stored secret, such as joining a table.",
             is_obstacle=False,
         )
 
@@ -33,7 +33,7 @@ def key_problem(pod: Pod, situation: Situation) -> str:
     if report is None or not (report.file_problem or missing):
         return ""
     if situation.is_outdated(pod):  # It may have another Secret mounted than the spec names.
-        return "an encryption key is missing from the previous pod template"
+        return "the previous pod template does not provide them"
     name = situation.desired.spec.sealing_secret_name
     secret = f"Secret {name} (spec.sealingSecretName)" if name else "the encryption key Secret"
     if report.file_problem:

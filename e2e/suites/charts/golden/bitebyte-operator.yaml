@@ -171,7 +171,7 @@ rules:
   - apiGroups: [""]
     resources: [services, configmaps, serviceaccounts]
     verbs: [get, list, watch, create, patch]
-  # Certificates and their keys. Without list and watch: only the names of its own are asked for.
+  # Certificates and their keys. Without list and watch: only its own and those in a spec are read.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
@@ -192,9 +192,10 @@ rules:
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [get, list, watch, create, patch]
+  # Listed only while a pod is absent: a quota's rejection shows only in the StatefulSet's events.
   - apiGroups: [events.k8s.io]
     resources: [events]
-    verbs: [create]
+    verbs: [list, create]
 ---
 # Source: bitebyte-operator/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,0 +1,79 @@
+"""Missing objects and rejected pods, with the permissions that the chart gives the operator."""
+
+from pathlib import Path
+
+from test_apiserver_operator import (
+    CORE,
+    DEADLINE_S,
+    change,
+    condition,
+    create,
+    delete,
+    status_of,
+    wait_until_ready,
+)
+
+from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.fake_kubelets import FakeKubelets
+from bitebyte_e2e.k8s.polling import poll_until
+from bitebyte_e2e.operator_process import running_operator
+
+
+def wait_for_message(api_server: ApiServer, name: str, *texts: str) -> None:
+    def is_reported() -> bool:
+        message = condition(api_server, name, "Degraded").get("message", "")
+        return all(text in message for text in texts)
+
+    poll_until(is_reported, what=f"Degraded reports {texts}", timeout_s=DEADLINE_S)
+
+
+def test_typos_and_a_quota_are_named_and_restart_no_pod(
+    api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
+) -> None:
+    with (
+        FakeKubelets(api_server, "default", "typos", network=83).at_work() as machines,
+        running_operator(operator_kubeconfig, tmp_path / "operator.log"),
+    ):
+        create(api_server, "rejected")
+        path = "/apis/apps/v1/namespaces/default/statefulsets/rejected"
+        stateful_set = poll_until(lambda: api_server.find(path), what=path, timeout_s=DEADLINE_S)
+        involved = {key: stateful_set["metadata"][key] for key in ("name", "namespace", "uid")}
+        # There is no StatefulSet controller here to post this.
+        event = {
+            "metadata": {"name": "rejected"},
+            "involvedObject": involved | {"kind": "StatefulSet"},
+            "reason": "FailedCreate",
+            "message": "create Pod rejected-0 in StatefulSet rejected failed error: pods "
+            '"rejected-0" is forbidden: exceeded quota: small, requested: pods=1',
+        }
+        api_server.call("POST", f"{CORE}/events", event)
+
+        create(api_server, "typos", replicas=1)
+        wait_until_ready(api_server, machines, "typos", voters=1)
+        [first] = machines.pods()
+        change(
+            api_server,
+            "typos",
+            replicas=3,
+            sealingSecretName="kyes",
+            priorityClassName="hihg",
+            storage={"storageClassName": "fsat"},
+            ingress={"host": "bar.example.com", "className": "ngnix"},
+        )
+        missing = ("Secret kyes", "PriorityClass hihg", "StorageClass fsat", "IngressClass ngnix")
+        wait_for_message(api_server, "typos", *missing)
+        poll_until(
+            lambda: status_of(api_server, "typos")["voters"] == 3,
+            what="it scales up on the old template",
+            timeout_s=DEADLINE_S,
+        )
+        assert "kyes" not in str(machines.pods())
+
+        reverted = dict.fromkeys(("sealingSecretName", "priorityClassName", "ingress"))
+        change(api_server, "typos", storage={"storageClassName": None}, **reverted)
+        wait_until_ready(api_server, machines, "typos", voters=3)
+        assert machines.pods()[0]["metadata"]["uid"] == first["metadata"]["uid"]
+
+        wait_for_message(api_server, "rejected", "exceeded quota: small", "Raise that")
+        delete(api_server, "typos")
+        delete(api_server, "rejected")
