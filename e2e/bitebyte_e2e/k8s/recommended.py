@@ -103,6 +103,12 @@ GIVE_SEALING_KEYS: Final = (
 )
 """Typed by `e2e/suites/kubernetes/test_k8s_sealing.py`."""
 
+REPLACE_TRIAL_CERTIFICATE: Final = (
+    "helm upgrade night-owl charts/bitebyte --namespace bar --reset-then-reuse-values"
+    " --set ingress.tlsSecretName=night-owl-tls"
+)
+"""Typed by `e2e/suites/charts/test_charts_installed.py`."""
+
 KEPT_VOLUMES: Final = "kubectl get persistentvolumes --selector bitebyte.io/kept-for=night-owl"
 """Typed by `e2e/suites/apiserver/test_apiserver_repairs.py`."""
 

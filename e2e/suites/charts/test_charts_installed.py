@@ -16,6 +16,8 @@ from cryptography import x509
 from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only
 from bitebyte_e2e.charts.operands import operands
+from bitebyte_e2e.k8s.recommended import REPLACE_TRIAL_CERTIFICATE
+from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator.parsing import FINALIZER
 
@@ -171,7 +173,7 @@ def test_a_bar_is_accepted_and_scaled_as_the_notes_say(operator: Cluster) -> Non
 
 
 def test_the_trial_certificate_is_kept_until_the_host_changes_or_it_is_replaced(
-    operator: Cluster,
+    operator: Cluster, tools: dict[str, Path], tmp_path: Path
 ) -> None:
     path = "/api/v1/namespaces/bar/secrets/night-owl-trial-tls"
 
@@ -191,8 +193,11 @@ def test_the_trial_certificate_is_kept_until_the_host_changes_or_it_is_replaced(
     upgrade("ingress.host=order.example.com")
     names = certificate().extensions.get_extension_for_class(x509.SubjectAlternativeName).value
     assert names.get_values_for_type(x509.DNSName) == ["order.example.com"]
-    upgrade("ingress.tlsSecretName=own")
-    assert operator.spec_of("night-owl")["ingress"]["tlsSecretName"] == "own"
+    user = UserShell(
+        tmp_path, operator.kubeconfig, helm=operator.helm.binary, kubectl=tools["kubectl"]
+    )
+    user.run(REPLACE_TRIAL_CERTIFICATE)
+    assert operator.spec_of("night-owl")["ingress"]["tlsSecretName"] == "night-owl-tls"
     assert operator.server.find(path) is None
 
 
