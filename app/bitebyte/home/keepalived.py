@@ -9,8 +9,8 @@ from bitebyte.home.addresses import NetworkInterface
 CURL: Final = Path("/usr/bin/curl")
 
 _TEMPLATE: Final = """\
-# Written by `bitebyte machine keepalived`. The machine that has {address} is the bar for phones;
-# when it fails, or cannot take orders, another one takes the address over.
+# Written by `bitebyte machine keepalived`. Phones reach the bar at the virtual IP {address}.
+# If the machine that holds it fails or cannot take orders, the IP moves to another machine.
 global_defs {{
     enable_script_security
     script_user nobody
@@ -25,12 +25,12 @@ vrrp_script takes_orders {{
 }}
 
 vrrp_instance bar {{
-    # All machines are equal: who has the address keeps it until it fails.
+    # All machines have the same priority, so the IP moves only after a failure.
     state BACKUP
     nopreempt
     priority 100
     interface {card}
-    # The same on all machines of the bar, and of nobody else in this network.
+    # Must be the same on all of the bar's machines, and unique on this network.
     virtual_router_id {router_id}
     advert_int 1
     virtual_ipaddress {{
