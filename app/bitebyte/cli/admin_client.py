@@ -199,7 +199,7 @@ def open_client(
     return AdminClient(chosen, tls=tls, timeout_s=timeout_s)
 
 
-def check_url(text: str, option: str) -> None:
+def check_url(text: str, option: str, *, example_port: int = 9080) -> None:
     """Exits with a usage error unless `text` is a valid HTTP or HTTPS URL."""
     try:
         parts = urlsplit(text)
@@ -208,7 +208,8 @@ def check_url(text: str, option: str) -> None:
     except ValueError:
         is_usable = False
     if not is_usable:
-        fail(f"{option}: {text!r} is not an address like http://127.0.0.1:9080", exit_code=USAGE)
+        example = f"http://127.0.0.1:{example_port}"
+        fail(f"{option}: {text!r} is not an address like {example}", exit_code=USAGE)
 
 
 def _tls_context(

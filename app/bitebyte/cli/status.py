@@ -7,7 +7,6 @@ import time
 from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import Annotated
-from urllib.parse import urlsplit
 
 import msgspec
 import typer
@@ -15,6 +14,7 @@ from rich.console import Console, Group, RenderableType
 from rich.live import Live
 from rich.text import Text
 
+from bitebyte.cli.admin_client import check_url
 from bitebyte.cli.errors import FAILED, USAGE, fail
 from bitebyte.cli.fitted_table import FittedTable
 from bitebyte.config import Address
@@ -106,7 +106,10 @@ def status(
     own_url = _own_url(os.environ.get(LISTEN_VARIABLE))
     chosen = url or ([own_url] if own_url else URLS_DEFAULT)
     urls = tuple(dict.fromkeys(one.rstrip("/") for one in chosen))
-    _check_urls(urls)
+    if len(urls) > URLS_MAX:
+        fail(f"at most {URLS_MAX} addresses are allowed", exit_code=USAGE)
+    for one in urls:
+        check_url(one, "--url", example_port=8080)
     if not watch:
         seen = look(urls, timeout_s=timeout_s)
         Console(file=sys.stdout).print(render(seen))
@@ -242,17 +245,3 @@ def _own_url(listen: str | None) -> str | None:
     if address.host in EVERYWHERE:
         address = Address(host=EVERYWHERE[address.host], port=address.port)
     return f"http://{address}"
-
-
-def _check_urls(urls: Sequence[str]) -> None:
-    if len(urls) > URLS_MAX:
-        fail(f"at most {URLS_MAX} addresses are allowed", exit_code=USAGE)
-    for url in urls:
-        try:
-            parts = urlsplit(url)
-            is_usable = parts.scheme in ("http", "https") and bool(parts.hostname)
-            _ = parts.port
-        except ValueError:
-            is_usable = False
-        if not is_usable:
-            fail(f"{url!r} is not an address like http://127.0.0.1:8080", exit_code=USAGE)
