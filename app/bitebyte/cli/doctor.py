@@ -210,6 +210,7 @@ def _examine(patient: DoctorTarget, urls: list[str]) -> tuple[Finding, ...]:
             peers=tuple(one.result() for one in reaching),
             others=tuple(others),
             backups=_backups(patient, None if own is None else own.state.index),
+            wsl_networking=machine.read_wsl_networking(),
         )
     )
 

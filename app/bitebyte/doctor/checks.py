@@ -79,7 +79,7 @@ def _findings(readings: Readings) -> Iterator[Finding]:
         yield _peer(peer)
     for other in readings.others:
         yield from _other(other, readings)
-    yield _phones(readings.phone_urls)
+    yield _phones(readings.phone_urls, readings.wsl_networking)
 
 
 def _volume(volume: Volume) -> Iterator[Finding]:
@@ -311,14 +311,21 @@ def _other(other: OtherNode, readings: Readings) -> Iterator[Finding]:
         )
 
 
-def _phones(urls: tuple[str, ...]) -> Finding:
+def _phones(urls: tuple[str, ...], wsl_networking: str | None) -> Finding:
     if not urls:
         return ok("phones", "the site is only reachable from this machine")
+    if wsl_networking not in (None, "mirrored", "bridged"):
+        return warning(
+            "phones",
+            f"cannot reach the bar, because WSL 2 uses {wsl_networking} networking",
+            "Add networkingMode=mirrored under [wsl2] in %UserProfile%\\.wslconfig, restart WSL, "
+            "and allow the site's port in the Hyper-V firewall (docs/installing/at-home.md)",
+        )
+    firewall = "this machine's firewall" if wsl_networking is None else "the Hyper-V firewall"
     return ok(
         "phones",
         f"while the bar is running, open {urls[0]} on a phone on the same network",
-        "If the page does not load, check this machine's firewall and the router's guest network "
-        "isolation",
+        f"If the page does not load, check {firewall} and the router's guest network isolation",
     )
 
 

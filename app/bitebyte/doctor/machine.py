@@ -7,6 +7,7 @@ import os
 import re
 import socket
 import statistics
+import subprocess
 import tempfile
 import time
 from pathlib import Path
@@ -24,6 +25,8 @@ BLOCK_BYTES: Final = 8192
 FLUSHES: Final = 15
 FLUSHES_S_MAX: Final = 2.0
 """The time limit for measuring flushes, which is enough to recognise a very slow disk."""
+
+_WSLINFO_TIMEOUT_S: Final = 5.0
 
 _TIME_ERROR: Final = 5
 """The result of adjtimex(2) for an unsynchronised clock."""
@@ -131,6 +134,22 @@ def is_clock_kept() -> bool | None:
     except (AttributeError, OSError):
         return None
     return None if said < 0 else said != _TIME_ERROR
+
+
+def read_wsl_networking() -> str | None:
+    """Returns the networking mode of WSL 2, or None on other systems."""
+    # Docker Desktop's containers share the kernel of WSL 2, but not this variable.
+    if "microsoft-standard" not in os.uname().release or "WSL_DISTRO_NAME" not in os.environ:
+        return None
+    try:
+        return subprocess.check_output(
+            ["wslinfo", "--networking-mode"],
+            stderr=subprocess.DEVNULL,
+            text=True,
+            timeout=_WSLINFO_TIMEOUT_S,
+        ).strip()
+    except (OSError, subprocess.SubprocessError):
+        return "nat"  # the default; older versions have no wslinfo
 
 
 def try_port(flag: str, host: str, port: int) -> Port:

@@ -126,3 +126,5 @@ class Readings:
     others: tuple[OtherNode, ...]
     backups: Backups | None = None
     """None if there is no bar yet."""
+    wsl_networking: str | None = None
+    """The networking mode of WSL 2, such as `nat` or `mirrored`. None on other systems."""

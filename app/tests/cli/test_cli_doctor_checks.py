@@ -76,6 +76,7 @@ def port(number: int) -> dict[str, object]:
 def test_nothing_is_said_against_a_machine_that_is_well() -> None:
     assert {one.level for one in examine(WELL)} == {Level.OK}
     assert {one.level for one in examine(replace(WELL, own=cluster()))} == {Level.OK}
+    assert {one.level for one in examine(replace(WELL, wsl_networking="mirrored"))} == {Level.OK}
 
 
 @pytest.mark.parametrize(
@@ -106,6 +107,7 @@ def test_nothing_is_said_against_a_machine_that_is_well() -> None:
         ),
         ({"memory_bytes": 5 * 10**8}, "warning", "has only 500 MB", "more"),
         ({"free_memory_bytes": 10**8}, "warning", "only 100 MB free", "Close other programs"),
+        ({"wsl_networking": "nat"}, "warning", "WSL 2 uses nat", "networkingMode=mirrored"),
         ({"is_clock_kept": False}, "warning", "drift apart", "network time"),
         ({"timezone": "Etc/UTC"}, "warning", "Etc/UTC", "time zone"),
         (port(errno.EADDRINUSE), "problem", "is taken", "another one with --listen"),

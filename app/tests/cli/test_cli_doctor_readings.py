@@ -129,3 +129,20 @@ def test_every_wrong_option_of_a_node_is_a_problem() -> None:
 def test_it_looks_where_the_bar_at_home_is(tmp_path: Path) -> None:
     said = CliRunner().invoke(app, ["doctor"], env={"XDG_DATA_HOME": str(tmp_path)}).stdout
     assert f"{tmp_path / 'bitebyte'} yet" in said
+
+
+def test_the_networking_mode_is_read_on_wsl_2_only(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    def run_on(kernel: str) -> str | None:
+        monkeypatch.setattr(os, "uname", lambda: os.uname_result(("Linux", "pc", kernel, "", "")))
+        return machine.read_wsl_networking()
+
+    monkeypatch.setenv("PATH", str(tmp_path))
+    monkeypatch.setenv("WSL_DISTRO_NAME", "Ubuntu")
+    assert run_on("4.4.0-19041-Microsoft") is None  # WSL 1
+    assert run_on("5.15.133.1-microsoft-standard-WSL2") == "nat"
+    wslinfo = tmp_path / "wslinfo"
+    wslinfo.write_text("#!/bin/sh\necho mirrored\n")
+    wslinfo.chmod(0o700)
+    assert run_on("5.15.133.1-microsoft-standard-WSL2") == "mirrored"
