@@ -159,7 +159,6 @@ class HomeNode:
                 site_origin=site_origins(place, self._name, is_secure=self._site is not None),
                 link_origin=link_origin(place, self._name, is_secure=self._site is not None),
                 insecure_cookie=self._site is None,
-                log_format="console" if sys.stderr.isatty() else "json",
                 **backup_options(self._folder, self._backups),
             )
         except ConfigProblems as problems:
@@ -171,6 +170,9 @@ class HomeNode:
             site_url=place.url,
         )
         write_running(self._folder, running)
+        if sys.stderr.isatty() and "log_format" not in config.model_fields_set:
+            # `bitebyte node` does not offer this format, which relies on the outage notices.
+            return config.model_copy(update={"log_format": "brief"})
         return config
 
     def _certificates(self) -> TlsFiles:

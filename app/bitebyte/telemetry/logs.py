@@ -1,4 +1,4 @@
-"""Configures structured logging, as JSON or as coloured console output."""
+"""Configures structured logging, as JSON, as coloured console output or as brief messages."""
 
 import contextlib
 import logging
@@ -11,6 +11,7 @@ import structlog
 from structlog.tracebacks import Stack, extract
 from structlog.typing import EventDict, ExcInfo, Processor, WrappedLogger
 
+from bitebyte.telemetry.brief_log import render_brief
 from bitebyte.telemetry.tracing import trace_labels
 
 LEVELS: Final = ("info", "warning", "error", "critical")
@@ -84,15 +85,17 @@ class _LossyStream:
             self._stream.flush()
 
 
-def configure_logging(*, log_format: Literal["console", "json"], member: str) -> LogLines:
+def configure_logging(*, log_format: Literal["brief", "console", "json"], member: str) -> LogLines:
     """Sends all logs to stderr, including library logs and crashes. Call it once, at startup."""
     lines = LogLines(member)
     # sys.stderr is None if it was closed before the process started.
     stream = cast("TextIO", _LossyStream(sys.stderr or sys.stdout))
     renderers: list[Processor]
+    told = structlog.processors.ExceptionRenderer(tell_exception)
     if log_format == "json":
-        told = structlog.processors.ExceptionRenderer(tell_exception)
         renderers = [told, lines.place, structlog.processors.JSONRenderer()]
+    elif log_format == "brief":
+        renderers = [told, lines.place, render_brief]
     else:
         plain = structlog.dev.plain_traceback
         colors = sys.stderr.isatty()

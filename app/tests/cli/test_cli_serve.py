@@ -2,6 +2,7 @@
 is tried on machines of its own, in `e2e/suites/install`."""
 
 import json
+import sys
 import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -11,8 +12,17 @@ import pytest
 from typer.testing import CliRunner
 
 from bitebyte.cli import app
-from bitebyte.cli.home_node import identity_at
-from bitebyte.home.folder import Identity, Running, write_identity, write_running
+from bitebyte.cli.home_node import HomeNode, identity_at
+from bitebyte.cli.home_options import parse_listen_options
+from bitebyte.config import NodeConfig
+from bitebyte.home.folder import (
+    Identity,
+    Running,
+    read_or_create_identity,
+    write_identity,
+    write_running,
+)
+from bitebyte_e2e.ports import free_ports
 
 OWN = {"cluster_id": "7", "id": "11"}
 CODE = "1BAJ-Y2GV-MWRY-NC5E-MBBQ-KMXK-HHAZ-WS90"
@@ -77,3 +87,31 @@ def test_a_mistyped_code_changes_nothing(tmp_path: Path) -> None:
     told = CliRunner().invoke(app, ["join", mistyped, f"--data={tmp_path / 'new'}"])
     assert (told.exit_code, "Check it against" in told.output) == (2, True)
     assert not (tmp_path / "new").exists()
+
+
+@pytest.mark.parametrize(
+    ("is_terminal", "variable", "log_format"),
+    [(True, None, "brief"), (False, None, "json"), (True, "json", "json")],
+)
+def test_the_log_is_brief_only_in_a_terminal(
+    tmp_path: Path,
+    monkeypatch: pytest.MonkeyPatch,
+    is_terminal: bool,
+    variable: str | None,
+    log_format: str,
+) -> None:
+    formats: list[str] = []
+
+    def run(config: NodeConfig, _notify: object) -> int:
+        formats.append(config.log_format)
+        return 0
+
+    monkeypatch.setattr("bitebyte.cli.home_node.import_server", lambda: run)
+    monkeypatch.setattr(sys.stderr, "isatty", lambda: is_terminal)
+    if variable is not None:
+        monkeypatch.setenv("BITEBYTE_LOG_FORMAT", variable)
+    http, peer, admin = free_ports(3)
+    place = parse_listen_options(f"127.0.0.1:{http}", peer, admin, None)
+    identity = read_or_create_identity(tmp_path, "counter")
+    assert HomeNode(tmp_path, identity, place, greet=lambda _: None).run() == 0
+    assert formats == [log_format]

@@ -7,6 +7,7 @@ from pathlib import Path
 from textwrap import dedent
 from typing import Any
 
+from bitebyte.telemetry.brief_log import render_brief
 from bitebyte.telemetry.logs import ERRORS_MAX, FRAMES_MAX, TEXT_CHARACTERS_MAX
 
 PROGRAM = """
@@ -97,6 +98,23 @@ def test_a_person_reads_the_event_and_what_belongs_to_it() -> None:
     texts, _ = said("console")
     assert texts[0].split()[1:] == ["[info", "]", "node.begins", "port=8080"]
     assert "RuntimeError: no drink" in texts
+
+
+def test_the_brief_format_has_one_line_for_each_problem_and_nothing_else() -> None:
+    texts, counts = said("brief")
+    other, drink, lonely, _warning, thread, crash = (text.split(" ", 1)[1] for text in texts)
+    assert other.startswith("Warning: other refused: long long")
+    assert drink.startswith("Error: drink failed: RuntimeError: no drink (at: <string>:")
+    assert "LookupError: no lime (library: asyncio" in lonely
+    assert "(thread: helper" in thread
+    assert crash.startswith("Error: process crashed: OSError: the end")
+    assert counts.startswith("{'info': 1,")
+
+
+def test_a_brief_line_ends_with_the_hint_and_has_no_control_characters() -> None:
+    event = {"level": "warning", "event": "peer.refused_us", "reason": "no\x1b[2J", "hint": "wait"}
+    line = render_brief(None, "warning", event | {"peer": "kitchen"})
+    assert line[9:] == "Warning: peer refused us: no [2J (peer: kitchen). Wait."
 
 
 DEAF = """
