@@ -1,7 +1,7 @@
 # `make` alone explains the targets. Needed on the machine: Python >= 3.11 with venv.
 # `make demo` and `make test` install everything else into this folder.
-SHELL := /bin/bash
-.SHELLFLAGS := -eu -o pipefail -c
+# macOS has make 3.81, which ignores .SHELLFLAGS, and BSD tools, which lack GNU options.
+SHELL := /bin/bash -eu -o pipefail
 .DEFAULT_GOAL := help
 PYTHON ?= python3
 BIN := .venv/bin
@@ -70,7 +70,7 @@ DOCS_SOURCES := docs README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md LICENSE 
 .PHONY: docs
 docs: .venv/.installed ## Build the manual as a searchable site in build/docs/site, and check its links
 	@rm -rf "$(DOCS_BUILD)/source" && mkdir -p "$(DOCS_BUILD)/source"
-	@cp --recursive --parents $(DOCS_SOURCES) "$(DOCS_BUILD)/source"
+	@tar -cf - $(DOCS_SOURCES) | tar -xf - -C "$(DOCS_BUILD)/source"
 	@mv "$(DOCS_BUILD)/source/docs/zensical.yml" "$(DOCS_BUILD)"
 	@$(BIN)/zensical build --strict --clean --config-file "$(DOCS_BUILD)/zensical.yml"
 	@echo "Preview: $(PYTHON) -m http.server --bind 127.0.0.1 --directory $(DOCS_BUILD)/site"
@@ -169,7 +169,7 @@ typed = $(if $(filter command line,$(origin $(1))),$(2) $($(1)))
 
 .PHONY: simulate
 simulate: .venv/.installed ## Search random seeds with the simulator, on all cores (SEEDS=200 FIRST=0 SECONDS=)
-	@$(BIN)/python -m bitebyte_simulation --world mixed --jobs $$(nproc) $(call typed,SEEDS,--seeds) \
+	@$(BIN)/python -m bitebyte_simulation --world mixed --jobs $$(nproc 2> /dev/null || sysctl -n hw.ncpu) $(call typed,SEEDS,--seeds) \
 		$(call typed,FIRST,--first) $(call typed,SECONDS,--seconds)
 
 .PHONY: nemesis
@@ -261,7 +261,8 @@ wheels: .venv/.installed web/dist/index.html ## Build the node's and the operato
 charts: ## Package both Helm charts into build/dist (REGISTRY=HOST/PATH: where they pull images from)
 	@staged=$$(mktemp -d); trap 'rm -r "$$staged"' EXIT; \
 	cp -r $(CHARTS:%=charts/%) "$$staged"; rm -f "$$staged"/*/image-tag; \
-	sed -i 's|localhost/bitebyte-|$(or $(REGISTRY),localhost)/bitebyte-|' "$$staged"/*/{values.yaml,README.md}; \
+	sed -i.old 's|localhost/bitebyte-|$(or $(REGISTRY),localhost)/bitebyte-|' "$$staged"/*/{values.yaml,README.md}; \
+	rm "$$staged"/*/*.old; \
 	$(HELM) package --version $(VERSION) --app-version $(VERSION) --destination "$(DIST)" "$$staged"/*
 
 .PHONY: images-twice

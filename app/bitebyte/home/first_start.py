@@ -1,6 +1,7 @@
 """Creates the first bar and its owner through the public API, as any client would."""
 
 import os
+import re
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any, Protocol
@@ -73,5 +74,6 @@ def machine_timezone(
     named = (environ("TZ") or "").removeprefix(":")
     if "/" in named and not named.startswith("/"):
         return named
-    _, found, zone = str(localtime.resolve()).partition("/zoneinfo/")
-    return zone if found and "/" in zone else "UTC"
+    # On macOS the folder may be called zoneinfo.default.
+    found = re.search(r"/zoneinfo[^/]*/(.+/.+)", str(localtime.resolve()))
+    return found[1] if found else "UTC"

@@ -16,5 +16,5 @@ def notify(state: str) -> None:
         return
     if address.startswith("@"):  # a socket in the abstract namespace
         address = f"\0{address[1:]}"
-    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM | socket.SOCK_CLOEXEC) as telling:
+    with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as telling:
         telling.sendto(state.encode(), address)

@@ -25,6 +25,8 @@ HTTP_BACKLOG: Final = 1024
 HTTP_UNREAD_MS: Final = 30_000
 """A client that acknowledges no response data for this long is dropped (TCP_USER_TIMEOUT)."""
 
+_MACOS_OPEN_MAX: Final = 10_240
+
 HTTP_SHUTDOWN_S: Final = 5
 """The grace period for responses in progress at shutdown. Event streams end immediately."""
 
@@ -202,10 +204,12 @@ def _connections_max() -> int:
     wanted = CONNECTIONS_MAX * 4 // 3
     if allowed != resource.RLIM_INFINITY:
         wanted = min(wanted, allowed)
-    if files_max < wanted:
-        with contextlib.suppress(ValueError, OSError):
-            resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, allowed))
-            files_max = wanted
+    # macOS starts at 256, and may refuse more than its OPEN_MAX although it reports no hard limit.
+    for limit in (wanted, min(wanted, _MACOS_OPEN_MAX)):
+        if files_max < limit:
+            with contextlib.suppress(ValueError, OSError):
+                resource.setrlimit(resource.RLIMIT_NOFILE, (limit, allowed))
+                files_max = limit
     return min(CONNECTIONS_MAX, files_max * 3 // 4)
 
 

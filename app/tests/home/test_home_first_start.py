@@ -97,3 +97,8 @@ def test_phones_are_told_the_best_address_and_a_code_for_it() -> None:
 )
 def test_people_are_told_what_their_machines_can_bear(machines: int, promise: str) -> None:
     assert promise in fault_tolerance_text(machines)
+
+
+def test_the_time_zone_is_found_in_the_default_folder_of_macos(tmp_path: Path) -> None:
+    (tmp_path / "localtime").symlink_to(tmp_path / "zoneinfo.default" / "Europe" / "Vienna")
+    assert machine_timezone({}.get, tmp_path / "localtime") == "Europe/Vienna"

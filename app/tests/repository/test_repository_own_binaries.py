@@ -3,6 +3,7 @@
 import shutil
 from pathlib import Path
 
+import psutil
 import pytest
 
 from bitebyte.demo.plan import node_environment
@@ -44,7 +45,7 @@ async def test_existing_data_opens_with_the_named_binaries(
 
 
 def program_of(pid: int) -> Path:
-    return Path(Path(f"/proc/{pid}/cmdline").read_text().partition("\0")[0])
+    return Path(psutil.Process(pid).cmdline()[0])
 
 
 @pytest.mark.parametrize(

@@ -68,7 +68,8 @@ def cell_text(value: Cell) -> str:
 
 def main() -> int:
     """Converts the workbook under resource limits that the kernel enforces."""
-    resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES_MAX, MEMORY_BYTES_MAX))
+    with contextlib.suppress(ValueError):  # macOS refuses this limit, so the parent also checks.
+        resource.setrlimit(resource.RLIMIT_AS, (MEMORY_BYTES_MAX, MEMORY_BYTES_MAX))
     resource.setrlimit(resource.RLIMIT_CPU, (CPU_S_MAX, CPU_S_MAX))
     resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
     # Imported late, because the node imports this module only for its constants.

@@ -1,8 +1,11 @@
 """Reads workbooks in a disposable child process (`workbook_process.py`), and writes xlsx files."""
 
+import contextlib
 import subprocess
 import sys
+import time
 import zipfile
+from concurrent.futures import ThreadPoolExecutor, wait
 from io import BytesIO
 from pathlib import Path
 from typing import Final
@@ -15,6 +18,9 @@ UNPACKED_BYTES_MAX: Final = 100 * 1024 * 1024
 
 TIMEOUT_S: Final = 30.0
 """The wall-clock limit, which allows for a busy machine. The child also limits its CPU time."""
+
+_CHECK_INTERVAL_S: Final = 0.01
+"""The child can allocate tens of megabytes between two checks of its memory."""
 
 _SAVE_AGAIN: Final = "open it in a spreadsheet and save it as .xlsx, .ods or CSV"
 
@@ -30,16 +36,7 @@ def plain_cells(data: bytes) -> bytes:
         return data
     if data.startswith(b"PK"):
         _refuse_unpackable(data)
-    try:
-        reader = subprocess.run(
-            [sys.executable, "-I", "-B", str(Path(workbook_process.__file__))],
-            input=data,
-            capture_output=True,
-            timeout=TIMEOUT_S,
-            check=False,
-        )
-    except subprocess.TimeoutExpired:
-        raise _too_large() from None
+    reader = _run_reader(data)
     if reader.returncode == workbook_process.LOCKED:
         raise WorkbookRefused("it is locked with a password: save it without one")
     if reader.returncode == workbook_process.NO_WORKBOOK:
@@ -47,6 +44,28 @@ def plain_cells(data: bytes) -> bytes:
     if reader.returncode:
         raise _too_large()
     return MARK + reader.stdout
+
+
+def _run_reader(data: bytes) -> subprocess.CompletedProcess[bytes]:
+    """Runs the child, and kills it if it takes too long or too much memory."""
+    import psutil
+
+    command = [sys.executable, "-I", "-B", str(Path(workbook_process.__file__))]
+    deadline_s = time.monotonic() + TIMEOUT_S
+    with (
+        subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL
+        ) as child,
+        ThreadPoolExecutor(1) as pool,
+    ):
+        output = pool.submit(child.communicate, data)
+        while not wait([output], _CHECK_INTERVAL_S).done:
+            if time.monotonic() > deadline_s:
+                child.kill()
+            with contextlib.suppress(psutil.Error):  # it has just exited
+                if psutil.Process(child.pid).memory_info().rss > workbook_process.MEMORY_BYTES_MAX:
+                    child.kill()
+    return subprocess.CompletedProcess(command, child.returncode, output.result()[0])
 
 
 def write_workbook(name: str, rows: list[list[str]]) -> bytes:

@@ -148,3 +148,31 @@ def test_the_reader_is_a_program_of_its_own() -> None:
     )
     (sheet,) = json.loads(read.stdout)
     assert sheet["rows"][3][:3] == ["Sours", "Daïquiri", "9.5"]
+
+
+WITHOUT_MEMORY_LIMIT = """
+import resource, runpy, sys
+
+def setrlimit(kind, limits):
+    if kind == resource.RLIMIT_AS:
+        raise ValueError("current limit exceeds maximum limit")
+
+resource.setrlimit = setrlimit
+runpy.run_path(sys.argv[1], run_name="__main__")
+"""
+
+
+def test_the_reader_works_where_its_memory_limit_is_refused_as_on_macos() -> None:
+    output = subprocess.check_output(
+        [sys.executable, "-I", "-c", WITHOUT_MEMORY_LIMIT, workbook_process.__file__],
+        input=(FILES / "menu.ods").read_bytes(),
+    )
+    assert "Sours" in json.loads(output)[0]["rows"][3]
+
+
+def test_the_node_kills_a_reader_that_exceeds_the_memory_limit(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(workbook_process, "MEMORY_BYTES_MAX", 1)  # The child keeps its own value.
+    with pytest.raises(WorkbookRefused, match="too large"):
+        plain_cells((FILES / "menu.ods").read_bytes())
