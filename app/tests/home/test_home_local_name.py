@@ -3,12 +3,15 @@
 
 import re
 from pathlib import Path
+from unittest.mock import create_autospec
 
 import pytest
+import zeroconf
 
 from bitebyte.cli.home_names import local_name, name_of, site_origins
 from bitebyte.cli.home_options import parse_listen_options
 from bitebyte.home.certificates import files_of
+from bitebyte.home.mdns import Responder
 from bitebyte.home.messages import welcome
 
 
@@ -42,6 +45,19 @@ def test_a_site_on_loopback_is_announced_nowhere(
     place = parse_listen_options(listen, 7080, 9080, address)
     assert name_of(tmp_path, place) is None
     assert site_origins(place, None, is_secure=False) == []
+
+
+def test_the_responder_passes_only_arguments_that_zeroconf_has(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """The stand-in checks signatures. Real multicast is tested in `e2e/suites/install`."""
+    stand_in = create_autospec(zeroconf.Zeroconf)
+    monkeypatch.setattr(zeroconf, "Zeroconf", stand_in)
+    responder = Responder("eule.local", "127.0.0.1", 8080)
+    responder.start()
+    responder.stop()
+    [service] = stand_in.return_value.register_service.call_args.args
+    assert (service.server, service.parsed_addresses()) == ("eule.local.", ["127.0.0.1"])
 
 
 def test_the_welcome_has_an_address_for_phones_that_cannot_resolve_the_name() -> None:

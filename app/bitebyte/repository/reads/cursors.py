@@ -57,6 +57,8 @@ def decode_cursor(text: str, kind: type[CursorT], of_list: str) -> CursorT:
     """Decodes a cursor and checks that it belongs to `of_list`. Raises InvalidCursor."""
     if len(text) > CURSOR_LENGTH_MAX:
         raise InvalidCursor("the cursor is too long to be one of ours")
+    if "+" in text or "/" in text:  # b64decode accepts these, with a warning on Python 3.15
+        raise InvalidCursor("the cursor is not one that a list of ours returned")
     try:
         padded = text.encode("ascii") + b"=" * (-len(text) % 4)
         cursor = msgspec.json.decode(

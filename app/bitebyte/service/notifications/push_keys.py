@@ -17,6 +17,8 @@ def to_text(data: bytes) -> str:
 
 def to_bytes(text: str) -> bytes:
     """Reverses `to_text`. Raises ValueError for any other encoding."""
+    if "+" in text or "/" in text:  # b64decode accepts these, with a warning on Python 3.15
+        raise ValueError("must be base64url without padding")
     try:
         data = base64.b64decode(text + "=" * (-len(text) % 4), altchars=b"-_", validate=True)
     except (binascii.Error, ValueError):
