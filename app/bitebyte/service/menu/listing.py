@@ -71,12 +71,12 @@ def relist(
     stock: Mapping[str, Ingredient],
     minute: int,
 ) -> tuple[MenuSection, ...]:
-    """Returns the sections with new entries for these products."""
+    """Returns the sections with the availability of these products recomputed."""
     return tuple(
         MenuSection(
             section.name,
             tuple(
-                list_product(one.product, choosable, stock, minute, one.label)
+                with_availability(one, choosable, stock, minute)
                 if one.product.id in product_ids
                 else one
                 for one in section.products
@@ -109,23 +109,34 @@ def list_product(
             stock[line.ingredient_id].name for line in product.recipe if line.ingredient_id in stock
         )
     )
-    servings = orderable_servings(product, stock)
-    is_served = not product.is_eighty_sixed and is_served_at(product.details, minute)
-    if product.id not in choosable:
-        return MenuProduct(
-            product, names, servings.left, servings.is_makeable and is_served, label=label
-        )
-    own, groups = choosable[product.id]
-    offer = OptionSearch(own, groups, stock)
-    offered = offer.options()
-    if offered is None:
-        return MenuProduct(product, names, 0, is_available=False, groups=groups, label=label)
-    needs_choice = not offer.is_orderable(defaults_of(groups))
-    left = None if needs_choice else servings.left
+    _, groups = choosable.get(product.id, (product, ()))
     texts = (
         *(one.name for group in groups for one in (group, *group.options)),
         *(stock[one].name for one in ingredients_in(groups) if one in stock),
     )
-    return MenuProduct(
-        product, names, left, is_served, groups, tuple(sorted(offered)), needs_choice, texts, label
+    entry = MenuProduct(product, names, 0, False, groups, choice_texts=texts, label=label)
+    return with_availability(entry, choosable, stock, minute)
+
+
+def with_availability(
+    entry: MenuProduct, choosable: Choosable, stock: Mapping[str, Ingredient], minute: int
+) -> MenuProduct:
+    """Returns the entry with the fields that depend on stock levels and the time."""
+    product, replace = entry.product, msgspec.structs.replace
+    servings = orderable_servings(product, stock)
+    is_served = not product.is_eighty_sixed and is_served_at(product.details, minute)
+    if not entry.groups:
+        is_available = servings.is_makeable and is_served
+        return replace(entry, servings_left=servings.left, is_available=is_available)
+    offer = OptionSearch(*choosable[product.id], stock)
+    offered = offer.options()
+    if offered is None:
+        return replace(entry, servings_left=0, is_available=False, offered=(), needs_choice=False)
+    needs_choice = not offer.is_orderable(defaults_of(entry.groups))
+    return replace(
+        entry,
+        servings_left=None if needs_choice else servings.left,
+        is_available=is_served,
+        offered=tuple(sorted(offered)),
+        needs_choice=needs_choice,
     )

@@ -151,7 +151,7 @@ async def _listed(
     unserved_ids = frozenset(
         one.id for one in source.timed if not is_served_at(one.details, minute)
     )
-    if before is None:
+    if before is None or before.levels.keys() != levels.keys():
         ids = ready.choosable.keys()
         ingredients = tuple(stock.values())
         work = partial(
