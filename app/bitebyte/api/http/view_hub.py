@@ -7,6 +7,7 @@ resume after a lost connection (docs/internals/notifications.md).
 import asyncio
 import contextlib
 import contextvars
+import math
 from collections.abc import Callable, Hashable, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Final, Protocol
@@ -25,6 +26,10 @@ from bitebyte.service.services import Services
 
 PROMPT_S: Final = 0.1
 """The shortest interval between two reads of a view. Changes within it share one update."""
+
+ALIGNED_FROM_S: Final = 5.0
+"""After an interval this long, a read waits for the next whole second. Such reads then share one
+wake-up of the process, which costs more than a read."""
 
 LINGER_S: Final = 5.0
 """How long a lingering view outlives its last subscriber. A page that changes its topics opens a
@@ -50,7 +55,8 @@ class View(Protocol):
     """The data that a topic's subscribers are shown."""
 
     refresh_s: float | None
-    """The interval between reads without an event, for a view that also changes with time."""
+    """The interval between reads without an event, for a view that also changes with time.
+    Each read may change it."""
 
     def note(self, event: Event, index: int) -> float | None:
         """Returns how many seconds after its last read the view is due, or None if unaffected."""
@@ -131,6 +137,8 @@ class _Feed:
         if self._task is None and self._interval_s is not None:
             # Use an empty context, because a view outlives the request that creates it.
             due_s, context = self._read_at_s + self._interval_s, contextvars.Context()
+            if self._interval_s >= ALIGNED_FROM_S:
+                due_s = math.ceil(due_s)
             self._timer = self._loop.call_at(due_s, self._start, context=context)
 
     def _start(self) -> None:
@@ -158,13 +166,15 @@ class _Feed:
             subscriber.end()
 
     async def _update(self) -> None:
-        self._interval_s = self._view.refresh_s
+        self._interval_s = None
         index, before = self._hub.position, self._items
         cause, self._cause = self._cause, Frame(b"")
         # A subscriber that joins during the read may have seen newer state, so it waits for the
         # next.
         newcomers = [one for one, has_snapshot in self.subscriptions.items() if not has_snapshot]
         items = self._items = await self._view.read()
+        if self._view.refresh_s is not None:
+            self.read_within(self._view.refresh_s)
         changed = dict.fromkeys(before.keys() - items.keys())
         changed |= {name: item for name, item in items.items() if before.get(name) != item}
         if changed and (others := [one for one, has in self.subscriptions.items() if has]):

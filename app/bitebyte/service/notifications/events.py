@@ -185,6 +185,8 @@ class Events:
         """Finds the staff to notify, waiting only for uncached rows. Raises DatabaseUnavailable."""
         # Local rows are at least as new as the events, so there is no need to catch up.
         bar_ids = {one.bar_id for one in events if one.kind == NOTIFICATION and one.bar_id}
+        if not bar_ids:
+            return {}
         keys = [kind.at(bar_id) for bar_id in bar_ids for kind in (Staff, BarStanding)]
         rows = (await self._backend.node.rows(keys)).values()
         closed = {row.bar_id for row in rows if isinstance(row, BarStanding) and row.is_suspended}

@@ -207,7 +207,7 @@ class OrderView(View):
     _is_outdated: bool = False
     _is_waiting: bool = True
     _estimates: int = 0
-    refresh_s = 30.0  # The estimate and the deadline depend on the time.
+    refresh_s = None
 
     @override
     def note(self, event: Event, index: int) -> float | None:
@@ -232,6 +232,8 @@ class OrderView(View):
         order, answer = self._shown
         items: dict[str, Any] = {"order": answer}
         self._is_waiting = OrderStatus(order.status).phase is Phase.WAITING
+        # The estimate and the deadline depend on the time.
+        self.refresh_s = 30.0 if self._is_waiting or self._is_outdated else None
         if self._is_waiting:
             working = await self._orders.read()
             queueing = self._services.queueing
