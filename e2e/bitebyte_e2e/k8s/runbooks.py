@@ -28,7 +28,7 @@ OUTPUTS: Final = {
     "kubectl get pods": r"-2 +2/2 +Running",
     "kubectl get deployments": r"deployment.apps/bitebyte-operator +2/2",
     "kubectl get leases": r"bitebyte-operator +bitebyte-operator-",
-    "kubectl get events": r"LAST SEEN.*REASON",
+    "kubectl get events": r"LAST SEEN.*REASON|^$",  # events expire after an hour
     "kubectl describe pod": r"Ready +True",
     "kubectl wait": r"condition met",
     "kubectl rollout status": r"successfully rolled out",
@@ -36,7 +36,7 @@ OUTPUTS: Final = {
     "--prefix": r'(?m)^\[pod/\S+\] \{.*"event"',
     "grep raft.role": r'"role": ?"leader"',
     "bitebyte verify": r"equal: 3 members",
-    "bitebyte log show": r"index +term +entry",
+    "bitebyte log show": r"\d+  term \d+  \w+",
     "bitebyte backup list": r"verified by a test restore",
     "psql": r"\(\d+ rows?\)",
     "df -h": r"\d+% /var/lib/bitebyte",

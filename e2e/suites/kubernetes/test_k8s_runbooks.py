@@ -72,7 +72,7 @@ def test_evidence_is_collected_and_the_database_is_maintained(
     assert "(0 rows)" in on_call.type(runbooks.END_TRANSACTIONS, POD=pod)
     assert 'database "bitebyte"' in on_call.type(runbooks.VACUUM, POD=pod)
     # `test_k8s_halted.py` voids an entry. Here the members must refuse, since none has halted.
-    assert "4711" in on_call.type(f"! {runbooks.VOID} 2>&1")
+    assert "not_halted" in on_call.type(f"! {runbooks.VOID} 2>&1")
 
 
 def test_members_and_the_operator_are_repaired(
