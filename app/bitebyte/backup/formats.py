@@ -9,11 +9,12 @@
     CLUSTER/log/FIRST-LAST                a LogSegment
     CLUSTER/head                          a Head: how far the log has been archived
     CLUSTER/origin                        an Origin, if the cluster was restored or recovered
+    keys/ID                               an ArchivedKey, which decrypts secrets in the backups
 
 CLUSTER is the cluster id in 16 hex digits, TIME is in UTC, and INDEX, FIRST and LAST are log
 indexes. Everything but the header is compressed and encrypted (`cipher`). A changed format gets a
 new version number, and is written only after a program that reads it has been released. `failed`,
-`head` and `origin` are optional: older programs neither write nor read them.
+`head`, `origin` and `keys` are optional: older programs neither write nor read them.
 """
 
 import re
@@ -31,6 +32,7 @@ FORMAT: Final = "bitebyte-backup"
 FORMAT_VERSION: Final = 1
 HEADER_PATH: Final = "bitebyte-backup.json"
 REQUEST_PREFIX: Final = "request-"
+KEYS_FOLDER: Final = "keys"
 
 PART_BYTES_MAX: Final = 16 * 1024 * 1024
 """The uncompressed size limit of a part. Three copies must fit in a small machine's memory."""
@@ -121,6 +123,13 @@ class Origin(msgspec.Struct, frozen=True, kw_only=True):
     index: int
     """The last entry that it shares with its parent."""
     at_ms: int
+
+
+class ArchivedKey(msgspec.Struct, frozen=True, kw_only=True):
+    """A key with which members encrypt stored secrets."""
+
+    format_version: int = FORMAT_VERSION
+    material: bytes
 
 
 class LogSegment(msgspec.Struct, frozen=True, array_like=True):
@@ -227,7 +236,9 @@ def origin_path(cluster_id: int) -> str:
     return f"{lineage_id(cluster_id)}/origin"
 
 
-def encode(value: StoreHeader | Manifest | Verification | Failure | Head | Origin) -> bytes:
+def encode(
+    value: StoreHeader | Manifest | Verification | Failure | Head | Origin | ArchivedKey,
+) -> bytes:
     """Encodes a record as indented JSON, so that people can read it."""
     return msgspec.json.format(msgspec.json.encode(value), indent=2)
 

@@ -175,6 +175,12 @@ class BackupStore:
         found = (parse_lineage_id(folder) for folder in listing["common_prefixes"])
         return tuple(one for one in found if one is not None)
 
+    async def paths_in(self, folder: str) -> list[str]:
+        """Lists a folder's objects, without partly written ones."""
+        with _reaching(self.place):
+            listing = await obstore.list_with_delimiter_async(self._objects.client, folder)
+        return sorted(one["path"] for one in listing["objects"] if "/." not in one["path"])
+
     async def backups(self) -> tuple[FoundBackup, ...]:
         """Lists all backups, oldest first."""
         sizes: dict[BackupName, dict[str, int]] = defaultdict(dict)

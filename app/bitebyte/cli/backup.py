@@ -13,6 +13,7 @@ from bitebyte.cli.backup_options import (
     BackupId,
     DatabaseDsnFile,
     DataDir,
+    KeysFile,
     LineageId,
     PasswordFile,
     Store,
@@ -23,6 +24,7 @@ from bitebyte.cli.backup_options import (
     scratch_server,
 )
 from bitebyte.cli.backup_restore import restore
+from bitebyte.cli.errors import USAGE, fail
 from bitebyte.cli.home_options import Data, data_folder
 from bitebyte.cli.outcome import print_json
 from bitebyte.home.backups import read_backups, remember_backups
@@ -57,6 +59,7 @@ def create(
         typer.Option("--verify/--no-verify", help="Verify the backup with a test restore."),
     ] = True,
     as_json: AsJson = False,
+    sealing_keys_file: KeysFile = None,
 ) -> None:
     """Back up the bar, even while it is running.
 
@@ -72,13 +75,21 @@ def create(
 
     async def run() -> None:
         from bitebyte.backup.creation import create_backup
+        from bitebyte.backup.key_archive import archive_keys
         from bitebyte.backup.verification import verify_backup
         from bitebyte.repository.maintenance.backup_source import BackupSource
+        from bitebyte.service.kernel.encryption_keys import BadKeys
+        from bitebyte.service.kernel.keyring import read_key_file
 
+        try:
+            keys = await read_key_file(sealing_keys_file)
+        except (OSError, BadKeys) as error:
+            fail(f"--sealing-keys-file: {sealing_keys_file}: {error}", exit_code=USAGE)
         async with database.running() as dsn:
             place, password = await open_store(
                 store, password_file, home=database.home, may_begin=True
             )
+            await archive_keys(place, keys)
             name = await create_backup(
                 BackupSource(dsn), place, now_ms=now_ms(), program_version=__version__
             )

@@ -51,6 +51,13 @@ DatabaseDsnFile = Annotated[
         help="File with the DSN of the node's database, instead of --data-dir.",
     ),
 ]
+KeysFile = Annotated[
+    Path | None,
+    typer.Option(
+        envvar=["BITEBYTE_SEALING_KEYS_FILE", "BITEBYTE_GENERATED_KEYS_FILE"],
+        help="The node's encryption keys, to include in the backup.",
+    ),
+]
 BackupId = Annotated[
     str | None,
     typer.Argument(

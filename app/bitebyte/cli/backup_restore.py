@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from bitebyte.backup.restoration import Restored
     from bitebyte.backup.store import BackupStore
     from bitebyte.main.restore_cleanup import RestoreCleanup
+    from bitebyte.main.restore_secrets import Rekeying
     from bitebyte.repository.types import Identity
 
 UntilText = Annotated[
@@ -94,6 +95,9 @@ def restore(
     and rejects members of the old one. Everyone must sign in again. Past webhook events are not
     delivered again.
 
+    A home install has no encryption keys, so secrets are decrypted with the keys in the backup. For
+    any other node they stay encrypted, and `bitebyte sealing recover-keys` writes its key file.
+
     If the store holds several lineages, such as that of a test restore, you are asked to choose. If
     changes are missing from the archive, nothing is restored without `--allow-partial`.
 
@@ -104,11 +108,14 @@ def restore(
     own_name = name or machine_name(socket.gethostname())
 
     async def run() -> None:
+        from bitebyte.backup.key_archive import read_archived_keys
         from bitebyte.backup.reading import RestoreTarget
         from bitebyte.backup.restoration import restore_first_intact
         from bitebyte.main.restore_cleanup import clean_up_restore
+        from bitebyte.main.restore_secrets import Rekeying
         from bitebyte.repository.database import new_random_id
         from bitebyte.repository.types import Identity
+        from bitebyte.service.kernel.encryption_keys import SealingKeys
 
         if database.home is not None:
             check_no_bar(database.home)
@@ -116,6 +123,8 @@ def restore(
         moment = RestoreTarget(until_ms, through_index)
         chosen = await _choose(place, backup, moment, lineage, may_ask=not as_json)
         new = Identity(new_random_id(), new_random_id(), own_name)
+        archived = await read_archived_keys(place)
+        rekeying = Rekeying(archived, own=archived if database.home is None else SealingKeys())
         async with empty_database(database) as dsn:
             restored = await restore_first_intact(
                 place,
@@ -126,12 +135,13 @@ def restore(
                 allow_partial=allow_partial,
                 is_named=backup is not None,
             )
-            settled = await clean_up_restore(dsn)
+            settled = await clean_up_restore(dsn, rekeying)
         if database.home is not None:
             move_in_restored(database.home, new)
             if not no_backups:
                 remember_backups(database.home, place.place, password, os.environ)
         _tell(restored, settled, new, as_json=as_json, is_home=database.home is not None)
+        _tell_of_secrets(rekeying)
 
     run_backup_command(run, as_json=as_json)
 
@@ -258,6 +268,28 @@ def _tell(
         "The restored bar sends webhooks and alerts. Remove them from a test copy."
     )
     typer.echo(_NEXT_AT_HOME if is_home else next_steps(ids, options=f"--name {new.name} "))
+
+
+def _tell_of_secrets(rekeying: "Rekeying") -> None:
+    if rekeying.changed:
+        typer.echo(
+            "Table codes, second factors and other secrets are now stored unencrypted, because a "
+            "home install has no encryption keys.",
+            err=True,
+        )
+    if rekeying.kept:
+        typer.echo(
+            "The bar's secrets are encrypted, so start the node with --sealing-keys-file. If that "
+            "file is lost, `bitebyte sealing recover-keys` writes it from the backup.",
+            err=True,
+        )
+    if rekeying.missing_key_ids:
+        typer.echo(
+            "The backup lacks encryption keys that some secrets need: "
+            f"{', '.join(sorted(rekeying.missing_key_ids))}. Start the node with the original "
+            "--sealing-keys-file, or reset those secrets (docs/operating/encryption.md).",
+            err=True,
+        )
 
 
 _NEXT_AT_HOME: Final = (

@@ -6,6 +6,7 @@ from typing import Annotated
 
 import typer
 
+from bitebyte.cli.backup_options import PasswordFile, Store, open_store, run_backup_command
 from bitebyte.cli.errors import fail
 from bitebyte.home.atomic_files import replace_durably
 from bitebyte.service.kernel.encryption_keys import (
@@ -13,6 +14,7 @@ from bitebyte.service.kernel.encryption_keys import (
     SealingKey,
     SealingKeys,
     format_keys,
+    merge_keys,
     parse_keys,
 )
 
@@ -27,6 +29,7 @@ def register(app: typer.Typer) -> None:
     )
     group.command("add-key")(add_key)
     group.command("use-key")(use_key)
+    group.command("recover-keys")(recover_keys)
     app.add_typer(group, name="sealing")
 
 
@@ -56,6 +59,31 @@ def use_key(file: File) -> None:
         f"Key {key.id} is now the encryption key. Copy the file to every member, and keep a copy "
         "elsewhere."
     )
+
+
+def recover_keys(file: File, store: Store = None, password_file: PasswordFile = None) -> None:
+    """Add the keys from a backup store, for decryption. A new file also gets a new encryption key.
+
+    Exit codes: 0 done; 1 the store has no keys, or the file is damaged or not writable; 2 usage
+    error.
+    """
+
+    async def run() -> None:
+        from bitebyte.backup.errors import BackupNotFound
+        from bitebyte.backup.key_archive import read_archived_keys
+
+        place, _ = await open_store(store, password_file)
+        archived = await read_archived_keys(place)
+        if not archived.opening:
+            raise BackupNotFound(f"{place.place} holds no encryption keys")
+        # The store does not say which keys were retired, so none of them may encrypt again.
+        key = SealingKey()
+        fresh = SealingKeys((key,), key)
+        _change(file, lambda keys: merge_keys(archived, keys if keys.opening else fresh))
+        ids = ", ".join(one.id for one in archived.opening)
+        typer.echo(f"Recovered keys: {ids}. Copy the file to every member.")
+
+    run_backup_command(run, as_json=False)
 
 
 def _change(file: Path, change: Callable[[SealingKeys], SealingKeys]) -> SealingKeys:

@@ -125,8 +125,22 @@ class NodeConfig(BaseSettings):
     """File with the keys that encrypt secrets in the database. If unset, secrets are stored
     unencrypted.
 
-    Must be the same on all members, and is not included in backups. Changes are reloaded without a
-    restart. See [encryption](../operating/encryption.md).
+    Must be the same on all members. Backups include the keys, encrypted with the backup password.
+    Changes are reloaded without a restart. See [encryption](../operating/encryption.md).
+    """
+
+    generated_keys_file: Path | None = None
+    """File with the encryption key that the Kubernetes operator generated.
+
+    That key encrypts unless `--sealing-keys-file` has a key in use. The admin API returns it, so
+    that the operator can recreate a deleted Secret.
+    """
+
+    managed_settings_file: Path | None = None
+    """JSON file with policies and a mail server that administrators cannot change.
+
+    Must be the same on all members. Changes are reloaded without a restart. See
+    [managed settings](../operating/managed-settings.md).
     """
 
     setup_dir: Path | None = None

@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from collections.abc import Callable
 from pathlib import Path
 from typing import Final
 
@@ -12,11 +13,13 @@ from bitebyte import __version__
 from bitebyte.backup.creation import create_backup
 from bitebyte.backup.errors import BackupDamaged, BackupNotFound
 from bitebyte.backup.formats import BackupName, FoundBackup
+from bitebyte.backup.key_archive import archive_keys
 from bitebyte.backup.retention import apply_retention
 from bitebyte.backup.store import BackupStore, is_folder
 from bitebyte.backup.verification import verify_backup
 from bitebyte.node.node import Node
 from bitebyte.repository.maintenance.backup_source import BackupSource
+from bitebyte.service.kernel.encryption_keys import SealingKeys
 from bitebyte.telemetry.catalogue.backups import BackupMetrics
 from bitebyte.transport.frames import BackupReport
 
@@ -32,6 +35,8 @@ class BackupPlan(msgspec.Struct, frozen=True):
     hour: int
     """The hour of the daily backup, in this machine's local time."""
     kept_days: int
+    keys: Callable[[], SealingKeys] = SealingKeys
+    """Returns the member's current encryption keys."""
 
 
 class BackupStatusPublisher:
@@ -78,6 +83,7 @@ class BackupMaker:
         self._node = node
         self._metrics = metrics
         self._store: BackupStore | None = None
+        self._archived_keys: tuple[BackupStore, SealingKeys] | None = None
         self._opening = asyncio.Lock()
         self._making = asyncio.Lock()
         self.news = BackupStatusPublisher(node, metrics)
@@ -95,6 +101,13 @@ class BackupMaker:
     def forget_store(self) -> None:
         """Makes the next call to `store` reopen it."""
         self._store = None
+
+    async def archive_new_keys(self, store: BackupStore) -> None:
+        """Archives the encryption keys, unless this member has already put them in that store."""
+        keys = self._plan.keys()
+        if self._archived_keys != (store, keys):
+            await archive_keys(store, keys)
+            self._archived_keys = (store, keys)
 
     async def make_once(self, request_key: str) -> FoundBackup:
         """Returns a verified backup of everything committed before the key was first requested.
@@ -124,6 +137,7 @@ class BackupMaker:
             began_s = time.time()
             try:
                 self._node.traffic.sender.require_all_rows()
+                await archive_keys(store, self._plan.keys())  # also repairs damaged ones
                 name = written or await create_backup(
                     BackupSource(self._dsn),
                     store,

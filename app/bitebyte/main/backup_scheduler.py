@@ -9,6 +9,7 @@ import contextlib
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Final, TypeVar
 
 import structlog
@@ -92,15 +93,22 @@ class BackupScheduler:
                 continue
             copies = LogArchiveDuty(store, self._dsn, self._node, self._maker.news)
             backups = DailyBackups(store, self._node, self._maker, self._plan, copies)
+            archive = partial(self._archive, store, copies)
             async with asyncio.TaskGroup() as group:
                 tasks = (
-                    group.create_task(self._repeat("log", copies.look, LOG_EVERY_S)),
+                    group.create_task(self._repeat("log", archive, LOG_EVERY_S)),
                     group.create_task(self._repeat("state", backups.look, LOG_EVERY_S)),
                 )
                 await self._until_replaced(store)
                 for task in tasks:
                     task.cancel()
             self._maker.forget_store()
+
+    async def _archive(self, store: BackupStore, copies: "LogArchiveDuty", turn: int) -> None:
+        """Archives the keys before the log entries that may need them. Every member does so,
+        because the one on duty may be the last to get a new key."""
+        await self._maker.archive_new_keys(store)
+        await copies.look(turn)
 
     async def _open(self) -> BackupStore:
         store = await self._maker.store()

@@ -4,13 +4,17 @@ import structlog
 
 from bitebyte.backup.errors import AmbiguousLineage, BackupError, LogGap
 from bitebyte.backup.foreign_store import open_foreign_store
+from bitebyte.backup.key_archive import read_archived_keys
 from bitebyte.backup.reading import RestoreTarget
 from bitebyte.backup.restoration import choose_backups, restore_first_intact
 from bitebyte.backup.store import BackupStore
 from bitebyte.config import NodeConfig
 from bitebyte.main.restore_cleanup import clean_up_restore
+from bitebyte.main.restore_secrets import Rekeying
 from bitebyte.repository.errors import RepositoryError
 from bitebyte.repository.maintenance.backup_source import BackupSource
+from bitebyte.service.kernel.encryption_keys import BadKeys, SealingKeys, merge_keys
+from bitebyte.service.kernel.keyring import read_key_file
 
 NEWEST = "newest"
 
@@ -34,6 +38,7 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
             raise BackupError(
                 f"backup {name.id} was made after {until}: name an older one, or none"
             )
+        rekeying = await _plan_rekeying(config, await read_archived_keys(store))
         restored = await restore_first_intact(
             store,
             names,
@@ -51,13 +56,30 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
         log.warning("backup.skipped", reason=reason)
     if restored.lost is not None:
         log.warning("node.restored_partially", reason=str(restored.lost))
-    settled = await clean_up_restore(dsn)
+    settled = await clean_up_restore(dsn, rekeying)
+    if rekeying.changed and rekeying.own.sealing is None:
+        log.warning("sealing.restored_unencrypted", count=rekeying.changed)
     log.info(
         "node.restored",
         backup=restored.backup.id,
         index=restored.index,
         sessions_ended=settled.sessions_ended,
     )
+
+
+async def _plan_rekeying(config: NodeConfig, archived: SealingKeys) -> Rekeying:
+    """Raises BackupError if a key file is unusable, because secrets are re-encrypted only now."""
+    own = SealingKeys()
+    for file in (config.sealing_keys_file, config.generated_keys_file):
+        try:
+            own = merge_keys(own, await read_key_file(file))
+        except (OSError, BadKeys) as error:
+            if archived.opening:
+                raise BackupError(
+                    f"its secrets cannot be re-encrypted, because the key file {file} is unusable "
+                    f"({error}). Provide that file or its Secret, with any key in use"
+                ) from None
+    return Rekeying(archived, own)
 
 
 def _remedy(config: NodeConfig, error: Exception) -> str:

@@ -8,15 +8,19 @@ from typing import Any, Final, Never
 import msgspec
 
 from bitebyte.domain.accounts.sessions import EndSession
+from bitebyte.domain.admin.stored_secrets import ResealSecrets
 from bitebyte.domain.notifications.webhook import Webhooks
 from bitebyte.domain.notifications.webhook_commands import RecordDeliveries, WebhookProgress
 from bitebyte.main.member import build_node
+from bitebyte.main.restore_secrets import Rekeying
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
 from bitebyte.node.types import NodeError, NodeOptions
 from bitebyte.raft.messages import PeerMessage
 from bitebyte.repository.database import Database
 from bitebyte.repository.maintenance.restoring import all_webhooks, open_sessions
+from bitebyte.service.admin.key_rotation import rows_with_secrets
+from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.telemetry.metrics import Metrics
 from bitebyte.transport.frames import SnapshotBegin, StatusReport
 from bitebyte.transport.links import PeerAddress
@@ -36,9 +40,9 @@ class RestoreCleanup(msgspec.Struct, frozen=True):
     webhooks_moved_on: int
 
 
-async def clean_up_restore(dsn: str) -> RestoreCleanup:
-    """Replays the restored log, ends all sessions, and advances webhooks past the old events, which
-    their receivers already have. Idempotent.
+async def clean_up_restore(dsn: str, rekeying: Rekeying | None = None) -> RestoreCleanup:
+    """Replays the restored log, applies `rekeying`, ends all sessions, and advances webhooks past
+    the old events, which their receivers already have. Idempotent.
 
     The member runs without listeners or leader tasks. Raises RepositoryError or NodeError.
     """
@@ -56,11 +60,27 @@ async def clean_up_restore(dsn: str) -> RestoreCleanup:
         await _or_failure(
             node, node.progress.wait_flushed(stored.last_index, timeout_s=REPLAY_S_MAX)
         )
+        if rekeying is not None:
+            await _or_failure(node, _rekey(node, database, rekeying))
         sessions = await open_sessions(dsn)
         for begin in range(0, len(sessions), _AT_ONCE):
             await _or_failure(node, _end_sessions(node, sessions[begin : begin + _AT_ONCE]))
         moved = await _move_webhooks_on(node, await all_webhooks(dsn))
         return RestoreCleanup(len(sessions), moved)
+
+
+async def _rekey(node: Node, database: Database, rekeying: Rekeying) -> None:
+    ids = Uuid7Source()
+    async for row in rows_with_secrets(database.queries):
+        if resealed := rekeying.replacements(row):
+            command = ResealSecrets(
+                id=ids.new_id(node.applied_at_ms),
+                at_ms=node.applied_at_ms,
+                kind=row.KIND,
+                row_id=row.key.parts[0],
+                resealed=resealed,
+            )
+            await node.propose(command, timeout_s=_COMMAND_S_MAX)
 
 
 async def _end_sessions(node: Node, token_hashes: Sequence[str]) -> None:

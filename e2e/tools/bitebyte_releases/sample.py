@@ -25,6 +25,7 @@ from structlog.testing import capture_logs
 
 from bitebyte import __version__
 from bitebyte.backup.creation import create_backup
+from bitebyte.backup.key_archive import archive_keys
 from bitebyte.backup.log_archive import LogArchive
 from bitebyte.backup.store import BackupStore
 from bitebyte.domain.commands import HANDLERS
@@ -250,6 +251,7 @@ async def _back_up_under_load(
     product_id = await open_busy_bar(member, client, at_ms)
     orders = await burst(client, product_id, "flushed")
     await node.progress.wait_flushed(node.applied_index, timeout_s=CALL_S_MAX)
+    await archive_keys(store, SealingKeys((_KEY,)))
     await create_backup(source, store, now_ms=at_ms, program_version=__version__)
     orders |= await burst(client, product_id, "logged")
     text = dump(dsn)

@@ -3,19 +3,20 @@ the current key. An encrypted secret is never turned back into plain text."""
 
 import asyncio
 from collections import Counter
+from collections.abc import AsyncIterator
 from typing import Final
 
 import structlog
 
 from bitebyte.domain.admin.stored_secrets import (
     KINDS,
-    SEALING_LEVEL,
     Resealed,
     ResealSecrets,
     secret_hash,
     with_secrets,
 )
 from bitebyte.domain.kernel.entity import Entity
+from bitebyte.repository.reads.queries import Queries
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, key_id_of
 from bitebyte.service.kernel.keyring import KeyMissing
@@ -30,6 +31,16 @@ ROWS_AT_ONCE_MAX: Final = 20
 """A batch is read in one event loop iteration, and one row may hold all tables of a bar."""
 
 log = structlog.get_logger()
+
+
+async def rows_with_secrets(queries: Queries) -> AsyncIterator[Entity]:
+    """Yields every flushed row of the kinds that hold secrets."""
+    for kind in KINDS:
+        after = None
+        while rows := await queries.rows_of_kind(kind, after, ROWS_AT_ONCE_MAX):
+            for row in rows:
+                yield row
+            after = rows[-1].key.parts[0]
 
 
 class KeyRotation:
@@ -59,18 +70,14 @@ class KeyRotation:
     async def _look(self) -> None:
         backend, keys = self._backend, self._backend.keyring.keys
         is_new, now_s = keys != self._done_with, backend.clock.monotonic_s()
-        if keys.sealing is None or backend.node.cluster.cluster_version < SEALING_LEVEL:
+        if keys.sealing is None or backend.node.cluster.cluster_version < backend.keyring.level:
             return
         if not is_new and now_s < self._done_at_s + AGAIN_AFTER_S:
             return
         await backend.settle_flushed(ReadIntent())
         counts = Counter(resealed=0, not_opened=0)
-        for kind in KINDS:
-            after = None
-            while rows := await backend.queries.rows_of_kind(kind, after, ROWS_AT_ONCE_MAX):
-                for row in rows:
-                    await self._reseal(row, keys.sealing, counts)
-                after = rows[-1].key.parts[0]
+        async for row in rows_with_secrets(backend.queries):
+            await self._reseal(row, keys.sealing, counts)
         self._done_with, self._done_at_s = keys, now_s
         if is_new or counts["resealed"]:
             log.info("sealing.done", key_id=keys.sealing.id, **counts)

@@ -71,6 +71,12 @@ class SealingKeys:
             return None
 
 
+def merge_keys(*parts: SealingKeys) -> SealingKeys:
+    """Returns all the keys. The first part that has an encryption key supplies it."""
+    opening = dict.fromkeys(key for part in parts for key in part.opening)
+    return SealingKeys(tuple(opening), next((one.sealing for one in parts if one.sealing), None))
+
+
 def format_keys(keys: SealingKeys) -> bytes:
     return "".join(
         f"{'seal' if key == keys.sealing else 'open'} {key.id} {key.material.hex()}\n"

@@ -14,12 +14,16 @@ from bitebyte.service.kernel.encryption_keys import (
     BadKeys,
     SealingKeys,
     key_id_of,
+    merge_keys,
     parse_keys,
 )
 from bitebyte.service.kernel.errors import Denied
 
 TOLD_MAX: Final = 100
 """The maximum number of missing keys that are logged. No real cluster has had this many."""
+
+GENERATED_KEYS_LEVEL: Final = 9
+"""The level from which every member reads `--generated-keys-file`."""
 
 log = structlog.get_logger()
 
@@ -35,27 +39,56 @@ class KeyMissing(Denied):
         )
 
 
-class Keyring:
-    """The keys from the key file's last valid version. Without a file, nothing is encrypted."""
+class _KeyFile:
+    """The keys from a file's last valid version."""
 
-    def __init__(self, node: Node, file: Path | None = None) -> None:
-        self._node = node
-        self._file = file
-        self.keys = SealingKeys()
+    def __init__(self, path: Path | None) -> None:
+        self._path = path
         self._trouble = ""
+        self.keys = SealingKeys()
+
+    @property
+    def was_never_valid(self) -> bool:
+        return self._path is not None and not self.keys.opening
+
+    async def reload(self) -> None:
+        try:
+            self.keys, self._trouble = await read_key_file(self._path), ""
+        except (OSError, BadKeys) as error:
+            if str(error) != self._trouble:
+                log.error("sealing.file_unusable", file=str(self._path), reason=str(error))
+            self._trouble = str(error)
+
+
+class Keyring:
+    """The keys from the user's key file and the operator's. Without one, nothing is encrypted."""
+
+    def __init__(
+        self, node: Node, file: Path | None = None, generated_file: Path | None = None
+    ) -> None:
+        self._node = node
+        self._own, self._generated = _KeyFile(file), _KeyFile(generated_file)
+        self.keys = SealingKeys()
         self._told = set[str | None]()
+
+    @property
+    def generated_keys(self) -> SealingKeys:
+        return self._generated.keys
+
+    @property
+    def level(self) -> int:
+        """The cluster level from which all members can decrypt what this keyring encrypts."""
+        return SEALING_LEVEL if self._own.keys.sealing else GENERATED_KEYS_LEVEL
 
     def seal(self, secret: str, place: str) -> str:
         """Returns the secret in its stored form. Raises KeyMissing if the key file has never been
         valid, and NotYetSupported until all members support encryption."""
-        if self._file is not None and not self.keys.opening:
-            raise KeyMissing
         if self.keys.sealing is None:
+            if self._own.was_never_valid or self._generated.was_never_valid:
+                raise KeyMissing
             return secret
-        if self._node.cluster.cluster_version < SEALING_LEVEL:
-            raise NotYetSupported(
-                f"encryption needs level {SEALING_LEVEL}: upgrade all members first"
-            )
+        if self._node.cluster.cluster_version < self.level:
+            raise NotYetSupported(f"encryption needs level {self.level}: upgrade all members first")
         return self.keys.sealing.seal(secret, place)
 
     def open(self, stored: str, place: str) -> str:
@@ -76,21 +109,19 @@ class Keyring:
         raise KeyMissing
 
     async def look(self) -> None:
-        """Reloads the key file. If it is missing or invalid, the current keys stay in use."""
-        if self._file is None:
-            return
-        try:
-            keys = parse_keys(await asyncio.to_thread(_read, self._file))
-        except (OSError, BadKeys) as error:
-            if str(error) != self._trouble:
-                log.error("sealing.file_unusable", file=str(self._file), reason=str(error))
-            self._trouble = str(error)
-            return
-        self._trouble = ""
+        """Reloads the key files. If one is missing or invalid, its current keys stay in use."""
+        await self._own.reload()
+        await self._generated.reload()
+        keys = merge_keys(self._own.keys, self._generated.keys)
         if keys != self.keys:
             self.keys, self._told = keys, set()
             opening = [key.id for key in keys.opening]
             log.info("sealing.keys_read", opens=opening, seals=keys.sealing and keys.sealing.id)
+
+
+async def read_key_file(file: Path | None) -> SealingKeys:
+    """Returns the file's keys, or no keys for None. Raises OSError or BadKeys."""
+    return SealingKeys() if file is None else parse_keys(await asyncio.to_thread(_read, file))
 
 
 def _read(file: Path) -> bytes:
