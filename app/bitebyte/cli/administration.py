@@ -75,8 +75,10 @@ def settings(
     if as_json:
         print_json(found)
         return
+    managed = found.pop("managed", ())
     for name, value in found.items():
-        typer.echo(f"{name.removesuffix('_max').replace('_', '-')}: {value or 'no limit'}")
+        note = " (managed)" if name in managed else ""
+        typer.echo(f"{name.removesuffix('_max').replace('_', '-')}: {value or 'no limit'}{note}")
 
 
 @operator_command

@@ -240,7 +240,7 @@ export const revokeSiteInvitation = <ThrowOnError extends boolean = false>(optio
 /**
  * Turn mail off
  *
- * Administrators only. Idempotent.
+ * Administrators only. Idempotent. 409 `setting_managed`.
  */
 export const removeMailServer = <ThrowOnError extends boolean = false>(options?: Options<RemoveMailServerData, ThrowOnError>): RequestResult<RemoveMailServerResponses, RemoveMailServerErrors, ThrowOnError> => (options?.client ?? client).delete<RemoveMailServerResponses, RemoveMailServerErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -270,7 +270,7 @@ export const getMailSettings = <ThrowOnError extends boolean = false>(options?: 
 /**
  * Set the mail server
  *
- * Administrators only. Does not connect to the server.
+ * Administrators only. Does not connect to the server. 409 `setting_managed`.
  */
 export const setMailServer = <ThrowOnError extends boolean = false>(options: Options<SetMailServerData, ThrowOnError>): RequestResult<SetMailServerResponses, SetMailServerErrors, ThrowOnError> => (options.client ?? client).put<SetMailServerResponses, SetMailServerErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
@@ -354,7 +354,7 @@ export const getSiteSettings = <ThrowOnError extends boolean = false>(options?: 
 /**
  * Update policies and quotas
  *
- * Administrators only. Existing accounts and bars are kept.
+ * Administrators only. Existing accounts and bars are kept. 409 `setting_managed`.
  */
 export const updateSiteSettings = <ThrowOnError extends boolean = false>(options: Options<UpdateSiteSettingsData, ThrowOnError>): RequestResult<UpdateSiteSettingsResponses, UpdateSiteSettingsErrors, ThrowOnError> => (options.client ?? client).patch<UpdateSiteSettingsResponses, UpdateSiteSettingsErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

@@ -2881,13 +2881,18 @@ export type MailServerRequest = {
 /**
  * MailSettingsAnswer
  *
- * `error` is that of the last attempt to send, or null if it succeeded.
+ * `error` is that of the last attempt to send, or null if it succeeded. `is_managed`: the
+ * deployment's configuration sets the server.
  */
 export type MailSettingsAnswer = {
     /**
      * Error
      */
     error: string | null;
+    /**
+     * Is Managed
+     */
+    is_managed: boolean;
     server: MailServerAnswer | null;
 };
 
@@ -7218,7 +7223,8 @@ export type SiteInvitationRequest = {
 /**
  * SiteSettingsAnswer
  *
- * Policies and quotas. `storage_mib_max` applies to each bar; 0 means no limit.
+ * Policies and quotas. `storage_mib_max` applies to each bar; 0 means no limit. `managed`
+ * lists the policies that the deployment's configuration sets.
  */
 export type SiteSettingsAnswer = {
     /**
@@ -7229,6 +7235,10 @@ export type SiteSettingsAnswer = {
      * Bars Per Account Max
      */
     bars_per_account_max: number;
+    /**
+     * Managed
+     */
+    managed: Array<'registration' | 'bar_opening'>;
     /**
      * Registration
      */
@@ -10611,6 +10621,10 @@ export type RemoveMailServerErrors = {
      */
     408: ProblemAnswer;
     /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
      * The body is too large
      */
     413: ProblemAnswer;
@@ -10742,6 +10756,10 @@ export type SetMailServerErrors = {
      * The request body timed out
      */
     408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
     /**
      * The body is too large
      */
@@ -11056,6 +11074,10 @@ export type UpdateSiteSettingsErrors = {
      * The request body timed out
      */
     408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
     /**
      * The body is too large
      */

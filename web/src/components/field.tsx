@@ -75,22 +75,36 @@ interface SelectProps {
   value: string;
   options: readonly (readonly [value: string, label: string])[];
   onChange(value: string): void;
+  /** Why the value cannot be changed. */
+  lock?: string | undefined;
 }
 
-export function Select({ label, value, options, onChange }: SelectProps) {
+export function Select({ label, value, options, onChange, lock }: SelectProps) {
   const id = useId();
   return (
     <div className={styles.field}>
       <label className={styles.label} htmlFor={id}>
         {label}
       </label>
-      <select id={id} className={styles.input} value={value} onChange={(event) => onChange(event.currentTarget.value)}>
+      <select
+        id={id}
+        className={styles.input}
+        value={value}
+        disabled={lock !== undefined}
+        aria-describedby={lock && `${id}-note`}
+        onChange={(event) => onChange(event.currentTarget.value)}
+      >
         {options.map(([option, text]) => (
           <option key={option} value={option}>
             {text}
           </option>
         ))}
       </select>
+      {lock && (
+        <p id={`${id}-note`} className={styles.hint}>
+          {lock}
+        </p>
+      )}
     </div>
   );
 }

@@ -31,6 +31,7 @@ def create_admin_app(
     found: BootstrapCallback | None = None,
     of_process: Iterable[APIRouter] = (),
     setup_problem: Callable[[], str] = str,
+    settings_problem: Callable[[], str] = str,
 ) -> ASGIApp:
     """Returns the admin API of a running node.
 
@@ -38,7 +39,7 @@ def create_admin_app(
     exists only if `found` is given. `of_process` adds routes for components outside the node.
     """
     api = FastAPI(title="BiteByte admin API", openapi_url=None, docs_url=None, redoc_url=None)
-    api.state.admin = AdminState(node, entries, setup_problem)
+    api.state.admin = AdminState(node, entries, setup_problem, settings_problem)
     add_admin_exception_handlers(api)
     for part in (identity, members, log_pages, halts, verification, snapshots):
         api.include_router(part.router, prefix=ADMIN_PATH)

@@ -15,10 +15,10 @@ router = APIRouter(route_class=StrictRoute)
 async def get_identity(admin: WithAdmin) -> Response:
     """Returns this node's identity from memory, without needing a leader. Ids are strings because
     they have 63 bits. `state` is the membership state; `removed` is permanent."""
-    return identity_answer(admin.node, admin.setup_problem())
+    return identity_answer(admin.node, admin.setup_problem(), admin.settings_problem())
 
 
-def identity_answer(node: Node, setup_problem: str = "") -> Response:
+def identity_answer(node: Node, setup_problem: str = "", settings_problem: str = "") -> Response:
     status = node.status()
     own = next(member for member in status.members if member.id == status.member_id)
     last_term, last_index = node.last_durable
@@ -37,6 +37,7 @@ def identity_answer(node: Node, setup_problem: str = "") -> Response:
             "volume": node.keeper.own_volume,
             "halt": node.halting.own,
             "setup_problem": setup_problem,
+            "settings_problem": settings_problem,
         },
         index=status.applied_index,
     )

@@ -35,6 +35,8 @@ class AdminState:
     entries: StoredEntries
     setup_problem: Callable[[], str] = str
     """Returns why `--setup-dir` could not be used, or an empty string."""
+    settings_problem: Callable[[], str] = str
+    """Returns why `--managed-settings-file` could not be applied, or an empty string."""
 
 
 def admin_state(request: Request) -> AdminState:

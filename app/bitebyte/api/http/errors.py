@@ -84,6 +84,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "own_account": (409, "Not possible for your own account"),
     "administrator_limit_reached": (409, "Too many administrators"),
     "invitation_limit_reached": (409, "Too many invitations"),
+    "setting_managed": (409, "Setting is managed"),
     # Resources that do not exist or are hidden from the caller.
     "account_not_found": (404, "Account not found"),
     "alert_not_found": (404, "Alert not found"),

@@ -1,4 +1,4 @@
-"""Enforces suspension, the scope and idle lock of PIN sessions, and the storage quota.
+"""Enforces suspension, PIN sessions' scope and idle lock, the storage quota and managed settings.
 
 Each check is called from one central place, so that no route or use case can forget it:
 
@@ -20,10 +20,12 @@ import msgspec
 
 from bitebyte.domain.accounts.moderation_status import BarStanding
 from bitebyte.domain.accounts.sessions import Session
+from bitebyte.domain.admin.policies import SetSiteSettings
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.view import NotLoaded
+from bitebyte.domain.notifications.mail_settings import SetMailServer
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.sales.register_lock import REGISTER_LOCKED, RegisterLock
 from bitebyte.node.types import NodeError
@@ -90,7 +92,8 @@ class AccessGate:
             raise _password_required()
 
     async def admit_command(self, command: Command[Any]) -> None:
-        """Raises Denied `storage_quota_reached`."""
+        """Raises Denied `storage_quota_reached` or `setting_managed`."""
+        self._require_unmanaged(command)
         if (grown := grown_by(command)) and (row := await self._find(Subject(*grown), _LOCAL)):
             await self._bars.quotas.require_room(_bar_id_of(row))
 
@@ -115,6 +118,15 @@ class AccessGate:
             return False
         is_suspended = isinstance(standing, BarStanding) and standing.is_suspended
         return not is_suspended and _is_in_scope(caller, audience)
+
+    def _require_unmanaged(self, command: Command[Any]) -> None:
+        managed = self._backend.managed
+        if isinstance(command, SetMailServer) and managed.has_mail:
+            raise _setting_managed("The mail server", "spec.mail")
+        if isinstance(command, SetSiteSettings):
+            for name, value in managed.policies.items():
+                if getattr(command, name) not in (None, value):
+                    raise _setting_managed(f"The {name.replace('_', '-')} policy", "spec.policies")
 
     async def _require_unlocked(self, caller: Caller) -> None:
         keys = (RegisterLock.at(caller.pin_bar_id), Session.at(caller.token_hash))
@@ -165,6 +177,14 @@ def _is_in_scope(caller: Caller | None, audience: Audience) -> bool:
     if caller is None or audience.viewer == "guest":
         return True
     return caller.may_see(audience.id if audience.viewer == "staff" else audience.only_bar_id)
+
+
+def _setting_managed(setting: str, field: str) -> Denied:
+    return Denied(
+        "setting_managed",
+        f"{setting} is managed by the deployment's configuration. Change or remove it there: "
+        f"{field} of the BarCluster, or --managed-settings-file.",
+    )
 
 
 def _password_required() -> Denied:

@@ -14,6 +14,7 @@ from bitebyte.domain.admin.policies import (
 from bitebyte.service.accounts.administrators import Administrators
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.managed_settings import PolicyName
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.kernel.tokens import TokenSource, token_hash
 
@@ -27,6 +28,11 @@ class Policies:
     _backend: Backend
     _administrators: Administrators
     _new_token: TokenSource
+
+    @property
+    def managed(self) -> list[PolicyName]:
+        """The policies that administrators cannot change."""
+        return list(self._backend.managed.policies)
 
     async def public(self, intent: ReadIntent) -> At[SiteSettings]:
         """Returns the policies that apply to a new visitor, without the quotas."""

@@ -21,6 +21,7 @@ from bitebyte.service.kernel.clock import Clock
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.ids import IdSource
 from bitebyte.service.kernel.keyring import Keyring
+from bitebyte.service.kernel.managed_settings import ManagedSettings
 from bitebyte.service.kernel.reads import At, Reader
 
 PROPOSE_TIMEOUT_S: Final = 5.0
@@ -63,6 +64,7 @@ class Backend(Reader):
         self.keyring = keyring or Keyring(node)
         self.admit: Callable[[Command[Any]], Awaitable[None]] | None = None
         """A hook that raises Denied to block a command. `build_services` sets it."""
+        self.managed = ManagedSettings()
 
     def now_ms(self) -> int:
         """Returns Unix time in milliseconds, capped by the other members' clocks. It may jump."""

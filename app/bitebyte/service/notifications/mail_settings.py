@@ -32,6 +32,11 @@ class MailSetup:
     _client: PublicClient
     _calls_out: OutboundCallLimiter = field(default_factory=OutboundCallLimiter)
 
+    @property
+    def is_managed(self) -> bool:
+        """Whether the deployment's configuration sets the server."""
+        return self._backend.managed.has_mail
+
     async def read(self, caller: Caller, intent: ReadIntent) -> At[MailSettings]:
         index = await self._backend.settle(intent)
         await self._administrators.require(caller)

@@ -49,7 +49,7 @@ AS_RELEASED = {
 async def appointed(member: OpenMember, base_url: str) -> AsyncIterator[Http]:
     async with device(base_url) as client:
         person = await new_administrator(member, Http(client))
-        assert await person.get("/admin/settings") == AS_RELEASED
+        assert await person.get("/admin/settings") == AS_RELEASED | {"managed": []}
         yield person
 
 

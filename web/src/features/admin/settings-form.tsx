@@ -9,14 +9,20 @@ import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
 import { useChange } from "./api";
 
+type Settings = Omit<SiteSettingsAnswer, "managed">;
+
 export function SettingsForm({ saved }: { saved: SiteSettingsAnswer }) {
   // Only edits are sent, so that another administrator's changes are kept.
-  const [edits, setEdits] = useState<Partial<SiteSettingsAnswer>>({});
+  const [edits, setEdits] = useState<Partial<Settings>>({});
   const shown = { ...saved, ...edits };
   const save = useChange("settings", () => unwrap(updateSiteSettings({ body: edits })));
-  const bind = <Name extends keyof SiteSettingsAnswer>(name: Name) => ({
+  const bind = <Name extends keyof Settings>(name: Name) => ({
     value: shown[name],
     onChange: (value: string | number) => setEdits({ ...edits, [name]: value }),
+  });
+  const bindPolicy = (name: SiteSettingsAnswer["managed"][number]) => ({
+    ...bind(name),
+    lock: saved.managed.includes(name) ? t`Managed in the server configuration.` : undefined,
   });
   const policies = [
     ["anyone", t`Anyone`],
@@ -31,8 +37,8 @@ export function SettingsForm({ saved }: { saved: SiteSettingsAnswer }) {
     <Section title={t`Access and quotas`}>
       <Form submit={t`Save`} isDisabled={save.isPending} onSubmit={() => save.mutate(undefined, { onSuccess })}>
         <FieldRow isWide>
-          <Select label={t`Who can register`} options={policies} {...bind("registration")} />
-          <Select label={t`Who can open a bar`} options={policies} {...bind("bar_opening")} />
+          <Select label={t`Who can register`} options={policies} {...bindPolicy("registration")} />
+          <Select label={t`Who can open a bar`} options={policies} {...bindPolicy("bar_opening")} />
           <QuotaField label={t`Bars per account`} placeholder={t`No limit`} {...bind("bars_per_account_max")} />
           <QuotaField label={t`Storage per bar (MiB)`} placeholder={t`No limit`} {...bind("storage_mib_max")} />
         </FieldRow>

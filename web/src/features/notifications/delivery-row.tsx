@@ -18,14 +18,23 @@ interface DeliveryRowProps {
   warning: string;
   onTest(): Promise<SendingAnswer>;
   onRemove(): Promise<unknown>;
+  /** Hides the action to remove it. */
+  isManaged?: boolean;
   children?: ReactNode;
 }
 
 /** Something that messages go through: whether it works, and the buttons to test and remove it. */
-export function DeliveryRow({ name, detail, error, warning, onTest, onRemove, children }: DeliveryRowProps) {
+export function DeliveryRow({ name, detail, error, warning, onTest, onRemove, isManaged, children }: DeliveryRowProps) {
   const test = useChange(onTest);
   const remove = useChange(onRemove);
   const failure = remove.error ?? test.error;
+  const removal = {
+    label: t`Remove`,
+    isDanger: true,
+    isDisabled: remove.isPending,
+    confirm: { question: t`Remove ${name}?`, answer: t`Yes, remove`, text: warning },
+    onAction: () => remove.mutate(),
+  };
   return (
     <ListRow
       title={name}
@@ -35,15 +44,7 @@ export function DeliveryRow({ name, detail, error, warning, onTest, onRemove, ch
           {test.isPending ? t`Sending…` : t`Send test`}
         </Button>
       }
-      menu={[
-        {
-          label: t`Remove`,
-          isDanger: true,
-          isDisabled: remove.isPending,
-          confirm: { question: t`Remove ${name}?`, answer: t`Yes, remove`, text: warning },
-          onAction: () => remove.mutate(),
-        },
-      ]}
+      {...(!isManaged && { menu: [removal] })}
     >
       {children}
       {error !== null && <Notice tone="bad">{t`Not delivered: ${error}`}</Notice>}

@@ -7,7 +7,7 @@ import { Field, Select, TextArea } from "~/components/field";
 import { FieldRow, Form } from "~/components/staff/form";
 import { List } from "~/components/staff/list";
 import { Section } from "~/components/staff/section";
-import { ErrorState, Skeleton } from "~/components/states";
+import { ErrorState, Notice, Skeleton } from "~/components/states";
 import { unwrap } from "~/lib/api";
 import { useChange, useMailSettings } from "./api";
 import { DeliveryRow } from "./delivery-row";
@@ -21,25 +21,28 @@ export function MailSettings() {
   const [isEditing, setIsEditing] = useState(false);
   if (found.isPending) return <Skeleton rows={2} label={t`Loading notification settings`} />;
   if (found.data === undefined) return <ErrorState error={found.error} onRetry={() => void found.refetch()} />;
-  const { server, error } = found.data;
+  const { server, error, is_managed } = found.data;
   return (
     <Section
       title={t`Mail server`}
       hint={t`Sends alerts, receipts and password resets. The test goes to your own address.`}
     >
-      {server !== null && !isEditing && (
+      {server !== null && (is_managed || !isEditing) && (
         <List>
           <DeliveryRow
             detail={server.sender}
             name={`${server.host}:${server.port}`}
             error={error}
             warning={t`No more email will be sent, including password resets.`}
+            isManaged={is_managed}
             onTest={() => unwrap(sendTestMail())}
             onRemove={() => unwrap(removeMailServer())}
           />
         </List>
       )}
-      {isEditing ? (
+      {is_managed ? (
+        <Notice tone="plain">{t`Managed in the server configuration.`}</Notice>
+      ) : isEditing ? (
         <MailForm server={server} onDone={() => setIsEditing(false)} />
       ) : (
         <Button onClick={() => setIsEditing(true)}>{server === null ? t`Set up mail` : t`Edit mail settings`}</Button>

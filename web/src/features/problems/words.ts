@@ -95,6 +95,7 @@ const WORDS: Readonly<Record<string, () => string>> = {
   bar_suspended: () => t`This site’s administrator has suspended this bar.`,
   invitation_required: () => t`You need an invitation. Ask this site’s administrator for a link.`,
   registration_closed: () => t`This site isn’t accepting new accounts.`,
+  setting_managed: () => t`Managed in the server configuration.`,
   storage_quota_reached: () =>
     t`This bar’s storage is full. Remove some photos or ask this site’s administrator for more.`,
   // Tabs and the till.

@@ -16,6 +16,7 @@ from bitebyte.api.schemas.fields import Id, Note, RequestModel
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.accounts.installation import QUOTA_MAX, Policy, SiteInvitation, SiteSettings
 from bitebyte.domain.admin.policies import SetSiteSettings
+from bitebyte.service.kernel.managed_settings import PolicyName
 from bitebyte.service.kernel.reads import At
 
 router = Routes("administration")
@@ -53,10 +54,12 @@ class PoliciesAnswer(TypedDict):
 
 
 class SiteSettingsAnswer(PoliciesAnswer):
-    """Policies and quotas. `storage_mib_max` applies to each bar; 0 means no limit."""
+    """Policies and quotas. `storage_mib_max` applies to each bar; 0 means no limit. `managed`
+    lists the policies that the deployment's configuration sets."""
 
     bars_per_account_max: int
     storage_mib_max: int
+    managed: list[PolicyName]
 
 
 class SiteInvitationAnswer(TypedDict):
@@ -98,16 +101,17 @@ async def accept_site_invitation(
 @router.on("GET /admin/settings", "Get policies and quotas", "The site's settings", 403)
 async def get_site_settings(caller: SignedIn, services: WithServices) -> At[SiteSettingsAnswer]:
     """Administrators only."""
-    return (await services.policies.settings(caller)).to(_settings_answer)
+    found = await services.policies.settings(caller)
+    return found.to(lambda settings: _settings_answer(settings, services.policies.managed))
 
 
-@router.on("PATCH /admin/settings", "Update policies and quotas", "The site's settings")
+@router.on("PATCH /admin/settings", "Update policies and quotas", "The site's settings", 409)
 async def update_site_settings(
     body: SiteSettingsRequest, caller: SignedIn, services: WithServices
 ) -> At[SiteSettingsAnswer]:
-    """Administrators only. Existing accounts and bars are kept."""
+    """Administrators only. Existing accounts and bars are kept. 409 `setting_managed`."""
     changed = await services.policies.change(caller, SetSiteSettings(**body.model_dump()))
-    return changed.to(_settings_answer)
+    return changed.to(lambda settings: _settings_answer(settings, services.policies.managed))
 
 
 @router.on("GET /admin/invitations", "List invitations to the site", "Open invitations", 403)
@@ -141,8 +145,8 @@ def _policies_answer(settings: SiteSettings) -> PoliciesAnswer:
     return copy_fields(PoliciesAnswer, settings)
 
 
-def _settings_answer(settings: SiteSettings) -> SiteSettingsAnswer:
-    return copy_fields(SiteSettingsAnswer, settings)
+def _settings_answer(settings: SiteSettings, managed: list[PolicyName]) -> SiteSettingsAnswer:
+    return {**copy_fields(SiteSettingsAnswer, settings), "managed": managed}
 
 
 def _invitation_answer(invitation: SiteInvitation) -> SiteInvitationAnswer:

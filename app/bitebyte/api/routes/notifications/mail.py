@@ -94,10 +94,12 @@ class MailServerAnswer(TypedDict):
 
 
 class MailSettingsAnswer(TypedDict):
-    """`error` is that of the last attempt to send, or null if it succeeded."""
+    """`error` is that of the last attempt to send, or null if it succeeded. `is_managed`: the
+    deployment's configuration sets the server."""
 
     server: MailServerAnswer | None
     error: str | None
+    is_managed: bool
 
 
 class SendingAnswer(TypedDict):
@@ -115,21 +117,22 @@ async def get_mail_settings(
     caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[MailSettingsAnswer]:
     """Administrators only."""
-    return (await services.mail_setup.read(caller, intent)).to(_answer)
+    found = await services.mail_setup.read(caller, intent)
+    return found.to(lambda settings: _answer(settings, services.mail_setup.is_managed))
 
 
-@router.on("PUT /admin/mail", "Set the mail server", "The saved settings")
+@router.on("PUT /admin/mail", "Set the mail server", "The saved settings", 409)
 async def set_mail_server(
     body: MailServerRequest, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[MailSettingsAnswer]:
-    """Administrators only. Does not connect to the server."""
+    """Administrators only. Does not connect to the server. 409 `setting_managed`."""
     saved = await services.mail_setup.save(caller, intent, MailServer(**body.model_dump()))
-    return saved.to(_answer)
+    return saved.to(lambda settings: _answer(settings, services.mail_setup.is_managed))
 
 
-@router.on("DELETE /admin/mail", "Turn mail off", "The server and its password are deleted")
+@router.on("DELETE /admin/mail", "Turn mail off", "The server and its password are deleted", 409)
 async def remove_mail_server(caller: SignedIn, services: WithServices) -> NoContent:
-    """Administrators only. Idempotent."""
+    """Administrators only. Idempotent. 409 `setting_managed`."""
     return NoContent(index=await services.mail_setup.remove(caller))
 
 
@@ -156,8 +159,12 @@ async def mail_receipt(
     return (await services.receipt_mail.send(asking, receipt_id, body.email)).to(sending_answer)
 
 
-def _answer(settings: MailSettings) -> MailSettingsAnswer:
+def _answer(settings: MailSettings, is_managed: bool) -> MailSettingsAnswer:
     server = settings.server
     if server is None:
-        return {"server": None, "error": None}
-    return {"server": copy_fields(MailServerAnswer, server), "error": settings.error or None}
+        return {"server": None, "error": None, "is_managed": is_managed}
+    return {
+        "server": copy_fields(MailServerAnswer, server),
+        "error": settings.error or None,
+        "is_managed": is_managed,
+    }
