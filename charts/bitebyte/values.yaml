@@ -62,6 +62,16 @@ administrator:
   barOpening: invitation
   secretName: ""
 sealingSecretName: ""
+policies:
+  registration: ""
+  barOpening: ""
+mail:
+  host: ""
+  port: 587
+  security: starttls
+  sender: ""
+  siteUrl: ""
+  secretName: ""
 networkPolicy:
   httpFrom: {}
   egressPorts: [465, 587]

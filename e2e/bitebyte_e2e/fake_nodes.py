@@ -31,6 +31,7 @@ class FakeNode:
     member_id: str = field(default_factory=lambda: str(secrets.randbits(62) + 1))
     is_up: bool = False
     volume: dict[str, Any] | None = None
+    generated_keys: str = ""
 
 
 class FakeCluster:
@@ -114,6 +115,8 @@ class FakeCluster:
             route = (method, url.path.removeprefix("/admin/v1"))
             if route == ("GET", "/identity"):
                 return 200, self._identity(node)
+            if route == ("GET", "/generated-keys"):
+                return 200, {"content": node.generated_keys}
             if route == ("GET", "/members"):
                 return self._members(node, parse_qs(url.query))
             if route == ("POST", "/bootstrap"):
@@ -136,6 +139,7 @@ class FakeCluster:
             "last_term": self.term,
             "last_index": 100,
             "volume": node.volume,
+            "settings_problem": "",
             "version": VERSION,
         }
 

@@ -186,6 +186,10 @@ ADVICE: Final[dict[str, Advice]] = {
         "Reattach this cluster's own volumes. To collect a support bundle:",
         "report",
     ),
+    "SettingsRejected": Advice(
+        "The leader applies a corrected spec or Secret within a few minutes.",
+        "Correct the value named above. Until then, the previous mail server stays in use.",
+    ),
     "SetupFailed": Advice(
         "The leader tries again within a few minutes of a change to the Secret.",
         "Create or correct the Secret. No restart is needed.",

@@ -6,7 +6,7 @@ import datetime
 from collections.abc import Callable, Generator
 from typing import Final
 
-from bitebyte_operator import administrator, tls_secrets
+from bitebyte_operator import administrator, generated_key, tls_secrets
 from bitebyte_operator.admin_client import AdminClient, AdminNotNow, AdminRefused, PodAddress
 from bitebyte_operator.drift import stamped
 from bitebyte_operator.kube import Kube, KubeConflict, KubeRefused
@@ -79,6 +79,7 @@ class StepExecutor:
             case AddFinalizer() | RemoveFinalizer():
                 await self._set_finalizer(cluster, is_held=isinstance(step, AddFinalizer))
             case ApplyObjects():
+                await self._keep_generated_key(step, cluster, look, cluster_id)
                 await self._apply(step, cluster, cluster_id)
             case SetReplicas() if look.observed.is_stateful_set_held:
                 await self._set_only_replicas(step, cluster)
@@ -114,6 +115,28 @@ class StepExecutor:
             cluster.name,
             {"metadata": {**change, "finalizers": after}},
         )
+
+    async def _keep_generated_key(
+        self, step: ApplyObjects, cluster: BarCluster, look: Observation, cluster_id: str
+    ) -> None:
+        """Raises if a new cluster's Secret is rejected, so that no pod starts without the key."""
+        ref = ObjectRef("Secret", cluster.key_secret_name)
+        is_new = generated_key.has_no_data(look.observed, cluster_id)
+        if not cluster.has_generated_key or not (is_new or ref in step.objects):
+            return
+        self._observer.expect_changes()
+        if is_new:
+            key_file = generated_key.new_key_file()
+        else:
+            admin, pods = self._observer.admin, look.addresses.values()
+            key_file = await generated_key.key_file_of_members(admin, pods)
+        try:
+            with self._noting_refusal(ref):
+                await generated_key.ensure_secret(self._kube, cluster, key_file)
+        except generated_key.KeyLost as error:
+            self._observer.note_failure(ref, str(error))
+            if is_new:
+                raise StepDropped(str(error)) from error
 
     async def _apply(self, step: ApplyObjects, cluster: BarCluster, cluster_id: str) -> None:
         """Applies the objects one at a time, in dependency order."""

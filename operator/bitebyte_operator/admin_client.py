@@ -81,6 +81,7 @@ class _IdentityAnswer(msgspec.Struct):
     volume: VolumeUsage | None = None
     halt: Halt | None = None
     setup_problem: str = ""
+    settings_problem: str | None = None
     backups: BackupHealth | None = None
     encryption: EncryptionHealth | None = None
 
@@ -106,6 +107,10 @@ class _MembersAnswer(msgspec.Struct):
 
 class _CertificateAnswer(msgspec.Struct):
     sha256: str
+
+
+class _GeneratedKeysAnswer(msgspec.Struct):
+    content: str
 
 
 class AdminClient:
@@ -144,6 +149,7 @@ class AdminClient:
             volume=answer.volume,
             halt=answer.halt,
             setup_problem=answer.setup_problem,
+            settings_problem=answer.settings_problem,
             backups=answer.backups,
             encryption=answer.encryption,
         )
@@ -224,6 +230,12 @@ class AdminClient:
             pod, "GET", "/certificates", dict[str, _CertificateAnswer], timeout_s=LOOK_S_MAX
         )
         return frozenset(one.sha256 for one in used.values())
+
+    async def generated_keys(self, pod: PodAddress) -> str:
+        """Returns the generated key file as the node last read it, or "". Raises AdminError."""
+        path = "/generated-keys"
+        answer = await self._call(pod, "GET", path, _GeneratedKeysAnswer, timeout_s=LOOK_S_MAX)
+        return answer.content
 
     async def back_up(self, pod: PodAddress, key: str, store: str, attempt: int) -> BackupResponse:
         """Starts the backup with this key, or returns its progress. Raises AdminError."""

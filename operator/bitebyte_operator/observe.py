@@ -8,7 +8,7 @@ from typing import Final, TypeVar
 
 import msgspec
 
-from bitebyte_operator import administrator, parsing, tls_secrets
+from bitebyte_operator import administrator, generated_key, parsing, tls_secrets
 from bitebyte_operator.admin_client import (
     AdminClient,
     AdminError,
@@ -125,7 +125,10 @@ class Observer:
     def note_refusal(self, ref: ObjectRef, reason: str) -> None:
         """Records that the API server rejected an object. The status reports this, and the object
         is not retried for FULL_LOOK_S unless the spec changes."""
-        told = f"The API server rejected {ref.kind} {ref.name}: {reason}"
+        self.note_failure(ref, f"The API server rejected {ref.kind} {ref.name}: {reason}")
+
+    def note_failure(self, ref: ObjectRef, told: str) -> None:
+        """Records that an object cannot be written for another reason, with the same effects."""
         self._refusals[ref] = _Refusal(told, self._monotonic() + FULL_LOOK_S)
 
     async def look(self, cluster: BarCluster, cluster_id: str | None) -> Observation:
@@ -221,6 +224,8 @@ class Observer:
         differ: list[ObjectRef] = []
         in_the_way: list[str] = []
         await self._compare_secrets(naming, differ, in_the_way)
+        if await generated_key.is_missing(self._kube, cluster):
+            differ.append(ObjectRef("Secret", cluster.key_secret_name))
         if secret := await administrator.find_secret_without_password(self._kube, cluster):
             differ.append(ObjectRef("Secret", secret["metadata"]["name"]))
         for (kind, name), there in zip(refs, found, strict=True):

@@ -10,6 +10,7 @@ from bitebyte_operator.model.quantities import to_bytes
 from bitebyte_operator.resources.naming import (
     BARCLUSTER_UID,
     CLUSTER_ID,
+    KEY_SECRET,
     RETIRED_MEMBER,
     ZONE,
     Manifest,
@@ -51,6 +52,7 @@ def read_cluster(manifest: Manifest) -> BarCluster:
         orders=msgspec.convert(_annotations(manifest), AdminRequests),
         fenced_pods=tuple(fence.name for fence in status.fences),
         recovery=status.recovery,
+        has_generated_key=bool(status.key_secret_name),
         is_initialized=status.is_initialized,
     )
 
@@ -69,6 +71,7 @@ def read_stateful_set(manifest: Manifest) -> StatefulSet:
         cluster_id=_annotations(manifest).get(CLUSTER_ID),
         is_deleting="deletionTimestamp" in metadata,
         claim_template=next((_asked_for(one) for one in templates), None),
+        has_generated_key=any(KEY_SECRET in _annotations(one) for one in templates),
     )
 
 
@@ -131,6 +134,7 @@ def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
         cluster_id=annotations.get(CLUSTER_ID),
         owner_uid=annotations.get(BARCLUSTER_UID),
         retired_member=annotations.get(RETIRED_MEMBER),
+        has_generated_key=KEY_SECRET in annotations,
         is_deleting="deletionTimestamp" in metadata,
         storage_class=storage_class,
         requested_bytes=requested_bytes,

@@ -10,8 +10,6 @@ spec:
     image: localhost/bitebyte-postgres:dev
   storage:
     size: 10Gi
-  # The original's keys, to decrypt the secrets in the backup.
-  sealingSecretName: night-owl-sealing
   bootstrap:
     recovery:
       store: s3://bucket/night-owl

@@ -131,6 +131,9 @@ spec:
                 Desired state. Write access to it is equivalent to administrator access to every bar
                 in this cluster.
               required: [image, postgres, storage]
+              x-kubernetes-validations:
+                - rule: '!has(self.mail) || has(self.mail.siteUrl) || has(self.ingress)'
+                  message: spec.mail.siteUrl is required without spec.ingress, for links in messages
               properties:
                 replicas:
                   type: integer
@@ -430,6 +433,7 @@ spec:
                               'BITEBYTE_METRICS_LISTEN', 'BITEBYTE_LEADER_ENDPOINTSLICE',
                               'BITEBYTE_SHUTDOWN_DELAY_S', 'BITEBYTE_RATE_LIMIT_PERCENT',
                               'BITEBYTE_OTLP_ENDPOINT', 'BITEBYTE_SEALING_KEYS_FILE',
+                              'BITEBYTE_GENERATED_KEYS_FILE', 'BITEBYTE_MANAGED_SETTINGS_FILE',
                               'BITEBYTE_SETUP_DIR', 'BITEBYTE_CA_BUNDLE_FILE', 'SSL_CERT_FILE',
                               'AWS_ENDPOINT_URL', 'AWS_ALLOW_HTTP']) && self != 'password'
                             messageExpression: >-
@@ -883,9 +887,69 @@ spec:
                   maxLength: 253
                   description: >-
                     Secret whose `sealing-keys` key encrypts secrets in the database
-                    (docs/operating/encryption.md). The operator never creates or deletes it, and a
-                    restored cluster needs it. If unset, secrets are stored unencrypted and
-                    previously encrypted ones cannot be read.
+                    (docs/operating/encryption.md). The operator never creates or deletes it. If it
+                    is unset when the cluster is created, the operator generates a key instead; see
+                    status.keySecretName. Unsetting it makes the secrets it encrypted unreadable.
+                policies:
+                  type: object
+                  description: >-
+                    Policies that the site's administrators cannot change
+                    (docs/operating/managed-settings.md). Removing one keeps its value and makes it
+                    editable again.
+                  properties:
+                    registration:
+                      type: string
+                      enum: [anyone, invitation, nobody]
+                      description: Who may register.
+                    barOpening:
+                      type: string
+                      enum: [anyone, invitation, nobody]
+                      description: Who may open a bar.
+                mail:
+                  type: object
+                  description: >-
+                    SMTP server that the site's administrators cannot change
+                    (docs/operating/managed-settings.md). Removing it keeps the server and makes it
+                    editable again.
+                  required: [host, sender]
+                  x-kubernetes-validations:
+                    - rule: self.security != 'none' || !has(self.secretName)
+                      message: security must be starttls or tls with secretName, to protect the password
+                  properties:
+                    host:
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                      description: Host name or IP address, without a port.
+                    port:
+                      type: integer
+                      format: int32
+                      minimum: 1
+                      maximum: 65535
+                      default: 587
+                      description: Usually 587 for starttls and 465 for tls. The network policy allows it.
+                    security:
+                      type: string
+                      enum: [starttls, tls, none]
+                      default: starttls
+                      description: Encryption of the connection. A private CA goes in spec.caBundle.
+                    sender:
+                      type: string
+                      maxLength: 254
+                      pattern: '^[^@ ]+@[^@ ]+$'
+                      description: Sender address.
+                    siteUrl:
+                      type: string
+                      maxLength: 300
+                      pattern: '^https?://[^/]+/?$'
+                      description: Start of the links in messages. Defaults to https:// and spec.ingress.host.
+                    secretName:
+                      type: string
+                      pattern: '^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$'
+                      maxLength: 253
+                      description: >-
+                        Secret with the keys `username` and `password`. Changes to it need no
+                        restart. Omit it for a server without authentication.
                 openShift:
                   type: boolean
                   default: false
@@ -1001,6 +1065,12 @@ spec:
                       maxLength: 19
                       pattern: ^[1-9][0-9]*$
                       description: ID of the first member. Never changes.
+                keySecretName:
+                  type: string
+                  maxLength: 253
+                  description: >-
+                    Secret with the encryption key that the operator generated, if any. It outlives
+                    the BarCluster, and backups include the key.
                 replicas:
                   type: integer
                   format: int32

@@ -79,6 +79,31 @@ spec:
   {{- with .Values.sealingSecretName }}
   sealingSecretName: {{ . | quote }}
   {{- end }}
+  {{- if .Values.policies | default dict | values | compact }}
+  policies:
+    {{- range $key, $value := .Values.policies }}
+    {{- if $value }}
+    {{ $key }}: {{ $value | quote }}
+    {{- end }}
+    {{- end }}
+  {{- end }}
+  {{- with .Values.mail }}
+  {{- if or .host .sender .siteUrl .secretName }}
+  mail:
+    host: {{ required "mail needs mail.host, the SMTP server" .host | quote }}
+    port: {{ .port | default 587 | int }}
+    security: {{ .security | default "starttls" | quote }}
+    sender: {{ required "mail needs mail.sender, the sender address" .sender | quote }}
+    {{- if .siteUrl }}
+    siteUrl: {{ .siteUrl | quote }}
+    {{- else if not $.Values.ingress.host }}
+    siteUrl: {{ required "mail needs mail.siteUrl, ingress.host or gateway.host" ($.Values.gateway).host | printf "https://%s" | quote }}
+    {{- end }}
+    {{- with .secretName }}
+    secretName: {{ . | quote }}
+    {{- end }}
+  {{- end }}
+  {{- end }}
   {{- if .Values.openShift }}
   openShift: true
   {{- end }}

@@ -26,6 +26,9 @@ def bar_cluster(name: str = "bar", **spec: Any) -> Manifest:
     }
 
 
+MAIL = {"host": "smtp.example.com", "sender": "bar@example.com"}
+
+
 def create(api_server: ApiServer, manifest: Manifest) -> Manifest:
     """Only tried: nothing is stored."""
     return api_server.call("POST", BARCLUSTERS, manifest, dryRun="All", fieldValidation="Strict")
@@ -62,6 +65,8 @@ def test_everything_that_the_schema_offers_is_accepted(api_server: ApiServer) ->
             rateLimitPercent=0,
             administratorSecretName="administrator",
             sealingSecretName="keys",
+            policies={"registration": "invitation", "barOpening": "nobody"},
+            mail=MAIL | {"secretName": "smtp"},
             update={"minReadySeconds": 30},
             raft={"logEntriesKept": 5000},
             tracing={"otlpEndpoint": "http://collector.monitoring:4318"},
@@ -103,6 +108,12 @@ REFUSED: list[tuple[str, Manifest, tuple[str, ...]]] = [
     ("an image with a space", bar_cluster(image="a b"), ("spec.image",)),
     ("a policy that is none", bar_cluster(deletionPolicy="Keep"), ('"Retain", "Delete"',)),
     ("a size that is none", bar_cluster(storage={"size": "big"}), ("spec.storage.size",)),
+    ("mail without a site", bar_cluster(mail=MAIL), ("spec.mail.siteUrl is required",)),
+    (
+        "a mail password in the clear",
+        bar_cluster(mail=MAIL | {"siteUrl": "https://a", "security": "none", "secretName": "a"}),
+        ("security must be starttls or tls",),
+    ),
     ("a size of nothing", bar_cluster(storage={"size": "0Gi"}), ("spec.storage.size",)),
     (
         "a host with a scheme",

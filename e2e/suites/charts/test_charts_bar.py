@@ -35,6 +35,7 @@ def test_the_default_is_three_members_called_like_the_release(helm: Helm) -> Non
 def test_what_is_empty_is_left_to_the_definition(helm: Helm) -> None:
     left_out = {"ingress", "networkPolicy", "nodeSelector", "tolerations", "priorityClassName"}
     left_out |= {"topologySpreadConstraints", "imagePullSecrets", "sealingSecretName"}
+    left_out |= {"mail", "policies"}
     assert not left_out & set(bar(helm)["spec"])
     assert set(bar(helm)["spec"]["storage"]) == {"size"}
 
@@ -107,6 +108,15 @@ def test_every_field_of_the_definition_can_be_set_by_a_value(helm: Helm) -> None
         "trustedProxies": 0,
         "rateLimitPercent": 0,
         "sealingSecretName": "keys",
+        "policies": {"registration": "invitation", "barOpening": "nobody"},
+        "mail": {
+            "host": "smtp.example.com",
+            "port": 465,
+            "security": "tls",
+            "sender": "bar@example.com",
+            "siteUrl": "https://bar.example.com",
+            "secretName": "smtp",
+        },
         "openShift": True,
         "paused": True,
         "deletionPolicy": "Delete",

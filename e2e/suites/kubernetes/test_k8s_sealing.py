@@ -1,4 +1,4 @@
-"""A bar that is open begins to seal its secrets, as docs/operating/encryption.md tells."""
+"""An open bar moves from the generated key to its own, as docs/operating/encryption.md tells."""
 
 import sys
 from pathlib import Path
@@ -38,15 +38,14 @@ def test_a_table_keeps_its_code_when_it_is_sealed(
             night_owl.wait_ready()
             assert counts_of("sealing.keys_read") == [1, 1, 1]
         with step("the key seals, and nobody restarts for it"):
-            uids = night_owl.uids()
+            uids, one_secret = night_owl.uids(), '"resealed": 1'
             change_and_give_keys("use-key")
             wait_until(
-                lambda: counts_of("sealing.keys_read") == [2, 2, 2] and any(counts_of("resealed")),
+                lambda: counts_of("sealing.keys_read") == [2, 2, 2] and any(counts_of(one_secret)),
                 what="all have the new file, and the leader has sealed",
                 timeout_s=300,
             )
             assert night_owl.uids() == uids
-    assert any(counts_of('"resealed": 1'))
     for url in night_owl.pod_urls().values():
         with Client(url) as client:
             body = {"code": table["code"], "display_name": "Ada"}

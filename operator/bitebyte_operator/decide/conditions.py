@@ -61,6 +61,7 @@ NEED_A_PERSON: Final = frozenset(
         "ProgressDeadlineExceeded",
         "QuorumLost",
         "RolloutFailed",
+        "SettingsRejected",
         "SetupFailed",
         "UnknownMember",
         "VolumeCannotGrow",

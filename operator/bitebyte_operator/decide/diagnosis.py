@@ -8,6 +8,7 @@ from bitebyte_operator.decide.backup_health import backup_degradations
 from bitebyte_operator.decide.capacity import volume_degradations
 from bitebyte_operator.decide.encryption import encryption_degradations
 from bitebyte_operator.decide.halted_members import halt_degradations
+from bitebyte_operator.decide.managed_settings import settings_degradations
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Degradation
 from bitebyte_operator.model import ConfirmedMembers, Member, Operation, Pod
@@ -72,6 +73,7 @@ def degradations(
         *_of_new_pods(situation),
         *encryption_degradations(situation),
         *_of_the_setup(situation),
+        *settings_degradations(situation),
         *backup_degradations(situation),
     )
 

@@ -142,6 +142,8 @@ class Situation:
         found, storage = self.stateful_set, self.desired.spec.storage
         if found is None or found.claim_template is None or self.observed.is_stateful_set_held:
             return False
+        if self.desired.has_generated_key and not found.has_generated_key:
+            return True
         return found.claim_template != (to_bytes(storage.size), storage.storage_class_name)
 
     def claim_uid_of(self, member: Member) -> str:

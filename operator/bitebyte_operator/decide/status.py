@@ -46,6 +46,7 @@ def status_after(
         conditions=conditions,
         cluster_id=step.cluster_id if is_new_id else old.cluster_id,
         bootstrap=bootstrap,
+        key_secret_name=_key_secret_name(situation, step),
         replicas=len(situation.observed.pods),
         ready_replicas=sum(pod.is_ready for pod in situation.observed.pods),
         voters=sum(member.role != "Learner" for member in members),
@@ -67,6 +68,22 @@ def status_after(
         current_revision=found.current_revision if found else "",
         update_revision=found.update_revision if found else "",
     )
+
+
+def _key_secret_name(situation: Situation, step: Step) -> str:
+    """A new cluster without keys of its own gets a generated key. The PVCs record that too, because
+    they outlive the status. A cluster from before generated keys never gets one."""
+    desired, found = situation.desired, situation.stateful_set
+    own_id = step.cluster_id if isinstance(step, LatchClusterId) else situation.status.cluster_id
+    existing = [
+        one for one in (found, *situation.observed.claims) if one and one.cluster_id == own_id
+    ]
+    is_new = isinstance(step, LatchClusterId) and not existing
+    if any(one.has_generated_key for one in existing) or (
+        is_new and desired.spec.sealing_secret_name is None
+    ):
+        return desired.key_secret_name
+    return situation.status.key_secret_name
 
 
 def _selector(name: str) -> str:

@@ -125,6 +125,26 @@ class CaBundleSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     key: str = "ca.crt"
 
 
+class PoliciesSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
+    """Who may register and open a bar. None leaves the policy to the site's administrators."""
+
+    registration: str | None = None
+    bar_opening: str | None = None
+
+
+class MailSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
+    """The SMTP server."""
+
+    host: str
+    port: int = 587
+    security: str = "starttls"
+    sender: str
+    site_url: str | None = None
+    """None means the Ingress's host."""
+    secret_name: str | None = None
+    """The Secret with `username` and `password`, if the server needs them."""
+
+
 class BarClusterSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """A BarCluster's `.spec`. The CRD documents each field."""
 
@@ -159,11 +179,17 @@ class BarClusterSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     rate_limit_percent: int | None = None
     sealing_secret_name: str | None = None
     administrator_secret_name: str | None = None
+    policies: PoliciesSpec = PoliciesSpec()
+    mail: MailSpec | None = None
     open_shift: bool = False
     paused: bool = False
     hibernated: bool = False
     deletion_policy: Literal["Retain", "Delete"] = "Retain"
     progress_deadline_seconds: int = 600
+
+    @property
+    def has_managed_settings(self) -> bool:
+        return self.mail is not None or self.policies != PoliciesSpec()
 
 
 class BarCluster(msgspec.Struct, frozen=True, kw_only=True):
@@ -185,6 +211,13 @@ class BarCluster(msgspec.Struct, frozen=True, kw_only=True):
     recovery: Recovery | None = None
     is_initialized: bool = False
     """Copied from the status, because some referenced objects are needed only for bootstrap."""
+    has_generated_key: bool = False
+    """Whether the status names a key Secret."""
+
+    @property
+    def key_secret_name(self) -> str:
+        """The name of the Secret for a generated encryption key."""
+        return f"{self.name}-encryption-key"
 
     def pod_name(self, ordinal: int) -> str:
         return f"{self.name}-{ordinal}"

@@ -55,6 +55,8 @@ class StatefulSet(msgspec.Struct, frozen=True, kw_only=True):
     is_deleting: bool = False
     claim_template: tuple[int, str | None] | None = None
     """The size in bytes and the StorageClass that a new PVC requests."""
+    has_generated_key: bool = False
+    """Whether the PVC template has the `bitebyte.io/key-secret` annotation."""
 
 
 class VolumeUsage(msgspec.Struct, frozen=True, kw_only=True):
@@ -115,6 +117,8 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     halt: Halt | None = None
     setup_problem: str = ""
     """Why the administrator's Secret cannot be used. Only the leader's value is current."""
+    settings_problem: str | None = ""
+    """The same for the managed settings. None if the node is too old to have them."""
     backups: BackupHealth | None = None
     encryption: EncryptionHealth | None = None
 
@@ -186,6 +190,8 @@ class Claim(msgspec.Struct, frozen=True, kw_only=True):
     """The `bitebyte.io/barcluster-uid` annotation: the BarCluster that the PVC was created for."""
     retired_member: str | None = None
     """The `bitebyte.io/retired-member` annotation."""
+    has_generated_key: bool = False
+    """Whether it has the `bitebyte.io/key-secret` annotation."""
     is_deleting: bool = False
     storage_class: str | None = None
     requested_bytes: int = 0

@@ -144,6 +144,8 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     """Set once, and changed only by a recovery."""
     bootstrap: Bootstrap | None = None
     """Set once, and never changed."""
+    key_secret_name: str = ""
+    """The Secret with the generated encryption key, if the cluster has one. Never unset."""
     replicas: int = 0
     ready_replicas: int = 0
     voters: int = 0

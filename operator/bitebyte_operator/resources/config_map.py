@@ -3,6 +3,7 @@
 from typing import Final
 
 from bitebyte_operator.model import BarCluster
+from bitebyte_operator.resources.managed_settings import build_managed_settings
 from bitebyte_operator.resources.naming import Manifest, Naming
 
 DSN_FILE: Final = "database-dsn"
@@ -14,12 +15,15 @@ HBA_OF_ANY_ID: Final = "local all all trust\n"
 admits the same processes, because `unix_socket_permissions` limits the socket to one user."""
 FENCED_FILE: Final = "fenced"
 """The file that lists the fenced members. Nodes look for it next to the DSN file."""
+SETTINGS_FILE: Final = "managed-settings.json"
 
 
 def build_config_map(naming: Naming, cluster: BarCluster) -> Manifest:
     files = {DSN_FILE: DSN}
     if cluster.spec.open_shift:
         files[HBA_FILE] = HBA_OF_ANY_ID
+    if cluster.spec.has_managed_settings:
+        files[SETTINGS_FILE] = build_managed_settings(cluster.spec)
     if cluster.fenced_pods:
         files[FENCED_FILE] = "\n".join(cluster.fenced_pods)
     return {

@@ -21,6 +21,8 @@ OPERATOR_APP: Final = "bitebyte-operator"
 
 CLUSTER_ID: Final = "bitebyte.io/cluster-id"
 BARCLUSTER_UID: Final = "bitebyte.io/barcluster-uid"
+KEY_SECRET: Final = "bitebyte.io/key-secret"
+"""The annotation on a PVC whose data needs a generated key. Its value is the Secret's name."""
 RETIRED_MEMBER: Final = "bitebyte.io/retired-member"
 KEPT_FOR: Final = "bitebyte.io/kept-for"
 """The label on a retained volume whose PVC the operator deleted. Its value is the cluster's

@@ -32,7 +32,7 @@ def build_network_policy(
 
     Ingress: peers, the admin API from the operator, metrics from any pod, and HTTP from anywhere or
     the configured namespaces. Egress: peers, DNS, the API server (for the leader's EndpointSlice),
-    the ports of the trace collector and backup storage, and the user's own rules.
+    the ports of the trace collector, backup storage and mail server, and the user's own rules.
     """
     policy = wanted.network_policy
     elsewhere: list[str] = []
@@ -43,6 +43,9 @@ def build_network_policy(
     if wanted.bootstrap.recovery is not None:
         elsewhere.append(wanted.bootstrap.recovery.endpoint or ANY_STORAGE)
     dns_ports = (DNS_PORT, OPENSHIFT_DNS_PORT) if wanted.open_shift else (DNS_PORT,)
+    ports = policy.egress_ports
+    if wanted.mail is not None and wanted.mail.port not in ports:
+        ports = (*ports, wanted.mail.port)
     own_pods = {"podSelector": {"matchLabels": naming.selector}}
     operator = {
         "namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": operator_namespace}},
@@ -70,7 +73,7 @@ def build_network_policy(
                 # The API server is not a pod and its address is unknown, so match by port only.
                 {"ports": [_tcp(port) for port in api_server_ports]},
                 *({"ports": [_tcp(_port_of(url))]} for url in elsewhere),
-                *({"ports": [_tcp(port)]} for port in policy.egress_ports),
+                *({"ports": [_tcp(port)]} for port in ports),
                 *policy.egress,
             ],
         },

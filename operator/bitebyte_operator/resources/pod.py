@@ -4,7 +4,8 @@ from typing import Final
 
 from bitebyte_operator.model import BackupSpec, BarCluster
 from bitebyte_operator.model.cluster import CaBundleSpec, RecoverySpec
-from bitebyte_operator.resources.config_map import DSN_FILE, HBA_FILE
+from bitebyte_operator.resources.config_map import DSN_FILE, HBA_FILE, SETTINGS_FILE
+from bitebyte_operator.resources.managed_settings import mail_credentials_dir
 from bitebyte_operator.resources.naming import (
     ADMIN_PORT,
     HTTP_PORT,
@@ -39,6 +40,7 @@ BACKUP_PASSWORD: Final = "password"
 SEALING_DIR: Final = "/etc/bitebyte/sealing"
 SEALING_KEYS: Final = "sealing-keys"
 """The key in the user's Secret, and the name of the mounted file."""
+GENERATED_KEY_DIR: Final = "/etc/bitebyte/generated-key"
 SETUP_DIR: Final = "/etc/bitebyte/setup"
 CA_BUNDLE_DIR: Final = "/etc/bitebyte/ca-bundle"
 READ_BY_GROUP: Final = 0o440
@@ -86,6 +88,12 @@ def build_pod_spec(
         _add_restore(pod, spec.bootstrap.recovery)
     if spec.sealing_secret_name is not None:
         _add_sealing(pod, spec.sealing_secret_name)
+    if cluster.has_generated_key:
+        _add_generated_key(pod, cluster.key_secret_name)
+    if spec.mail is not None and spec.mail.secret_name is not None:
+        _mount_secret(
+            pod, "mail", spec.mail.secret_name, mail_credentials_dir(spec.mail.secret_name)
+        )
     if spec.administrator_secret_name is not None:
         _add_setup(pod, spec.administrator_secret_name)
     if spec.ca_bundle is not None:
@@ -193,6 +201,8 @@ def _environment(
     }
     if (recovery := cluster.recovery) is not None:
         values["BITEBYTE_RECOVER_FROM"] = f"{recovery.previous_cluster_id}:{recovery.member_id}"
+    if cluster.spec.has_managed_settings:
+        values["BITEBYTE_MANAGED_SETTINGS_FILE"] = f"{CONFIG_DIR}/{SETTINGS_FILE}"
     if cluster.spec.rate_limit_percent is not None:
         values["BITEBYTE_RATE_LIMIT_PERCENT"] = str(cluster.spec.rate_limit_percent)
     if cluster.spec.tracing is not None:
@@ -279,6 +289,21 @@ def _add_sealing(pod: Manifest, secret_name: str) -> None:
     # Optional: a missing key makes encrypted data unreadable, but must not stop orders.
     secret = {"secretName": secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
     pod["volumes"].append({"name": "sealing", "secret": secret})
+
+
+def _add_generated_key(pod: Manifest, secret_name: str) -> None:
+    """Mounts the generated key. It stays next to the user's keys, for what it has encrypted."""
+    file = f"{GENERATED_KEY_DIR}/{SEALING_KEYS}"
+    pod["containers"][0]["env"].append({"name": "BITEBYTE_GENERATED_KEYS_FILE", "value": file})
+    _mount_secret(pod, "generated-key", secret_name, GENERATED_KEY_DIR)
+
+
+def _mount_secret(pod: Manifest, volume: str, secret_name: str, path: str) -> None:
+    """The Secret is optional, because orders must not stop over it. The status reports it."""
+    mount = {"name": volume, "mountPath": path, "readOnly": True}
+    pod["containers"][0]["volumeMounts"].append(mount)
+    secret = {"secretName": secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
+    pod["volumes"].append({"name": volume, "secret": secret})
 
 
 def _add_setup(pod: Manifest, secret_name: str) -> None:

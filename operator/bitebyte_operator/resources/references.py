@@ -45,6 +45,8 @@ REFERENCE_FIELDS: Final = (
     ReferenceField("ingress.tlsSecretName", "Secret", _TLS_KEYS, "Ingress"),
     # Pods start without a pull Secret if the image is public or cached.
     ReferenceField("imagePullSecrets.name", "Secret"),
+    # The leader keeps the previous mail server until this exists.
+    ReferenceField("mail.secretName", "Secret", ("username", "password")),
     # The cluster keeps its current CAs until these exist.
     ReferenceField("certificates.peerAuthoritySecretName", "Secret", _TLS_KEYS),
     ReferenceField("certificates.adminAuthoritySecretName", "Secret", _TLS_KEYS),

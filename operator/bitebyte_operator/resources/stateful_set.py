@@ -2,7 +2,13 @@
 
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.resources.metadata import build_pod_metadata
-from bitebyte_operator.resources.naming import BARCLUSTER_UID, CLUSTER_ID, Manifest, Naming
+from bitebyte_operator.resources.naming import (
+    BARCLUSTER_UID,
+    CLUSTER_ID,
+    KEY_SECRET,
+    Manifest,
+    Naming,
+)
 from bitebyte_operator.resources.pod import build_pod_spec
 
 REVISIONS_KEPT = 10
@@ -53,13 +59,16 @@ def _claim(naming: Naming, cluster: BarCluster, cluster_id: str) -> Manifest:
     }
     if storage.storage_class_name is not None:
         spec["storageClassName"] = storage.storage_class_name
+    annotations = {CLUSTER_ID: cluster_id, BARCLUSTER_UID: cluster.uid}
+    if cluster.has_generated_key:
+        annotations[KEY_SECRET] = cluster.key_secret_name
     return {
         "apiVersion": "v1",
         "kind": "PersistentVolumeClaim",
         "metadata": {
             "name": "data",
             "labels": naming.labels("node"),
-            "annotations": {CLUSTER_ID: cluster_id, BARCLUSTER_UID: cluster.uid},
+            "annotations": annotations,
         },
         "spec": spec,
     }

@@ -1,0 +1,91 @@
+"""Keeps the Secret with the encryption key that the operator generates for a new cluster.
+
+The Secret has no owner, so it outlives the BarCluster as the volumes do, and is never overwritten.
+A key is generated only before the cluster has a volume. Later, a deleted Secret is recreated from a
+running member's memory, or else reported.
+"""
+
+import base64
+import contextlib
+import hashlib
+import secrets
+from collections.abc import Iterable
+from typing import Final
+
+from bitebyte_operator.admin_client import AdminClient, AdminError, PodAddress
+from bitebyte_operator.kube import Kube
+from bitebyte_operator.model import BarCluster, Observed
+from bitebyte_operator.resources import Manifest, Naming
+from bitebyte_operator.resources.pod import SEALING_KEYS
+
+KEY_BYTES: Final = 32
+
+
+class KeyLost(Exception):
+    """The Secret cannot be recreated. The message gives the remedy."""
+
+
+async def is_missing(kube: Kube, cluster: BarCluster) -> bool:
+    """Returns whether the cluster has a generated key that its Secret lacks. Raises KubeError."""
+    return cluster.has_generated_key and not _has_key(await _get(kube, cluster))
+
+
+def has_no_data(observed: Observed, cluster_id: str) -> bool:
+    """Returns whether no member can have stored anything yet."""
+    is_claimed = any(claim.cluster_id == cluster_id for claim in observed.claims)
+    return observed.stateful_set is None and not is_claimed
+
+
+def new_key_file() -> str:
+    """Returns a new key, in the format of the nodes' key files."""
+    key = secrets.token_bytes(KEY_BYTES)
+    return f"seal {hashlib.sha256(key).hexdigest()[:8]} {key.hex()}\n"
+
+
+async def key_file_of_members(admin: AdminClient | None, pods: Iterable[PodAddress]) -> str:
+    """Returns the key file of the first member that still has it in memory, or an empty string."""
+    for pod in pods:
+        with contextlib.suppress(AdminError):
+            if admin is not None and (content := await admin.generated_keys(pod)):
+                return content
+    return ""
+
+
+async def ensure_secret(kube: Kube, cluster: BarCluster, key_file: str) -> None:
+    """Creates the Secret with that content, unless it has a key. Raises KeyLost or KubeError."""
+    found = await _get(kube, cluster)
+    if _has_key(found):
+        return
+    name = cluster.key_secret_name
+    if found is not None:
+        raise KeyLost(
+            f"Secret {name} has no `{SEALING_KEYS}` entry. The operator keeps this cluster's "
+            "encryption key there. Put the entry back, or delete the Secret."
+        )
+    if not key_file:
+        raise KeyLost(
+            f"Secret {name} with this cluster's encryption key is missing, and no running member "
+            "has the key. Table codes, second factors and mail do not work without it, and the "
+            "operator does not generate another. Recreate the Secret from a copy or from the "
+            "backups (docs/operating/encryption.md)."
+        )
+    labels = Naming(cluster).labels("encryption")
+    # Argo CD prunes an object without an owner if this label names one of its applications.
+    del labels["app.kubernetes.io/instance"]
+    await kube.create(
+        {
+            "apiVersion": "v1",
+            "kind": "Secret",
+            "metadata": {"name": name, "namespace": cluster.namespace, "labels": labels},
+            "type": "Opaque",
+            "data": {SEALING_KEYS: base64.b64encode(key_file.encode()).decode()},
+        }
+    )
+
+
+async def _get(kube: Kube, cluster: BarCluster) -> Manifest | None:
+    return await kube.get("Secret", cluster.namespace, cluster.key_secret_name)
+
+
+def _has_key(secret: Manifest | None) -> bool:
+    return secret is not None and bool(secret.get("data", {}).get(SEALING_KEYS))

@@ -1,0 +1,54 @@
+"""How `spec.mail` and `spec.policies` reach the pods, and how the status reports a refusal."""
+
+import json
+
+import pytest
+from decide_looks import bar, decided, look, message, pod, reasons
+from msgspec.structs import replace
+
+from bitebyte.api.routes.notifications.mail import MailServerRequest
+from bitebyte_operator.resources import Manifest, OperatorEnvironment, owned_objects
+
+MAIL = {"host": "smtp.example.com", "port": 2525, "sender": "bar@example.com", "secretName": "smtp"}
+SPEC = {"mail": MAIL, "ingress": {"host": "bar.example.com"}, "policies": {"barOpening": "nobody"}}
+
+
+def objects(spec: Manifest) -> dict[str, Manifest]:
+    surroundings = OperatorEnvironment(operator_namespace="operators")
+    built = owned_objects(bar(**spec), cluster_id="1", replicas=3, surroundings=surroundings)
+    return {one["kind"]: one for one in built}
+
+
+def test_the_pods_can_read_the_settings_and_reach_the_server() -> None:
+    built = objects(SPEC)
+    node = built["StatefulSet"]["spec"]["template"]["spec"]["containers"][0]
+    mounts = {one["name"]: one["mountPath"] for one in node["volumeMounts"]}
+    [file] = [one["value"] for one in node["env"] if "MANAGED_SETTINGS" in one["name"]]
+    settings = json.loads(built["ConfigMap"]["data"][file.removeprefix(f"{mounts['config']}/")])
+    assert (settings["registration"], settings["bar_opening"]) == (None, "nobody")
+    assert MailServerRequest(**settings["mail"]).site_url == "https://bar.example.com"
+    assert settings["mail_credentials_dir"] == mounts["mail"]
+    assert {"ports": [{"protocol": "TCP", "port": 2525}]} in built["NetworkPolicy"]["spec"][
+        "egress"
+    ]
+
+
+def test_a_changed_value_restarts_no_pod() -> None:
+    changed = SPEC | {"mail": MAIL | {"host": "other"}, "policies": {"registration": "nobody"}}
+    assert objects(changed)["StatefulSet"] == objects(SPEC)["StatefulSet"]
+
+
+@pytest.mark.parametrize(
+    ("problem", "told"), [("mail: sender: is wrong", "sender: is wrong"), (None, "spec.image")]
+)
+def test_settings_that_the_leader_does_not_apply_stall_the_cluster(
+    problem: str | None, told: str
+) -> None:
+    leader = pod(0)
+    assert leader.identity is not None
+    leader = replace(leader, identity=replace(leader.identity, settings_problem=problem))
+    observed = look([leader, pod(1), pod(2)])
+    decision = decided(bar(**SPEC), observed)
+    assert reasons(decision)["Ready"] == ("False", "SettingsRejected")
+    assert told in message(decision, "Stalled")
+    assert reasons(decided(bar(), observed))["Ready"] == ("True", "AllReady")
