@@ -41,6 +41,7 @@ nav:
       - Push notifications: docs/running-a-bar/push.md
       - Alerts: docs/running-a-bar/alerts.md
       - Mail setup: docs/operating/mail.md
+      - Managed settings: docs/operating/managed-settings.md
       - Menu: docs/running-a-bar/menu.md
       - Your shelf and the classics: docs/running-a-bar/shelf.md
       - Menu import and export: docs/running-a-bar/menu-files.md
