@@ -112,7 +112,7 @@ async def open_member(
         if founds and await database.found():
             log.info("node.founded", cluster_id=str(identity.cluster_id), voters=1)
         stored = await _load_log(database)
-        meter = NodeMeter(metrics.raft, metrics.peers)
+        meter = NodeMeter(metrics.raft, metrics.peers, metrics.runtime)
         options = options or _options(config)
         node = await build_node(
             identity,

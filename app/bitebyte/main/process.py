@@ -29,7 +29,7 @@ from bitebyte.api.admin.password_resets import password_resets_router
 from bitebyte.api.metrics_page import MetricsPage
 from bitebyte.backup.requests import BackupRequests
 from bitebyte.config import NodeConfig
-from bitebyte.main.allocator import return_large_blocks
+from bitebyte.main.allocator import keep_heap_trimmed, return_large_blocks
 from bitebyte.main.backup_job import BackupPlan
 from bitebyte.main.backup_scheduler import keeping_backups
 from bitebyte.main.bootstrap import BootstrapCoordinator
@@ -165,6 +165,7 @@ class NodeProcess:
             # Start this first, so that metrics are available while the node waits for the rest.
             page = MetricsPage(self._metrics, self._readings.refresh)
             await stack.enter_async_context(metrics_listener(config, page))
+            stack.callback(asyncio.create_task(keep_heap_trimmed()).cancel)
             if self._is_measured:
                 await stack.enter_async_context(watching_runtime(self._metrics.runtime))
             await stack.enter_async_context(self._volume.running())

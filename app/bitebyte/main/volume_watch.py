@@ -19,6 +19,10 @@ from bitebyte.telemetry.catalogue.database import DatabaseMetrics
 INTERVAL_S: Final = 0.25
 """Even the busiest member writes only a few MiB in this time."""
 
+SLOW_INTERVAL_S: Final = 1.0
+SLOW_FREE_BYTES_MIN: Final = 2**30
+"""The volume is polled at the slow interval while it has this much free space."""
+
 log = structlog.get_logger()
 
 
@@ -32,6 +36,7 @@ class VolumeWatch:
         self._member: OpenMember | None = None
         self._volume: Volume | None = None
         self._has_been_full = False
+        self._sits_out = asyncio.Event()
 
     @contextlib.asynccontextmanager
     async def running(self) -> AsyncGenerator[None]:
@@ -48,7 +53,7 @@ class VolumeWatch:
         """Keeps the member informed of the volume's state for the duration of the context."""
         self._member = member
         self._tell()
-        handing_over = asyncio.create_task(_hand_over_when_full(member))
+        handing_over = asyncio.create_task(self._hand_over_when_full(member))
         try:
             yield
         finally:
@@ -66,7 +71,8 @@ class VolumeWatch:
         while True:
             await self._look()
             self._tell()
-            await asyncio.sleep(INTERVAL_S)
+            is_tight = self._volume is not None and self._volume.free_bytes < SLOW_FREE_BYTES_MIN
+            await asyncio.sleep(INTERVAL_S if is_tight else SLOW_INTERVAL_S)
 
     async def _look(self) -> None:
         if self._folder is None:
@@ -87,6 +93,15 @@ class VolumeWatch:
     def _tell(self) -> None:
         if self._member is not None:
             _keep_within(self._member, self._volume)
+            if self._member.node.no_room is DiskFull.SITS_OUT:
+                self._sits_out.set()
+
+    async def _hand_over_when_full(self, member: OpenMember) -> None:
+        while True:
+            await self._sits_out.wait()
+            self._sits_out.clear()
+            if member.node.no_room is DiskFull.SITS_OUT:
+                await let_another_lead(member.node)
 
 
 def _keep_within(member: OpenMember, volume: Volume | None) -> None:
@@ -116,10 +131,3 @@ def _keep_within(member: OpenMember, volume: Volume | None) -> None:
         member.links.drop(MsgApp, MsgHeartbeatResp)
     else:
         member.links.drop(*([MsgApp] if is_spent else []))
-
-
-async def _hand_over_when_full(member: OpenMember) -> None:
-    while True:
-        if member.node.no_room is DiskFull.SITS_OUT:
-            await let_another_lead(member.node)
-        await asyncio.sleep(INTERVAL_S)

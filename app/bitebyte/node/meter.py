@@ -23,6 +23,7 @@ from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import NONE_ID, Entry, Role, SoftState
 from bitebyte.telemetry.catalogue.peers import PeerMetrics
 from bitebyte.telemetry.catalogue.raft import PROPOSAL_STAGES, RaftMetrics
+from bitebyte.telemetry.catalogue.runtime import RuntimeMetrics
 from bitebyte.telemetry.registry import Registry
 
 BATCHES_REMEMBERED_MAX: Final = 1024
@@ -90,12 +91,16 @@ class NodeMeter:
     """Records one node's Raft and peer metrics, on its event loop."""
 
     def __init__(
-        self, metrics: RaftMetrics | None = None, peers: PeerMetrics | None = None
+        self,
+        metrics: RaftMetrics | None = None,
+        peers: PeerMetrics | None = None,
+        runtime: RuntimeMetrics | None = None,
     ) -> None:
         """Omitted metrics are recorded in a private registry that is never exported."""
         self.now_s = time.perf_counter
         self.metrics = metrics or RaftMetrics(Registry())
         self.peers = peers or PeerMetrics(Registry())
+        self._runtime = runtime
         self._stages = tuple(map(self.metrics.proposal_stage_duration.at, PROPOSAL_STAGES))
         self._logged, self._durable, self._committed = _Marks(), _Marks(), _Marks()
         self._last_tick_s: float | None = None
@@ -185,7 +190,10 @@ class NodeMeter:
         """Records how late a tick is, given the nominal interval `tick_s`."""
         now_s = self.now_s()
         if self._last_tick_s is not None:
-            self.metrics.tick_delay.observe(max(0.0, now_s - self._last_tick_s - tick_s))
+            delay_s = max(0.0, now_s - self._last_tick_s - tick_s)
+            self.metrics.tick_delay.observe(delay_s)
+            if self._runtime is not None:
+                self._runtime.loop_delay.observe(delay_s)
         self._last_tick_s = now_s
 
     def note_role(self, state: SoftState) -> None:

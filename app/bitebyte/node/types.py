@@ -171,10 +171,12 @@ class EventsExpired(NodeError):
 class NodeOptions(msgspec.Struct, frozen=True, kw_only=True):
     """A member's timing and size options. The Raft core counts in ticks of `tick_s` seconds."""
 
-    tick_s: float = 0.05
-    election_ticks: int = 12
-    heartbeat_ticks: int = 2
-    housekeeping_ticks: int = 10
+    tick_s: float = 0.1
+    """Each tick wakes the process. Shorter ones would not prevent split votes, because members'
+    ticks are out of phase anyway."""
+    election_ticks: int = 6
+    heartbeat_ticks: int = 1
+    housekeeping_ticks: int = 5
     """The interval between status reports to peers, and between checks for expired proposals."""
     level_known: int = LEVEL_NEWEST
     """The highest command level that this member supports. Only mixed-version tests lower it."""
@@ -190,11 +192,12 @@ class NodeOptions(msgspec.Struct, frozen=True, kw_only=True):
 
     def raft_config(self, member_id: int) -> RaftConfig:
         """Returns the Raft core's options. They enable deferred sends, because the node loop calls
-        `tell_followers` a few milliseconds later."""
+        `tell_followers` at each tick."""
         return RaftConfig(
             id=member_id,
             election_ticks=self.election_ticks,
             heartbeat_ticks=self.heartbeat_ticks,
+            disk_stall_ticks=self.election_ticks,
             defers_commit_notices=True,
             defers_spare_appends=True,
         )

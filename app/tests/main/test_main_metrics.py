@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import os
 from pathlib import Path
+from unittest.mock import AsyncMock
 
 import asyncpg
 import httpx
@@ -12,6 +13,7 @@ from node_processes import CLUSTER_ID, joining, serving
 from prometheus_client.parser import text_string_to_metric_families
 from prometheus_client.samples import Sample
 
+from bitebyte.main import process
 from bitebyte.telemetry.definitions import OTHER
 from bitebyte_e2e.ports import free_ports
 
@@ -58,6 +60,7 @@ async def test_a_node_tells_how_it_is_before_and_after_it_leads(
         await node.order(CLUSTER_ID, identity["id"])
         await node.until_ready()
         await until_reads(port, bitebyte_ready=1, bitebyte_raft_is_leader=1, bitebyte_pg_up=1)
+        assert (await readings(port))["bitebyte_event_loop_delay_seconds_count"] > 0
         unnamed = {one.name for one in await samples(port) if OTHER in one.labels.values()}
         assert not unnamed, "the catalogue has too little room for the values of a label"
         async with httpx.AsyncClient(base_url=f"http://127.0.0.1:{port}") as client:
@@ -82,3 +85,13 @@ async def test_a_database_is_left_alone_where_nobody_can_ask_for_metrics(
         names = {row["application_name"] for row in found}
         assert any(name.startswith("bitebyte") for name in names), names
         assert "bitebyte metrics" not in names
+
+
+async def test_the_heap_is_trimmed_without_metrics(
+    postgres_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    trimming = AsyncMock()
+    monkeypatch.setattr(process, "keep_heap_trimmed", trimming)
+    async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:
+        await node.identity()
+        trimming.assert_awaited_once()

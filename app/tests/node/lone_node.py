@@ -99,7 +99,7 @@ class LoneNode:
         self.storage = MemoryStorage(Disk(ConfState(voters=voters)))
         self.links = SentLinks()
         stored = self.storage.disk.load()
-        options = NodeOptions(tick_s=0.005)
+        options = NodeOptions(tick_s=0.01)
         loop = NodeLoop(
             identity=Identity(1, 1, "node-1"),
             options=options,

@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import socket
 import ssl
+import time
 from collections.abc import AsyncGenerator, Generator
 from typing import Final
 
@@ -29,6 +30,27 @@ log = structlog.get_logger()
 
 class Server(uvicorn.Server):
     """A uvicorn server without signal handlers; the composition root decides when to exit."""
+
+    def __init__(self, config: uvicorn.Config) -> None:
+        self._exit = asyncio.Event()
+        super().__init__(config)
+
+    @property
+    def should_exit(self) -> bool:
+        return self._exit.is_set()
+
+    @should_exit.setter
+    def should_exit(self, value: bool) -> None:  # pyright: ignore[reportIncompatibleVariableOverride]  uvicorn only reads and assigns it
+        if value:
+            self._exit.set()
+
+    async def main_loop(self) -> None:
+        """Updates the `Date` header at each full second, so that all servers share one wake-up.
+        uvicorn's own loop wakes ten times a second to poll `should_exit`."""
+        while not await self.on_tick(0):
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(1.01 - time.time() % 1):
+                    await self._exit.wait()
 
     @contextlib.contextmanager
     def capture_signals(self) -> Generator[None]:
