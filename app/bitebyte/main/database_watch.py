@@ -22,7 +22,7 @@ INTERVAL_S: Final = 5.0
 """Shorter than a typical Prometheus scrape interval."""
 
 LOOKS_PER_COUNT: Final = 12
-"""Counts that scan a whole table run at most once per this many polls, or once a minute."""
+"""Table sizes, and counts that scan a whole table, are read once a minute at most."""
 
 ROWS_PER_LOOK: Final = 10_000
 """Reading this many orders or ingredients takes 20 ms. A query skips one poll per this many rows,
@@ -81,6 +81,7 @@ class _Watch:
         self._member = member
         self._metrics = metrics
         self._is_up = True
+        self._look_count = 0
         self._costly = tuple(map(_Costly, (self._read_stock, self._read_orders, self._count)))
 
     async def run(self) -> None:
@@ -95,7 +96,9 @@ class _Watch:
         database = self._metrics.database
         began_s = time.perf_counter()
         try:
-            self._tell_database(await self._statistics.look())
+            with_tables = self._look_count % LOOKS_PER_COUNT == 0
+            self._tell_database(await self._statistics.look(with_tables=with_tables))
+            self._look_count += 1
             for part in self._costly:
                 await part.read_if_due()
             await self._look_for_confirmed_orders()
@@ -150,8 +153,9 @@ class _Watch:
         database.database_size.set(totals.database_bytes)
         database.transaction_age.set(totals.transaction_age)
         database.schema_version.set(totals.schema_version)
-        database.table_size.replace({(t.name,): t.size_bytes for t in found.tables})
-        database.dead_rows.replace({(t.name,): t.dead_rows for t in found.tables})
+        if found.tables:
+            database.table_size.replace({(t.name,): t.size_bytes for t in found.tables})
+            database.dead_rows.replace({(t.name,): t.dead_rows for t in found.tables})
 
     async def _read_orders(self) -> int:
         orders, found = self._metrics.orders, await self._statistics.look_at_orders(OPEN_STATUSES)

@@ -69,7 +69,11 @@ _WRITER_SETTINGS: Final = {
     # A disk may stall for seconds and recover. A longer stall stops the member.
     "statement_timeout": "60s",
     "lock_timeout": "10s",
+    # Otherwise a small write is replanned every time, which costs more than executing it.
+    "plan_cache_mode": "force_generic_plan",
 }
+_FLUSHER_SETTINGS: Final = {**_WRITER_SETTINGS, "enable_seqscan": "off"}
+"""A deletion planned while its table was empty would otherwise go on scanning it."""
 _WRITE_TIMEOUT_S: Final = 65.0
 """Backs up `statement_timeout`, which covers neither a commit nor a server that hangs."""
 _READER_SETTINGS: Final = {
@@ -186,7 +190,7 @@ class Database:
         log_writer = await _connect(dsn, "bitebyte log", _WRITER_SETTINGS, _WRITE_TIMEOUT_S)
         opened.append(log_writer)
         await _refuse_unsafe(log_writer)
-        flusher = await _connect(dsn, "bitebyte flush", _WRITER_SETTINGS, _WRITE_TIMEOUT_S)
+        flusher = await _connect(dsn, "bitebyte flush", _FLUSHER_SETTINGS, _WRITE_TIMEOUT_S)
         opened.append(flusher)
         await _lock(log_writer, _LOG_LOCK, lock_deadline)
         await _lock(flusher, _STATE_LOCK, lock_deadline)

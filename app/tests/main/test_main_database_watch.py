@@ -45,7 +45,7 @@ async def looks_between(
     class Crowded(DatabaseStatistics):
         looks = 0
 
-        async def look(self) -> Statistics:
+        async def look(self, **_: object) -> Statistics:
             self.looks += 1
             return Statistics(Activity(*[0] * 7), Totals(*[0] * 12), ())
 

@@ -45,8 +45,9 @@ _SETTINGS: Final[Mapping[str, str]] = {
     # Raft replicates; PostgreSQL's own replication would only make the WAL larger.
     "wal_level": "minimal",
     "max_wal_senders": "0",
-    # Small, busy tables bloat within seconds at the default interval of one minute.
-    "autovacuum_naptime": "10s",
+    # Small, busy tables bloat at the default interval of one minute. Each round starts a process
+    # for every database, even on an idle server.
+    "autovacuum_naptime": "30s",
     "autovacuum_worker_slots": "2",
     "autovacuum_max_workers": "2",
     "autovacuum_vacuum_cost_delay": "2ms",

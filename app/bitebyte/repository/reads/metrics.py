@@ -184,12 +184,13 @@ class DatabaseStatistics:
         self._dsn = dsn
         self._connection: asyncpg.Connection | None = None
 
-    async def look(self) -> Statistics:
-        """Returns the server's activity, counters and table sizes."""
+    async def look(self, *, with_tables: bool = True) -> Statistics:
+        """Returns the server's activity, counters and table sizes. The sizes cost more than all
+        the rest, because PostgreSQL opens every table and index."""
         return Statistics(
             activity=(await self._rows(Activity, _ACTIVITY))[0],
             totals=(await self._rows(Totals, _TOTALS))[0],
-            tables=await self._rows(TableSize, _TABLES),
+            tables=await self._rows(TableSize, _TABLES) if with_tables else (),
         )
 
     async def look_at_orders(self, open_statuses: tuple[str, ...]) -> OrderStatistics:
