@@ -26,7 +26,7 @@ _BOUNDS: Mapping[str, ModuleType] = {
 }
 _TIMES_MS: Mapping[str, ModuleType] = {
     "FLUSH_INTERVAL": applier,
-    "COMMIT_NOTICE": loop,
+    "HEDGE_DELAY": loop,
     "APPLY_DELAY": apply_queue,
     "RETRY": barrier,
     "RETRY_DELAY": snapshots,

@@ -84,7 +84,7 @@ def _bounds(random: Random) -> dict[str, int]:
         "APPLY_ENTRIES_MAX": [1, 4],
         "HELD_PROPOSAL_MESSAGES_MAX": [1],
         "FLUSH_INTERVAL": [5, 30, 400],
-        "COMMIT_NOTICE": [50],
+        "HEDGE_DELAY": [50],
         "APPLY_DELAY": [30],
         "ROWS_KEPT_MAX": [0, 2, 10],
         "FILTER_IS_FULL": [1],

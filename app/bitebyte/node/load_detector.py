@@ -8,7 +8,7 @@ RUSH_ENTRIES_MIN = 50
 """This many entries in one window count as high load. Below 100 a second, batching gains little."""
 
 RUSH_FACTOR: Final = 10
-"""With this factor, clients that stream from a follower still get events within 100 ms."""
+"""With this factor, a follower applies entries about every 40 ms."""
 
 
 class LoadDetector:

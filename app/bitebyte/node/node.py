@@ -251,7 +251,7 @@ class Node:
         loop = self._loop
         if self.halting.is_shared:
             return  # no member is further ahead, though a failed flush may have undone `index`
-        if index > loop.raw.commit_index and loop.applier.pace.is_rush:
+        if index > loop.raw.commit_index:
             # The result is unused: the request makes the leader send deferred entries and its
             # commit index at once (docs/internals/performance.md).
             loop.barriers.join(deadline_s=loop.now_s() + timeout_s).cancel()

@@ -169,8 +169,8 @@ class RawNode:
         return follower.read_as_follower(self.core, request_id)
 
     def tell_followers(self) -> None:
-        """Sends followers the deferred entries and commit index with the next Ready. Call it a few
-        milliseconds after `has_untold` becomes true, if it is still true."""
+        """Sends followers the deferred entries and commit index with the next Ready. Call it
+        regularly, and sooner if `has_untold` is true and a commit is overdue."""
         self.core.is_notice_due = True
 
     @property

@@ -68,7 +68,9 @@ def order(number: int, **changes: object) -> PlaceOrder:
 class Member:
     """An applier on rows in a dictionary. Remembers all that it told anybody."""
 
-    def __init__(self, rows: Sequence[Entity], *, has_filter: bool = True) -> None:
+    def __init__(
+        self, rows: Sequence[Entity], *, has_filter: bool = True, member_id: int = 0
+    ) -> None:
         self.stored = {row.key: row for row in rows}
         self.batches = list[FlushBatch]()
         self.accepted_indexes, self.failures = [], []
@@ -86,6 +88,7 @@ class Member:
             on_fatal=self._note_failure,
             seen_keys=self.seen_keys,
             meter=NodeMeter(),
+            member_id=member_id,
         )
         self.applier.start()
 

@@ -1,6 +1,7 @@
-"""Work that nobody waits for gathers longer in a rush, and only then."""
+"""Work that nobody waits for is deferred, and for longer under load."""
 
 import asyncio
+from itertools import pairwise
 from pathlib import Path
 from types import SimpleNamespace
 
@@ -13,8 +14,8 @@ from bitebyte.node import load_detector
 from bitebyte.node.apply import applier
 from bitebyte.node.apply.queue import ApplyQueue
 from bitebyte.node.load_detector import LoadDetector
-from bitebyte.node.replication import loop
-from bitebyte.raft.types import Entry
+from bitebyte.raft.messages import MsgApp
+from bitebyte.raft.types import ConfState, Entry
 from bitebyte.service.kernel.reads import Consistency, Reader, ReadIntent
 from bitebyte_simulation.loop import Scheduler, SimulatedLoop
 
@@ -50,19 +51,19 @@ def test_a_second_after_a_rush_nothing_is_left_of_it() -> None:
     assert evening.pace.stretch(1) == 1
 
 
-def flush_sizes(*entries_per_s: int) -> list[int]:
-    """Of an applier that has five simulated seconds at each of these rates; the last three."""
+def flushes(entries_per_s: int, *, member_id: int = 1, learners: tuple[int, ...] = ()) -> list[int]:
+    """Returns the indexes of a member's last four flushes in ten simulated seconds."""
     clock = Scheduler()
 
     async def apply() -> list[int]:
-        member = Member(())
-        for rate in entries_per_s:
-            for _ in range(5 * rate):
-                member.applier.submit([Entry(1, member.applier.applied_index + 1, b"")])
-                await asyncio.sleep(1 / rate)
-        sizes = [len(batch.applied) for batch in member.batches[-3:]]
+        member = Member((), member_id=member_id)
+        member.applier.conf_state = ConfState(voters=(1, 2, 3), learners=learners)
+        for _ in range(10 * entries_per_s):
+            member.applier.submit([Entry(1, member.applier.applied_index + 1, b"")])
+            await asyncio.sleep(1 / entries_per_s)
+        indexes = [batch.applied_index for batch in member.batches[-4:]]
         await member.applier.stop()
-        return sizes
+        return indexes
 
     applying = SimulatedLoop(clock, "member").create_task(apply())
     clock.run_until(60, applying.done)
@@ -70,15 +71,24 @@ def flush_sizes(*entries_per_s: int) -> list[int]:
 
 
 @pytest.mark.parametrize(
-    ("entries_per_s", "size"),
+    ("entries_per_s", "learners", "size"),
     [
-        pytest.param([44], 18, id="quiet"),
-        pytest.param([149], 60, id="high load waits no longer"),
-        pytest.param([4000], 160, id="a full batch does not wait"),
+        pytest.param(1, (), 1, id="a pause ends the wait"),
+        pytest.param(9, (), 18, id="steady load waits two seconds"),
+        pytest.param(9, (4,), 4, id="but not while a learner has to catch up"),
+        pytest.param(1000, (), 160, id="a full batch does not wait"),
     ],
 )
-def test_how_much_gathers_for_a_flush(entries_per_s: list[int], size: int) -> None:
-    assert flush_sizes(*entries_per_s) == pytest.approx(3 * [size], rel=0.02)
+def test_how_much_gathers_for_a_flush(
+    entries_per_s: int, learners: tuple[int, ...], size: int
+) -> None:
+    sizes = [b - a for a, b in pairwise(flushes(entries_per_s, learners=learners))]
+    assert sizes == pytest.approx(3 * [size], rel=0.06)
+
+
+def test_under_high_load_voters_take_turns_to_flush() -> None:
+    turns = [{index % 160 for index in flushes(200, member_id=one)} for one in (1, 2, 3)]
+    assert turns == [{0}, {53}, {106}]
 
 
 class Follower:
@@ -135,24 +145,50 @@ def test_a_follower_acknowledges_a_write_before_it_applies_unless_far_behind(
     assert follower.turn(committed=384, is_writing=True) == 383 + 384
 
 
-@pytest.mark.parametrize(("now_s", "applied"), [(0.029, 0), (0.031, 1)])
+@pytest.mark.parametrize(("now_s", "applied"), [(0.029, 0), (0.031, 2)])
 def test_late_in_its_delay_a_follower_applies_right_after_a_write(
     monkeypatch: pytest.MonkeyPatch, now_s: float, applied: int
 ) -> None:
     follower = Follower(monkeypatch)
     follower.now_s = now_s
-    assert follower.turn(committed=1) == follower.turn(is_writing=True) == 0
+    assert follower.turn(committed=2) == follower.turn(is_writing=True) == 0
     assert follower.turn() == applied
 
 
-def test_in_a_rush_nobody_who_reads_their_own_write_waits_for_the_notice(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+def test_a_follower_applies_a_single_clients_entry_right_after_the_next_write(
+    monkeypatch: pytest.MonkeyPatch,
 ) -> None:
+    follower = Follower(monkeypatch)
+    assert (follower.turn(committed=1, is_writing=True), follower.turn()) == (0, 1)
+
+
+def stop_ticking(cluster: Cluster) -> None:
+    for node in cluster.nodes:
+        assert node._loop._ticker is not None
+        node._loop._ticker.cancel()
+
+
+def test_a_command_waits_for_no_heartbeat_when_the_faster_follower_stalls(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
-        monkeypatch.setattr(loop, "COMMIT_NOTICE_S", 3600)
+        leader = cluster.leader
+        await leader.propose(register("ada@a.org"), timeout_s=20)
+        stop_ticking(cluster)
+        for number, member in cluster.members.items():
+            if member.node is not leader:
+                member.links.drop(MsgApp)
+                async with asyncio.timeout(20):
+                    written = await leader.propose(register(f"{number}@a.org"), timeout_s=20)
+                assert member.node.applied_index < written.index
+                member.links.drop()
+
+    run_cluster(tmp_path, 3, scenario)
+
+
+def test_nobody_who_reads_their_own_write_waits_for_the_notice(tmp_path: Path) -> None:
+    async def scenario(cluster: Cluster) -> None:
+        stop_ticking(cluster)
         for number, node in enumerate(2 * cluster.nodes):
             written = await cluster.leader.propose(register(f"{number}@a.org"), timeout_s=20)
-            node._loop.applier.pace.note_applied(load_detector.RUSH_ENTRIES_MIN)
             assert await Reader(node).settle(ReadIntent(min_index=written.index)) >= written.index
 
     run_cluster(tmp_path, 3, scenario)

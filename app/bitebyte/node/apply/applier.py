@@ -9,6 +9,7 @@ If an entry cannot be applied or flushed, the applier *halts* just before it unt
 """
 
 import asyncio
+import contextlib
 from collections import deque
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from functools import partial
@@ -49,13 +50,16 @@ from bitebyte.transport.frames import HaltReport
 log = structlog.get_logger()
 
 FLUSH_INTERVAL_S = 0.4
-"""The time between flushes unless one is requested. Larger batches cost less CPU, and a crash only
-replays this much log. It must stay below the 0.5 s between status reports, or a learner would never
-appear to have caught up."""
+"""The delay before a flush that nobody has requested. It must stay below the 0.5 s between status
+reports, or a learner would never appear to have caught up."""
+
+FLUSH_INTERVALS_MAX = 5
+"""While entries keep arriving and there is no learner, a flush waits up to this many intervals. A
+small flush costs nearly as much as a large one, and a crash only replays this much log."""
 
 FLUSH_ENTRIES_MAX = 160
-"""This many unflushed entries (about 0.5 MB) trigger a flush at once. Larger flushes block the
-event loop, and the process retains their buffers."""
+"""Under high load, a member flushes once per this many entries (about 0.5 MB). Larger flushes block
+the event loop, and the process retains their buffers."""
 
 DIRTY_ROWS_MAX = 20_000
 """The maximum number of unflushed rows. Applying pauses until the database catches up."""
@@ -140,12 +144,14 @@ class Applier:
         on_checkpoint: Callable[[int], Awaitable[None]] | None = None,
         meter: NodeMeter,
         cached_rows_max: int = ROWS_PER_OTHER_KIND_MAX,
+        member_id: int = 0,
         voids: Voids | None = None,
         on_halt: Callable[[BaseException], None] = lambda _: None,
         on_rewind: Callable[[int], None] = lambda _: None,
     ) -> None:
         self._loop = asyncio.get_running_loop()
         self._meter = meter
+        self._member_id = member_id
         self._pumped_s = 0.0
         self.pace = LoadDetector(self._loop.time)
         self._new_rows = partial(IdentityMap, rows_per_other_kind_max=cached_rows_max)
@@ -306,7 +312,7 @@ class Applier:
             self.pace.note_applied(self.applied_index - before)
             self._on_events(events)
             self._flush_needed.set()
-            if len(self._unflushed) >= FLUSH_ENTRIES_MAX:
+            if self._has_reached_flush_index(before):
                 self.want_flush()
             self.applied.advance(self.applied_index)
             self._on_progress()
@@ -554,15 +560,31 @@ class Applier:
 
     # Flushing -------------------------------------------------------------------------------
 
+    def _has_reached_flush_index(self, after_index: int) -> bool:
+        """Returns whether it is this member's turn to flush. Voters take turns, because a commit
+        needs only a majority but would wait if all of them flushed at the same entry."""
+        if 2 * len(self._unflushed) < FLUSH_ENTRIES_MAX:
+            return False
+        voters = self.conf_state.voters
+        rank = sum(one < self._member_id for one in voters)
+        offset = rank * FLUSH_ENTRIES_MAX // max(len(voters), 1)
+        return (self.applied_index - offset) % FLUSH_ENTRIES_MAX < self.applied_index - after_index
+
+    async def _wait_until_flush_is_due(self) -> None:
+        for _ in range(FLUSH_INTERVALS_MAX):
+            index = self.applied_index
+            with contextlib.suppress(TimeoutError):
+                async with asyncio.timeout(FLUSH_INTERVAL_S):
+                    await self._flush_wanted.wait()
+                    return
+            if index == self.applied_index or self.conf_state.learners:
+                return
+
     async def _flush_forever(self) -> None:
         while True:
             await self._flush_needed.wait()
             if not self._is_stopping:
-                try:
-                    async with asyncio.timeout(FLUSH_INTERVAL_S):
-                        await self._flush_wanted.wait()
-                except TimeoutError:
-                    pass
+                await self._wait_until_flush_is_due()
             self._flush_needed.clear()
             self._flush_wanted.clear()
             if self.flushed.index < self.applied_index:

@@ -64,6 +64,10 @@ class ApplyQueue:
             self.apply()
 
     def _is_due(self, *, is_writing: bool, has_written: bool) -> bool:
+        if has_written and len(self._waiting) == 1:
+            # A single client sends nothing until it has its response, so applying now delays no
+            # acknowledgement. A batch applied later would.
+            return True
         if has_written or not self._pace.is_rush:
             waited_s = self._loop.time() - self._applied_s
             if waited_s >= EARLY_SHARE * self._pace.stretch(APPLY_DELAY_S):

@@ -64,9 +64,10 @@ from bitebyte.transport.frames import StatusReport
 
 log = structlog.get_logger()
 
-COMMIT_NOTICE_S = 0.005
-"""How long the leader may delay a commit notice that no follower is waiting for. Under load, the
-next append carries the commit index sooner and at no extra cost."""
+HEDGE_DELAY_S = 0.01
+"""How long an entry may stay uncommitted before the leader sends it to the members outside the
+fastest quorum. Otherwise their entries, and commit notices that no client waits for, go with the
+next heartbeat, which wakes them anyway."""
 
 HELD_PROPOSAL_MESSAGES_MAX = 1024
 """The maximum number of forwarded batches held back during the leader's log write. Further ones go
@@ -141,6 +142,7 @@ class NodeLoop:
             on_checkpoint=self.checkpoints.begin,
             cached_rows_max=options.cached_rows_max,
             meter=meter,
+            member_id=own_id,
             voids=self._voids,
             on_halt=self._on_halt,
             on_rewind=self._on_rewind,
@@ -168,7 +170,8 @@ class NodeLoop:
         self._applied_term = self._tick_count = 0
         self._is_turn_scheduled = self._is_tick_due = self.is_stopping = False
         self._ticker: asyncio.TimerHandle | None = None
-        self._notice: asyncio.TimerHandle | None = None
+        self._hedge: asyncio.TimerHandle | None = None
+        self._hedged_index = 0
         self.failed: asyncio.Future[BaseException] = self._loop.create_future()
         self.halted: asyncio.Future[BaseException] = self._loop.create_future()
 
@@ -232,7 +235,7 @@ class NodeLoop:
     async def stop(self) -> None:
         """Fails waiting callers, finishes pending writes and flushes the state."""
         self.is_stopping = True
-        for timer in (self._ticker, self._notice):
+        for timer in (self._ticker, self._hedge):
             if timer is not None:
                 timer.cancel()
         self._apply_queue.stop()
@@ -312,6 +315,8 @@ class NodeLoop:
         if self._is_tick_due:
             self._is_tick_due = False
             raw.tick()
+            if raw.role == Role.LEADER:
+                raw.tell_followers()
         inbox, self._inbox = self._inbox, []
         for message in inbox:
             if isinstance(message, MsgProp) and len(self._held) < HELD_PROPOSAL_MESSAGES_MAX:
@@ -397,9 +402,18 @@ class NodeLoop:
         if not self._apply_queue.is_empty:
             is_awaited, is_writing = self._is_applying_awaited(), self._log_writer.is_busy
             self._apply_queue.plan(is_awaited=is_awaited, is_writing=is_writing)
-        if self._notice is None and raw.role == Role.LEADER and raw.has_untold:
-            delay_s = self.applier.pace.stretch(COMMIT_NOTICE_S)
-            self._notice = self._loop.call_later(delay_s, self._tell_followers)
+        if raw.role == Role.LEADER:
+            self._plan_hedge()
+
+    def _plan_hedge(self) -> None:
+        """Keeps a timer running while an entry that some member was not sent is uncommitted."""
+        raw = self.raw
+        if self._hedge is not None and raw.commit_index >= self._hedged_index:
+            self._hedge.cancel()
+            self._hedge = None
+        if self._hedge is None and raw.commit_index < raw.last_index and raw.has_untold:
+            self._hedged_index = raw.last_index
+            self._hedge = self._loop.call_later(HEDGE_DELAY_S, self._tell_followers)
 
     def _is_applying_awaited(self) -> bool:
         return (
@@ -409,7 +423,7 @@ class NodeLoop:
         )
 
     def _tell_followers(self) -> None:
-        self._notice = None
+        self._hedge = None
         if self.raw.has_untold:
             self.raw.tell_followers()
             self.schedule_turn()
