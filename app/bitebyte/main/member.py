@@ -18,6 +18,7 @@ from bitebyte.api.http.settings import ApiSettings
 from bitebyte.config import NodeConfig
 from bitebyte.main.certificates import Certificates
 from bitebyte.main.listeners import streams_max
+from bitebyte.main.managed_settings_file import ManagedSettingsFile
 from bitebyte.main.peer_progress import persisting_peer_progress
 from bitebyte.main.setup_folder import SetupFolder
 from bitebyte.node.apply.configuration import ids_of
@@ -76,6 +77,11 @@ class OpenMember:
     links: PeerLinks
     log_clock: LogClock | None = None
     setup: SetupFolder | None = None
+    managed: ManagedSettingsFile | None = None
+
+    @property
+    def keyring(self) -> Keyring:
+        return self.app.services.bars.backend.keyring
 
 
 @contextlib.asynccontextmanager
@@ -164,8 +170,13 @@ async def open_member(
         if config.setup_dir is not None:
             setup = SetupFolder(config.setup_dir, backend, app.services.first_start)
             _start_leader_work(stack, setup.run)
+        managed = None
+        if (file := config.managed_settings_file) is not None:
+            managed = ManagedSettingsFile(file, backend, app.services.bars.backend, clients[2])
+            await managed.reload()
+            _start_leader_work(stack, managed.follow, managed.run)
         stack.callback(app.services.mailer.close)
-        yield OpenMember(node, database, app, links, LogClock(backend), setup)
+        yield OpenMember(node, database, app, links, LogClock(backend), setup, managed)
 
 
 async def _open_backend(
@@ -177,13 +188,13 @@ async def _open_backend(
     clock: Clock,
 ) -> Backend:
     """Builds the backend and starts its leader tasks. Watches the key file until `stack` ends."""
-    keyring = Keyring(node, config.sealing_keys_file)
+    keyring = Keyring(node, config.sealing_keys_file, config.generated_keys_file)
     await keyring.look()
     backend = Backend(
         node=node, queries=database.queries, clock=clock, ids=Uuid7Source(), keyring=keyring
     )
     _start_leader_work(stack, Housekeeping(backend, pace).run, BarPurge(backend, pace).run)
-    if config.sealing_keys_file is not None:
+    if config.sealing_keys_file or config.generated_keys_file:
         resealing = KeyRotation(backend, pace)
         _start_leader_work(stack, resealing.follow_file, resealing.run)
     return backend

@@ -8,6 +8,7 @@ from pathlib import Path
 import asyncpg
 import pyotp
 import pytest
+from administrator_steps import new_administrator
 from api_member import DATABASE, only_member
 from api_scene import PASSWORD, BarScene, Http, open_bar, set_up_table, sign_up, sit_down
 from tab_counter import Counter
@@ -39,7 +40,7 @@ async def member(
     file = tmp_path_factory.mktemp("member") / "sealing-keys"
     file.write_bytes(format_keys(KEYS))
     keys_file = file if is_sealed else None
-    async with only_member(postgres_server, file.parent, sealing_keys_file=keys_file) as opened:
+    async with only_member(postgres_server, file.parent, generated_keys_file=keys_file) as opened:
         yield opened
 
 
@@ -81,6 +82,11 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
     provider = {"provider": "stripe", "api_url": base_url, "secret": "rk_of_the_test"}
     await at.do("PUT /payment-provider", provider, by=owner)
     webhook = await at.do("POST /webhooks", {"url": base_url, "events": ["stock.low"]}, by=owner)
+    mail = {"host": "localhost", "sender": "bar@example.org", "site_url": "https://example.org"}
+    mail |= {"username": "bar", "password": "of the mail server"}
+    assert (
+        await (await new_administrator(member, http)).send("PUT", "/admin/mail", mail)
+    ).is_success
     await owner.get("/push-key")
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=10)
     (sender,) = [row async for row in member.database.state.all_rows() if row.KIND == "push_sender"]
@@ -98,6 +104,7 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
         "key of the payment provider": provider["secret"],
         "secret of a webhook": webhook["secret"],
         "key for push services": KEYS.open(sender.secret_key, PUSH_PLACE),
+        "SMTP password": mail["password"],
         "sealing key": KEY.material.hex(),
     }
     files = await files_of(postgres_server)
@@ -107,6 +114,7 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
         "key of the payment provider",
         "secret of a webhook",
         "key for push services",
+        "SMTP password",
     ]
     found = [name for name, secret in secrets.items() if secret.encode() in files]
     assert found == ([] if is_sealed else needed)
