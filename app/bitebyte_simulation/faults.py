@@ -177,7 +177,7 @@ def _swizzle(world: World, members: list[Member], fault: Fault) -> End:
     def end() -> None:
         nonlocal is_over
         is_over = True
-        for link in clogged:
+        for link in clogged.copy():
             unclog(link)
 
     return end
