@@ -177,6 +177,11 @@ def test_low_stock_is_seen_from_the_order_to_whoever_was_told(scene: Scene) -> N
     spans = scene.wait_shape(trace_id, lines(expected), scene.names())
     (found,) = [span for span in spans if span.name == "low_stock.detected"]
     assert found.attributes["bitebyte.ingredient.id"] == scene.bar.ingredients["Absinthe"]
+    assert found.attributes["bitebyte.ingredient.name"] == "Absinthe"
+    stock = [
+        found.attributes[f"bitebyte.stock.{key}"] for key in ("available", "threshold", "unit")
+    ]
+    assert stock == [50_000, 60_000, "ul"]
 
 
 def test_requests_at_the_same_time_do_not_get_into_each_others_traces(scene: Scene) -> None:

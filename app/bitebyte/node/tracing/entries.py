@@ -362,6 +362,8 @@ class EntryTraces:
         attributes = {
             "bitebyte.bar.id": event.bar_id,
             "bitebyte.ingredient.id": event.payload["ingredient_id"],
+            "bitebyte.ingredient.name": event.payload["name"],
+            "bitebyte.stock.unit": event.payload["base_unit"],
             "bitebyte.stock.available": event.payload["available"],
             "bitebyte.stock.threshold": event.payload["threshold"] or 0,
             "bitebyte.alert.id": event.payload["alert_id"],
