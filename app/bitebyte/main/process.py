@@ -309,12 +309,14 @@ class NodeProcess:
             try:
                 await Database.reach(dsn)
             except DatabaseUnavailable as error:
+                self._metrics.database.up.set(0)
                 if loop.time() >= until_s or damage_in(error):
                     raise
                 if not is_told:
                     is_told = True
                     log.warning("node.waits_for_database", reason=str(error))
             else:
+                self._metrics.database.up.set(1)
                 return True
             with contextlib.suppress(TimeoutError):
                 async with asyncio.timeout(DATABASE_POLL_S):

@@ -57,7 +57,7 @@ class ScrapeCollector:
         for name, tls in self._certificates.items():
             runtime.certificate_expiry.set(tls.expiry_s, name)
         if self._member is None:
-            runtime.ready.set(0)
+            self._read_no_member()
             return
         node = self._member.node
         status = node.status()
@@ -65,12 +65,29 @@ class ScrapeCollector:
         runtime.member.replace({(status.name, str(status.member_id), str(status.cluster_id)): 1})
         self._read_raft(self._member, status)
         self._read_state(self._member)
+        self._read_backups(self._member)
         others = [member for member in status.members if member.id != status.member_id]
         self._read_peers(self._member, status, others)
         requests = self._member.app.requests
         streams = self._member.app.stream_count
         self._metrics.orders.event_streams.set(streams)
         self._metrics.requests.active.set(max(0, requests.active_count - streams))
+
+    def _read_no_member(self) -> None:
+        """Reports a process that waits, for example for its database. Missing series, or those of
+        an earlier member, would keep the alerts quiet."""
+        raft = self._metrics.raft
+        self._metrics.runtime.ready.set(0)
+        raft.has_leader.set(0)
+        raft.is_leader.set(0)
+        raft.role.clear()
+
+    def _read_backups(self, member: OpenMember) -> None:
+        """Reports 0 until the store has worked, so that one that never works raises an alert."""
+        if member.node.keeper.own_backups is not None:
+            backups = self._metrics.backups
+            for timestamp in (backups.last_verified, backups.log_archived):
+                timestamp.set(timestamp.get() or 0)
 
     def _read_raft(self, member: OpenMember, status: NodeStatus) -> None:
         raft, node = self._metrics.raft, member.node

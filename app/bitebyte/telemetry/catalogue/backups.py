@@ -11,11 +11,13 @@ class BackupMetrics:
         registry.begin("Backups")
         self.last_verified = registry.gauge(
             "bitebyte_backup_last_verified_timestamp_seconds",
-            "Creation time of the newest verified backup; 0 if there is none.",
+            "Creation time of the newest verified backup; 0 if there is none, or if this member "
+            "has not been able to read the store.",
         )
         self.log_archived = registry.gauge(
             "bitebyte_backup_log_archived_timestamp_seconds",
-            "Time up to which all confirmed writes are archived. Reported by the archiving member.",
+            "Time up to which all confirmed writes are archived. Reported by the archiving member; "
+            "0 on a member that has not archived since it started.",
         )
         self.attempts = registry.counters(
             "bitebyte_backup_attempts_total",

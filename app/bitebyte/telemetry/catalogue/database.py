@@ -15,7 +15,9 @@ class DatabaseMetrics:
     def __init__(self, registry: Registry) -> None:
         registry.begin("PostgreSQL")
         self.up = registry.gauge(
-            "bitebyte_pg_up", "1 if the last statistics collection from PostgreSQL succeeded."
+            "bitebyte_pg_up",
+            "1 if the last statistics collection from PostgreSQL succeeded or, at startup, "
+            "if the server accepts connections.",
         )
         self.last_collection = registry.gauge(
             "bitebyte_pg_last_collection_timestamp_seconds",
