@@ -19,6 +19,9 @@ inhibit_rules:
     target_matchers:
       - alertname=~"MemberDown|MemberNotReady|OrderAvailabilityBurn|OrderLatencyBurn|ReadAvailabilityBurn|PostgresDown"
     equal: [namespace, barcluster]
+  - source_matchers: [alertname="BarDown"]
+    target_matchers: [alertname="RaftNoLeader"]
+    equal: [namespace, barcluster]
   - source_matchers: [alertname="MemberDown"]
     target_matchers: [alertname=~"MemberNotReady|PostgresDown|DiskSlow"]
     equal: [namespace, barcluster, instance]

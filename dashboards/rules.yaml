@@ -112,7 +112,12 @@ groups:
       summary: High order error rate in the last hour
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.9%
         of orders are confirmed or rejected without a server error. At this rate, the 30-day error budget
-        lasts 2 days.'
+        lasts 2 days.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderAvailabilityBurn.md
@@ -129,7 +134,12 @@ groups:
       summary: High order error rate in the last 6 hours
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.9%
         of orders are confirmed or rejected without a server error. At this rate, the 30-day error budget
-        lasts 5 days.'
+        lasts 5 days.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderAvailabilityBurn.md
@@ -146,7 +156,12 @@ groups:
       summary: High order error rate in the last day
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.9%
         of orders are confirmed or rejected without a server error. At this rate, the 30-day error budget
-        lasts 10 days.'
+        lasts 10 days.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderAvailabilityBurn.md
@@ -163,7 +178,12 @@ groups:
       summary: High order error rate in the last 3 days
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.9%
         of orders are confirmed or rejected without a server error. At this rate, the 30-day error budget
-        lasts 30 days.'
+        lasts 30 days.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderAvailabilityBurn.md
@@ -180,7 +200,13 @@ groups:
     annotations:
       summary: High order latency in the last hour
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99% of
-        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 2 days.'
+        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 2 days.{{ if
+        $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar members "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderLatencyBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderLatencyBurn.md
@@ -197,7 +223,13 @@ groups:
     annotations:
       summary: High order latency in the last 6 hours
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99% of
-        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 5 days.'
+        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 5 days.{{ if
+        $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar members "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderLatencyBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderLatencyBurn.md
@@ -214,7 +246,13 @@ groups:
     annotations:
       summary: High order latency in the last day
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99% of
-        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 10 days.'
+        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 10 days.{{ if
+        $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar members "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderLatencyBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderLatencyBurn.md
@@ -231,7 +269,13 @@ groups:
     annotations:
       summary: High order latency in the last 3 days
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99% of
-        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 30 days.'
+        orders get a response within 500 ms. At this rate, the 30-day error budget lasts 30 days.{{ if
+        $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar members "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OrderLatencyBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrderLatencyBurn.md
@@ -247,7 +291,13 @@ groups:
     annotations:
       summary: High read error rate in the last hour
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.95%
-        of reads complete without a server error. At this rate, the 30-day error budget lasts 2 days.'
+        of reads complete without a server error. At this rate, the 30-day error budget lasts 2 days.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/ReadAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/ReadAvailabilityBurn.md
@@ -263,7 +313,13 @@ groups:
     annotations:
       summary: High read error rate in the last 6 hours
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.95%
-        of reads complete without a server error. At this rate, the 30-day error budget lasts 5 days.'
+        of reads complete without a server error. At this rate, the 30-day error budget lasts 5 days.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/ReadAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/ReadAvailabilityBurn.md
@@ -279,7 +335,13 @@ groups:
     annotations:
       summary: High read error rate in the last day
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.95%
-        of reads complete without a server error. At this rate, the 30-day error budget lasts 10 days.'
+        of reads complete without a server error. At this rate, the 30-day error budget lasts 10 days.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/ReadAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/ReadAvailabilityBurn.md
@@ -295,62 +357,94 @@ groups:
     annotations:
       summary: High read error rate in the last 3 days
       description: '{{ $value | humanizePercentage }} of requests were affected. The SLO is that 99.95%
-        of reads complete without a server error. At this rate, the 30-day error budget lasts 30 days.'
+        of reads complete without a server error. At this rate, the 30-day error budget lasts 30 days.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar status "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/ReadAvailabilityBurn.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/ReadAvailabilityBurn.md
 - name: bitebyte-cluster
   rules:
   - alert: BarDown
-    expr: (max by (namespace, barcluster) (up{job="bitebyte"}) == 0 or label_replace(label_replace(max
-      by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Available"}),
-      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)") ==
-      0 unless on (namespace, barcluster) up{job="bitebyte"}) unless on (namespace, barcluster) (label_replace(label_replace(max
+    expr: (max by (namespace, barcluster) (up{job="bitebyte"}) == 0 or last_over_time((max by (namespace,
+      barcluster) (label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Available"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)")))[12m:15s])
+      == 0 unless on (namespace, barcluster) up{job="bitebyte"}) unless on (namespace, barcluster) (last_over_time((label_replace(label_replace(max
       by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Initialized"}),
-      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)") <
-      1 or label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_deletion_timestamp_seconds{job="bitebyte-operator"}),
-      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)") or
-      label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_phase{job="bitebyte-operator",phase=~"Hibernated|Waking"}),
-      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)") ==
-      1)
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
+      < 1 or last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_deletion_timestamp_seconds{job="bitebyte-operator"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
+      or last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_phase{job="bitebyte-operator",phase=~"Hibernated|Waking"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
+      == 1)
     for: 1m
     labels:
       severity: page
       team: operations
     annotations:
       summary: 'Cluster is down: no member is responding'
-      description: All members are down, failing to start or unreachable from Prometheus. Guests cannot
-        order.
+      description: 'All members are down, failing to start or unreachable from Prometheus. Guests cannot
+        order.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar explain "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/BarDown.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/BarDown.md
   - alert: BarAbsent
-    expr: absent(up{job="bitebyte"})
+    expr: absent(up{job="bitebyte"}) or (max by (namespace, barcluster) (label_replace(label_replace(max
+      by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Available"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))
+      == 1 or last_over_time((max by (namespace, barcluster) (label_replace(label_replace(max by (resource_namespace,
+      resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Available"}), "namespace",
+      "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)")))[12m:15s]) ==
+      1 unless on () bitebyte_operator_is_leader{job="bitebyte-operator"} == 1) unless on (namespace,
+      barcluster) up{job="bitebyte"}
     for: 10m
     labels:
       severity: ticket
       team: operations
     annotations:
-      summary: Prometheus is not scraping any BiteByte cluster
-      description: The `bitebyte` job has no targets. No other cluster alert can fire until it has one.
+      summary: Prometheus is not scraping a BiteByte cluster
+      description: 'The `bitebyte` job has no targets, or none for a cluster that is running. Alerts about
+        its members cannot fire.
+
+        First step on Kubernetes: `kubectl get pods --all-namespaces -l app.kubernetes.io/name=bitebyte`
+
+        Runbook: docs/runbooks/BarAbsent.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/BarAbsent.md
   - alert: RaftNoLeader
-    expr: max by (namespace, barcluster) (bitebyte_raft_has_leader{job="bitebyte"}) == 0
+    expr: last_over_time((max by (namespace, barcluster) (bitebyte_raft_has_leader{job="bitebyte"}))[12m:15s])
+      == 0 and on (namespace, barcluster) up{job="bitebyte"}
     for: 1m
     labels:
       severity: page
       team: operations
     annotations:
       summary: 'Cluster has no leader: guests cannot order'
-      description: No reachable member reports a leader. A majority of the members are down or cannot
-        reach each other.
+      description: 'No reachable member reports a leader. A majority of the members are down or cannot
+        reach each other.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar explain "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/RaftNoLeader.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/RaftNoLeader.md
   - alert: MemberDown
-    expr: up{job="bitebyte"} == 0 and on (namespace, barcluster) max by (namespace, barcluster) (max_over_time(up{job="bitebyte"}[2m]))
+    expr: (max by (job, namespace, barcluster, instance) (up{job="bitebyte"}) == 0 or last_over_time((max
+      by (job, namespace, barcluster, instance) (label_replace(bitebyte_peer_healthy{job="bitebyte",namespace!=""},
+      "instance", "$1", "peer", "(.*)")))[12m:15s]) == 0 unless on (namespace, barcluster, instance) up{job="bitebyte"})
+      and on (namespace, barcluster) max by (namespace, barcluster) (max_over_time(up{job="bitebyte"}[2m]))
       == 1
     for: 10m
     labels:
@@ -358,22 +452,33 @@ groups:
       team: operations
     annotations:
       summary: '{{ $labels.instance }} is down'
-      description: The member is stopped, hung or unreachable. Guests can order as long as the cluster
-        has quorum.
+      description: 'The member is stopped, hung or unreachable. Guests can order as long as the cluster
+        has quorum.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar explain "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/MemberDown.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/MemberDown.md
   - alert: MemberNotReady
-    expr: bitebyte_ready{job="bitebyte"} == 0 and on (namespace, barcluster) max by (namespace, barcluster)
-      (bitebyte_ready{job="bitebyte"}) == 1
+    expr: last_over_time(bitebyte_ready{job="bitebyte"}[12m]) == 0 and on (namespace, barcluster) max
+      by (namespace, barcluster) (max_over_time(bitebyte_ready{job="bitebyte"}[12m])) == 1
     for: 15m
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: '{{ $labels.instance }} is running but not ready'
-      description: The member has lost contact with the leader, is too far behind or is waiting to join.
-        Its `/readyz` endpoint gives the reason.
+      description: 'The member has lost contact with the leader, is too far behind or is waiting to join.
+        Its `/readyz` endpoint gives the reason.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "{{ $labels.instance }}"
+        -- python -c ''import http.client as h; c = h.HTTPConnection("localhost:8080"); c.request("GET",
+        "/readyz"); print(c.getresponse().read().decode())''`{{ end }}
+
+        Runbook: docs/runbooks/MemberNotReady.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/MemberNotReady.md
@@ -385,8 +490,13 @@ groups:
       team: operations
     annotations:
       summary: Frequent leader changes
-      description: The leader changed {{ $value | humanize }} times in 30 minutes. Each failover delays
-        orders by about a second.
+      description: 'The leader changed {{ $value | humanize }} times in 30 minutes. Each failover delays
+        orders by about a second.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl get pods -n "{{ $labels.namespace }}" -l "app.kubernetes.io/instance={{
+        $labels.barcluster }}" -o wide`{{ end }}
+
+        Runbook: docs/runbooks/RaftLeaderFlapping.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/RaftLeaderFlapping.md
@@ -399,8 +509,13 @@ groups:
       team: operations
     annotations:
       summary: High disk latency on {{ $labels.instance }}
-      description: The p99 log write latency is {{ $value | humanizeDuration }}. An order is confirmed
-        only once a majority has written it to disk.
+      description: 'The p99 log write latency is {{ $value | humanizeDuration }}. An order is confirmed
+        only once a majority has written it to disk.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar members "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/DiskSlow.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/DiskSlow.md
@@ -414,21 +529,33 @@ groups:
     annotations:
       summary: '{{ $labels.instance }} is dropping traces'
       description: '{{ $value | humanize }} spans were lost in 10 minutes. Guests are not affected, but
-        traces of slow orders may be missing.'
+        traces of slow orders may be missing.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "{{ $labels.instance }}"
+        -- python -c ''import urllib.request as r; print(r.urlopen("http://localhost:9180/metrics").read().decode())''
+        | grep ''^bitebyte_otel''`{{ end }}
+
+        Runbook: docs/runbooks/TracesLost.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/TracesLost.md
   - alert: CertificateExpiring
-    expr: bitebyte_tls_certificate_expiry_timestamp_seconds{job="bitebyte"} - time() < 7 * 86400
+    expr: last_over_time(bitebyte_tls_certificate_expiry_timestamp_seconds{job="bitebyte"}[12m]) - time()
+      < 7 * 86400
     for: 1h
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: A TLS certificate on {{ $labels.instance }} expires soon
-      description: The `{{ $labels.name }}` certificate expires in {{ $value | humanizeDuration }} and
+      description: 'The `{{ $labels.name }}` certificate expires in {{ $value | humanizeDuration }} and
         should already have been renewed automatically. After that, other members (or browsers, for the
-        site certificate) will reject it.
+        site certificate) will reject it.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar explain "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/CertificateExpiring.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/CertificateExpiring.md
@@ -443,73 +570,105 @@ groups:
     annotations:
       summary: A confirmed order is missing from the database
       description: 'Orders found missing in the last 6 hours: {{ $value | humanize }}. Read the runbook
-        before restarting or changing anything.'
+        before restarting or changing anything.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl logs -n "{{ $labels.namespace }}" -l "app.kubernetes.io/instance={{
+        $labels.barcluster }}" --tail=-1 --ignore-errors | grep order.missing`{{ end }}
+
+        Runbook: docs/runbooks/AcknowledgedOrderMissing.md'
       dashboard_url: /d/bitebyte-overview?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/AcknowledgedOrderMissing.md
   - alert: IngredientOversold
-    expr: max by (namespace, barcluster) (bitebyte_stock_oversold_ingredients{job="bitebyte"}) > 0
+    expr: last_over_time((max by (namespace, barcluster) (bitebyte_stock_oversold_ingredients{job="bitebyte"}))[12m:15s])
+      > 0
     labels:
       severity: page
       team: operations
     annotations:
       summary: Stock has been oversold
-      description: Reserved stock exceeds stock on hand for {{ $value }} ingredients.
+      description: 'Reserved stock exceeds stock on hand for {{ $value }} ingredients.{{ if $labels.namespace
+        }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "statefulset/{{ $labels.barcluster
+        }}" -- bitebyte verify`{{ end }}
+
+        Runbook: docs/runbooks/IngredientOversold.md'
       dashboard_url: /d/bitebyte-orders?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/IngredientOversold.md
   - alert: StateDivergence
-    expr: max by (namespace, barcluster, instance, peer) (bitebyte_raft_state_diverged{job="bitebyte"})
+    expr: last_over_time((max by (namespace, barcluster, instance, peer) (bitebyte_raft_state_diverged{job="bitebyte"}))[12m:15s])
       > 0
     labels:
       severity: page
       team: operations
     annotations:
       summary: State has diverged between {{ $labels.instance }} and {{ $labels.peer }}
-      description: Their state hashes differ at the same log index. Guests may see different data on different
-        members.
+      description: 'Their state hashes differ at the same log index. Guests may see different data on
+        different members.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "statefulset/{{ $labels.barcluster
+        }}" -- bitebyte verify`{{ end }}
+
+        Runbook: docs/runbooks/StateDivergence.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/StateDivergence.md
   - alert: MemberHalted
-    expr: max by (namespace, barcluster, instance) (bitebyte_raft_halted_index{job="bitebyte"}) > 0
+    expr: last_over_time((max by (namespace, barcluster, instance) (bitebyte_raft_halted_index{job="bitebyte"}))[12m:15s])
+      > 0
     labels:
       severity: page
       team: operations
     annotations:
       summary: '{{ $labels.instance }} has halted at log entry {{ $value | printf "%.0f" }}'
-      description: It cannot apply or store that entry. If all members have halted, no orders are taken
-        until the entry is voided.
+      description: 'It cannot apply or store that entry. If all members have halted, no orders are taken
+        until the entry is voided.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar void "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/MemberHalted.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/MemberHalted.md
   - alert: RaftTwoLeaders
-    expr: count_values by (namespace, barcluster) ("term", bitebyte_raft_term{job="bitebyte"} and bitebyte_raft_is_leader{job="bitebyte"}
-      == 1) > 1
+    expr: last_over_time((count_values by (namespace, barcluster) ("term", bitebyte_raft_term{job="bitebyte"}
+      and bitebyte_raft_is_leader{job="bitebyte"} == 1))[12m:15s]) > 1
     labels:
       severity: page
       team: operations
     annotations:
       summary: 'Split brain: multiple leaders in the same term'
       description: '{{ $value }} members claim to be the leader of term {{ $labels.term }}. Confirmed
-        orders may be lost.'
+        orders may be lost.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl logs -n "{{ $labels.namespace }}" -l "app.kubernetes.io/instance={{
+        $labels.barcluster }}" --tail=-1 --ignore-errors | grep raft.role | sort | tail -n 20`{{ end }}
+
+        Runbook: docs/runbooks/RaftTwoLeaders.md'
       dashboard_url: /d/bitebyte-raft?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/RaftTwoLeaders.md
 - name: bitebyte-inventory
   rules:
   - record: ingredient:bitebyte_stock_available:max
-    expr: max by (namespace, barcluster, bar, ingredient, unit) (bitebyte_stock_available{job="bitebyte"})
+    expr: last_over_time((max by (namespace, barcluster, bar, ingredient, unit) (bitebyte_stock_available{job="bitebyte"}))[12m:15s])
   - alert: IngredientLow
-    expr: ingredient:bitebyte_stock_available:max <= max by (namespace, barcluster, bar, ingredient, unit)
-      (bitebyte_stock_threshold{job="bitebyte"})
+    expr: ingredient:bitebyte_stock_available:max <= last_over_time((max by (namespace, barcluster, bar,
+      ingredient, unit) (bitebyte_stock_threshold{job="bitebyte"}))[12m:15s])
     for: 5m
     labels:
       severity: info
       team: bar
     annotations:
       summary: 'Low stock: {{ $labels.ingredient }}'
-      description: '{{ $value | printf "%.12g" }} {{ $labels.unit }} left.'
+      description: '{{ $value | printf "%.12g" }} {{ $labels.unit }} left.
+
+        Check Stock on the site, or "Lowest stock levels" on the Orders & inventory dashboard.
+
+        Runbook: docs/runbooks/IngredientLow.md'
       dashboard_url: /d/bitebyte-orders?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/IngredientLow.md
@@ -522,12 +681,16 @@ groups:
       team: bar
     annotations:
       summary: '{{ $labels.ingredient }} will run out within two hours'
-      description: This estimate is based on consumption in the last hour.
+      description: 'This estimate is based on consumption in the last hour.
+
+        See "Time until out of stock" on the Orders & inventory dashboard.
+
+        Runbook: docs/runbooks/IngredientOutSoon.md'
       dashboard_url: /d/bitebyte-orders?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/IngredientOutSoon.md
   - alert: LowStockUnnoticed
-    expr: max by (namespace, barcluster) (bitebyte_stock_oldest_open_alert_age_seconds{job="bitebyte"})
+    expr: last_over_time((max by (namespace, barcluster) (bitebyte_stock_oldest_open_alert_age_seconds{job="bitebyte"}))[12m:15s])
       > 7200
     for: 5m
     labels:
@@ -535,12 +698,19 @@ groups:
       team: operations
     annotations:
       summary: A low-stock alert has not been acknowledged
-      description: The oldest low-stock alert has been open for {{ $value | humanizeDuration }}.
+      description: 'The oldest low-stock alert has been open for {{ $value | humanizeDuration }}.{{ if
+        $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "statefulset/{{ $labels.barcluster
+        }}" -- python -c ''import urllib.request as r; print(r.urlopen("http://localhost:9180/metrics").read().decode())''
+        | grep ''^bitebyte_stock.*alert''`{{ end }}
+
+        Runbook: docs/runbooks/LowStockUnnoticed.md'
       dashboard_url: /d/bitebyte-orders?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/LowStockUnnoticed.md
   - alert: OrdersWaiting
-    expr: max by (namespace, barcluster) (bitebyte_oldest_open_order_age_seconds{job="bitebyte",status="placed"})
+    expr: last_over_time((max by (namespace, barcluster) (bitebyte_oldest_open_order_age_seconds{job="bitebyte",status="placed"}))[12m:15s])
       > 300
     for: 1m
     labels:
@@ -548,7 +718,11 @@ groups:
       team: bar
     annotations:
       summary: An order is waiting to be accepted
-      description: The oldest new order has been waiting for {{ $value | humanizeDuration }}.
+      description: 'The oldest new order has been waiting for {{ $value | humanizeDuration }}.
+
+        Check "Open orders" on the Orders & inventory dashboard.
+
+        Runbook: docs/runbooks/OrdersWaiting.md'
       dashboard_url: /d/bitebyte-orders?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OrdersWaiting.md
@@ -562,15 +736,20 @@ groups:
       team: operations
     annotations:
       summary: No webhook has been delivered for an hour
-      description: All {{ $value | humanize }} delivery attempts in the last 30 minutes failed. A webhook
-        is disabled after a day without a successful delivery.
+      description: 'All {{ $value | humanize }} delivery attempts in the last 30 minutes failed. A webhook
+        is disabled after a day without a successful delivery.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl logs -n "{{ $labels.namespace }}" -l "app.kubernetes.io/instance={{
+        $labels.barcluster }}" --tail=-1 --ignore-errors | grep webhooks.failing`{{ end }}
+
+        Runbook: docs/runbooks/WebhooksUndelivered.md'
       dashboard_url: /d/bitebyte-orders?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/WebhooksUndelivered.md
 - name: bitebyte-postgresql
   rules:
   - alert: PostgresDown
-    expr: bitebyte_pg_up{job="bitebyte"} == 0 or time() - bitebyte_pg_last_collection_timestamp_seconds{job="bitebyte"}
+    expr: last_over_time(bitebyte_pg_up{job="bitebyte"}[12m]) == 0 or last_over_time((time() - bitebyte_pg_last_collection_timestamp_seconds{job="bitebyte"})[12m:15s])
       > 120
     for: 2m
     labels:
@@ -578,13 +757,19 @@ groups:
       team: operations
     annotations:
       summary: PostgreSQL on {{ $labels.instance }} is not responding
-      description: The member cannot write. Guests can order as long as a majority of the members can.
+      description: 'The member cannot write. Guests can order as long as a majority of the members can.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl logs -n "{{ $labels.namespace }}" "{{ $labels.instance }}"
+        --all-containers --prefix --tail=20`{{ end }}
+
+        Runbook: docs/runbooks/PostgresDown.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/PostgresDown.md
   - alert: VolumeFull
-    expr: (bitebyte_pg_volume_available_bytes{job="bitebyte"} / bitebyte_pg_volume_size_bytes{job="bitebyte"}
-      < 0.05 or bitebyte_pg_volume_available_bytes{job="bitebyte"} < 2.5e8) and bitebyte_pg_volume_available_bytes{job="bitebyte"}
+    expr: (last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) / last_over_time(bitebyte_pg_volume_size_bytes{job="bitebyte"}[12m])
+      < 0.05 or last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) < 2.5e8) and last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m])
       < 1e10
     for: 1m
     labels:
@@ -592,14 +777,19 @@ groups:
       team: operations
     annotations:
       summary: The volume on {{ $labels.instance }} is almost full
-      description: The member rejects writes when less than 96 MiB is free. All members store the same
-        data, so the others may fill up soon.
+      description: 'The member rejects writes when less than 96 MiB is free. All members store the same
+        data, so the others may fill up soon.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar explain "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/VolumeFull.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/VolumeFull.md
   - alert: VolumeFilling
-    expr: bitebyte_pg_volume_available_bytes{job="bitebyte"} / bitebyte_pg_volume_size_bytes{job="bitebyte"}
-      < 0.2 and bitebyte_pg_volume_available_bytes{job="bitebyte"} < 1e10
+    expr: last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) / last_over_time(bitebyte_pg_volume_size_bytes{job="bitebyte"}[12m])
+      < 0.2 and last_over_time(bitebyte_pg_volume_available_bytes{job="bitebyte"}[12m]) < 1e10
     for: 15m
     labels:
       severity: ticket
@@ -607,53 +797,79 @@ groups:
     annotations:
       summary: The volume on {{ $labels.instance }} is filling up
       description: '{{ $value | humanizePercentage }} of the volume is free. The member rejects writes
-        below 96 MiB.'
+        below 96 MiB.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "{{ $labels.instance }}"
+        -- df -h /var/lib/bitebyte`{{ end }}
+
+        Runbook: docs/runbooks/VolumeFilling.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/VolumeFilling.md
   - alert: PostgresTransactionOpen
-    expr: bitebyte_pg_longest_transaction_seconds{job="bitebyte"} > 900
+    expr: last_over_time(bitebyte_pg_longest_transaction_seconds{job="bitebyte"}[12m]) > 900
     for: 5m
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: Long-running PostgreSQL transaction on {{ $labels.instance }}
-      description: A transaction has been open for {{ $value | humanizeDuration }}. It blocks vacuum and
-        may hold locks.
+      description: 'A transaction has been open for {{ $value | humanizeDuration }}. It blocks vacuum
+        and may hold locks.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "{{ $labels.instance }}"
+        -c postgres -- psql --command "select pid, usename, application_name, state, xact_start, left(query,
+        60) from pg_stat_activity where xact_start < now() - interval ''1 minute'' order by xact_start"`{{
+        end }}
+
+        Runbook: docs/runbooks/PostgresTransactionOpen.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/PostgresTransactionOpen.md
   - alert: PostgresConnectionsShort
-    expr: sum by (namespace, barcluster, instance) (bitebyte_pg_connections{job="bitebyte"}) / max by
-      (namespace, barcluster, instance) (bitebyte_pg_max_connections{job="bitebyte"}) > 0.8
+    expr: last_over_time((sum by (namespace, barcluster, instance) (bitebyte_pg_connections{job="bitebyte"})
+      / max by (namespace, barcluster, instance) (bitebyte_pg_max_connections{job="bitebyte"}))[12m:15s])
+      > 0.8
     for: 5m
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: PostgreSQL on {{ $labels.instance }} is running out of connections
-      description: '{{ $value | humanizePercentage }} of max_connections is in use.'
+      description: '{{ $value | humanizePercentage }} of max_connections is in use.{{ if $labels.namespace
+        }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "{{ $labels.instance }}"
+        -c postgres -- psql --command "select application_name, state, count(*) from pg_stat_activity
+        group by 1, 2 order by 3 desc"`{{ end }}
+
+        Runbook: docs/runbooks/PostgresConnectionsShort.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/PostgresConnectionsShort.md
   - alert: PostgresWraparound
-    expr: bitebyte_pg_transaction_id_age{job="bitebyte"} > 5e8
+    expr: last_over_time(bitebyte_pg_transaction_id_age{job="bitebyte"}[12m]) > 5e8
     for: 1h
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: Risk of transaction ID wraparound on {{ $labels.instance }}
-      description: The oldest transaction ID is {{ $value | humanize }} transactions old. PostgreSQL stops
-        accepting writes at two billion.
+      description: 'The oldest transaction ID is {{ $value | humanize }} transactions old. PostgreSQL
+        stops accepting writes at two billion.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "{{ $labels.instance }}"
+        -c postgres -- psql --command "select pid, state, backend_xmin, xact_start from pg_stat_activity
+        where backend_xmin is not null order by age(backend_xmin) desc"`{{ end }}
+
+        Runbook: docs/runbooks/PostgresWraparound.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/PostgresWraparound.md
 - name: bitebyte-backups
   rules:
   - alert: BackupMissing
-    expr: time() - max by (namespace, barcluster) (bitebyte_backup_last_verified_timestamp_seconds{job="bitebyte"})
+    expr: last_over_time((time() - max by (namespace, barcluster) (bitebyte_backup_last_verified_timestamp_seconds{job="bitebyte"}))[12m:15s])
       > 36 * 3600
     for: 2h
     labels:
@@ -661,13 +877,20 @@ groups:
       team: operations
     annotations:
       summary: No verified backup in the last 36 hours
-      description: The latest verified backup is {{ $value | humanizeDuration }} old. Later changes may
-        still be recoverable from the log archive.
+      description: '{{ if lt $value 1e9 }}The latest verified backup is {{ $value | humanizeDuration }}
+        old. Later changes may still be recoverable from the log archive{{ else }}The members cannot find
+        any verified backup. The backup store is unreachable, or no backup has succeeded yet{{ end }}.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "statefulset/{{ $labels.barcluster
+        }}" -- bitebyte backup list`{{ end }}
+
+        Runbook: docs/runbooks/BackupMissing.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/BackupMissing.md
   - alert: BackupLogBehind
-    expr: time() - max by (namespace, barcluster) (bitebyte_backup_log_archived_timestamp_seconds{job="bitebyte"})
+    expr: last_over_time((time() - max by (namespace, barcluster) (bitebyte_backup_log_archived_timestamp_seconds{job="bitebyte"}))[12m:15s])
       > 300
     for: 5m
     labels:
@@ -675,57 +898,82 @@ groups:
       team: operations
     annotations:
       summary: 'Log archiving is behind: new orders are not being backed up'
-      description: The log was last archived {{ $value | humanizeDuration }} ago. Orders placed since
-        then would be lost if every machine failed.
+      description: '{{ if lt $value 1e9 }}The log was last archived {{ $value | humanizeDuration }} ago.{{
+        else }}No member has archived the log since it started, so the backup store is probably unreachable
+        or misconfigured.{{ end }} Orders that are not archived would be lost if every machine failed.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl exec -n "{{ $labels.namespace }}" "statefulset/{{ $labels.barcluster
+        }}" -- bitebyte backup list`{{ end }}
+
+        Runbook: docs/runbooks/BackupLogBehind.md'
       dashboard_url: /d/bitebyte-postgresql?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/BackupLogBehind.md
 - name: bitebyte-operator
   rules:
   - alert: OperatorDown
-    expr: group by (namespace) (bitebyte_member_info{job="bitebyte",namespace!="",barcluster!=""} unless
-      on (namespace, barcluster) label_replace(label_replace(max by (resource_namespace, resource_name)
-      (bitebyte_operator_last_success_timestamp_seconds{job="bitebyte-operator"}), "namespace", "$1",
-      "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)")) or max by (namespace)
-      (bitebyte_operator_is_leader{job="bitebyte-operator"}) == 0
+    expr: group by (namespace) (up{job="bitebyte",namespace!="",barcluster!=""} unless on (namespace,
+      barcluster) label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_operator_last_success_timestamp_seconds{job="bitebyte-operator"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))
+      or last_over_time((max by (namespace) (bitebyte_operator_is_leader{job="bitebyte-operator"}))[12m:15s])
+      == 0
     for: 10m
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: No active operator in {{ $labels.namespace }}
-      description: Clusters keep serving, but they are not repaired, scaled or upgraded, and certificates
+      description: 'Clusters keep serving, but they are not repaired, scaled or upgraded, and certificates
         are not renewed.
+
+        First step on Kubernetes: `kubectl get deployments,pods --all-namespaces -l app.kubernetes.io/name=bitebyte-operator`
+
+        Runbook: docs/runbooks/OperatorDown.md'
       dashboard_url: /d/bitebyte-operator?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OperatorDown.md
   - alert: OperatorStuck
-    expr: time() - label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_operator_last_success_timestamp_seconds{job="bitebyte-operator"}),
-      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)") >
-      600
+    expr: last_over_time((time() - label_replace(label_replace(max by (resource_namespace, resource_name)
+      (bitebyte_operator_last_success_timestamp_seconds{job="bitebyte-operator"}), "namespace", "$1",
+      "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s]) > 600 or
+      last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_operator_reconciles_total{job="bitebyte-operator",outcome="success"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
+      == 0
     for: 5m
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: The operator is failing to reconcile {{ $labels.barcluster }}
-      description: The last successful reconciliation was {{ $value | humanizeDuration }} ago.
+      description: 'No reconciliation has succeeded in the last 10 minutes, or since the operator started.{{
+        if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar explain "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/OperatorStuck.md'
       dashboard_url: /d/bitebyte-operator?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/OperatorStuck.md
   - alert: BarClusterUnsettled
-    expr: label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Ready"}),
-      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)") <
-      1 unless label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_phase{job="bitebyte-operator",phase="Hibernated"}),
-      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)") ==
-      1
+    expr: last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name) (bitebyte_barcluster_condition{job="bitebyte-operator",condition="Ready"}),
+      "namespace", "$1", "resource_namespace", "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s])
+      < 1 unless last_over_time((label_replace(label_replace(max by (resource_namespace, resource_name)
+      (bitebyte_barcluster_phase{job="bitebyte-operator",phase="Hibernated"}), "namespace", "$1", "resource_namespace",
+      "(.*)"), "barcluster", "$1", "resource_name", "(.*)"))[12m:15s]) == 1
     for: 30m
     labels:
       severity: ticket
       team: operations
     annotations:
       summary: Cluster {{ $labels.barcluster }} has not reached its desired state
-      description: Its Ready condition has not been True for 30 minutes.
+      description: 'Its Ready condition has not been True for 30 minutes.{{ if $labels.namespace }}
+
+        First step on Kubernetes: `kubectl bar explain "{{ $labels.barcluster }}" -n "{{ $labels.namespace
+        }}"`{{ end }}
+
+        Runbook: docs/runbooks/BarClusterUnsettled.md'
       dashboard_url: /d/bitebyte-operator?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/BarClusterUnsettled.md

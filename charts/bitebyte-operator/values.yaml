@@ -83,4 +83,5 @@ monitoring:
       grafana_dashboard: "1"
   otlpEndpoint: ""
   grafanaUrl: ""
+  manualUrl: ""
   repositoryUrl: ""

@@ -13,6 +13,13 @@ CLUSTER: Final = "namespace, barcluster"
 MEMBER: Final = f"{CLUSTER}, instance"
 """What tells one member from another: two bars may have members of the same name."""
 
+HOLD: Final = "12m"
+"""How long an alert remembers a value whose series has vanished. This outlasts Kubernetes' longest
+restart back-off (5m) and the wait of the alerts that take over (up to 10m). It is shorter than
+MemberNotReady's wait, which a member's last scrape before a shutdown would otherwise satisfy."""
+_HOLD_STEP: Final = "15s"
+
+_SELECTOR: Final = re.compile(r"\w+\{[^}]*\}")
 _WINDOW: Final = re.compile(r"\[(\d+)([smhd])")
 _SECONDS: Final = {"s": 1, "m": 60, "h": 3600, "d": 86400}
 
@@ -62,6 +69,18 @@ def per_bar(series: str, *by: str) -> str:
     return f"max by ({', '.join((CLUSTER, *by))}) ({series})"
 
 
+def held(value: str) -> str:
+    """Returns the current value or, for a series that has vanished within HOLD, its last one.
+
+    Without this, a restart would resolve an alert and begin its wait again. Compare the result, not
+    the argument, so that a recovery counts at once. Aggregate over members inside the argument, so
+    that a dead member's last value does not outvote the others.
+    """
+    if _SELECTOR.fullmatch(value):
+        return f"last_over_time({value}[{HOLD}])"
+    return f"last_over_time(({value})[{HOLD}:{_HOLD_STEP}])"
+
+
 def rate(series: str) -> str:
     """Per second, over as long as the zoom allows."""
     return f"rate({series}[$__rate_interval])"
@@ -94,4 +113,4 @@ def hastened(expr: str, factor: float) -> str:
     def shorter(window: re.Match[str]) -> str:
         return f"[{max(5, round(seconds(window[1] + window[2]) / factor))}s"
 
-    return _WINDOW.sub(shorter, expr)
+    return _WINDOW.sub(shorter, expr).replace(f":{_HOLD_STEP}]", ":1s]")

@@ -18,15 +18,15 @@ CHART: Final = "charts/bitebyte-operator/files/monitoring"
 
 def generated_files() -> Mapping[str, str]:
     """Text by path, from the top of the repository."""
-    boards = {f"{board.uid}.json": board_json(board) for board in BOARDS}
     plain = as_yaml(rules_document(GROUPS), heading=HEADING)
-    files = {f"dashboards/{name}": text for name, text in boards.items()}
+    files = {f"dashboards/{board.uid}.json": board_json(board) for board in BOARDS}
     files["dashboards/rules.yaml"] = plain
     files["dashboards/prometheusrule.yaml"] = as_yaml(prometheus_rule(GROUPS), heading=HEADING)
     files[f"{CHART}/rules.yaml"] = plain
-    for name, text in boards.items():
+    for board in BOARDS:
+        document = json.loads(board_json(board, has_runbook_links=True))
         # A ConfigMap holds a megabyte, and nobody reads it there.
-        files[f"{CHART}/{name}"] = json.dumps(json.loads(text), separators=(",", ":")) + "\n"
+        files[f"{CHART}/{board.uid}.json"] = json.dumps(document, separators=(",", ":")) + "\n"
     return files
 
 

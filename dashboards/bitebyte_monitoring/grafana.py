@@ -25,8 +25,8 @@ from grafana_foundation_sdk.models.heatmap import HeatmapColorMode
 from grafana_foundation_sdk.models.prometheus import PromQueryFormat
 
 from bitebyte_monitoring.expressions import CLUSTER, NODES, OPERATORS, of_bar
-from bitebyte_monitoring.links import RUNBOOKS_URL
 from bitebyte_monitoring.panels import COLUMNS, Board, Drawing, Panel, Query
+from bitebyte_monitoring.runbooks import first_command, runbook_path
 
 TAG: Final = "bitebyte"
 """What the boards find one another by."""
@@ -50,8 +50,9 @@ What an operator tells has the operator's own namespace in `namespace`."""
 _Visual = timeseries.Panel | stat.Panel | statetimeline.Panel | heatmap.Panel | bargauge.Panel
 
 
-def board_json(board: Board) -> str:
-    """The file of a board. Equal boards give equal bytes."""
+def board_json(board: Board, *, has_runbook_links: bool = False) -> str:
+    """Returns the dashboard's file, reproducibly. Runbook links are paths, which work only once the
+    chart has added the manual's address."""
     built = builders.Dashboard(board.title).uid(board.uid).description(board.question)
     built.tags([TAG]).readonly().timezone("browser").tooltip(models.DashboardCursorSync.CROSSHAIR)
     built.time("now-1h", "now").refresh("30s").links([_other_boards()])
@@ -62,7 +63,11 @@ def board_json(board: Board) -> str:
     for row in board.rows:
         built.with_row(builders.Row(row.title).id(next(numbers)))
         for panel in row.panels:
-            built.with_panel(_panel(panel).id(next(numbers)))
+            visual = _panel(panel).id(next(numbers))
+            if panel.runbook and has_runbook_links:
+                link = builders.DashboardLink("Runbook").type(models.DashboardLinkType.LINK)
+                visual.links([link.url(runbook_path(panel.runbook)).target_blank(True)])
+            built.with_panel(visual)
     document = json.loads(json.dumps(built.build(), cls=JSONEncoder))
     return json.dumps(document, indent=1, sort_keys=True, ensure_ascii=False) + "\n"
 
@@ -113,13 +118,9 @@ LEADER_CHANGES: Final = (
 
 def _panel(panel: Panel) -> _Visual:
     visual = _DRAWINGS[panel.drawing](panel)
-    visual.title(panel.title).description(panel.description).datasource(SOURCE)
+    visual.title(panel.title).description(_description(panel)).datasource(SOURCE)
     visual.unit(panel.unit.value).no_value(panel.nothing)
     visual.span(min(panel.width, COLUMNS)).height(panel.height)
-    if panel.runbook:
-        link = builders.DashboardLink("Runbook").type(models.DashboardLinkType.LINK)
-        link.url(f"{RUNBOOKS_URL}/{panel.runbook}.md").target_blank(True)
-        visual.links([link])
     steps = [models.Threshold(value=None, color=panel.lowest_color)]
     steps += [models.Threshold(value=step.value, color=step.color) for step in panel.thresholds]
     visual.thresholds(builders.ThresholdsConfig().mode(models.ThresholdsMode.ABSOLUTE).steps(steps))
@@ -132,6 +133,16 @@ def _panel(panel: Panel) -> _Visual:
     for place, query in enumerate(panel.queries):
         visual.with_target(_target(panel, query, chr(ord("A") + place)))
     return visual
+
+
+def _description(panel: Panel) -> str:
+    """Returns Markdown."""
+    if not panel.runbook:
+        return panel.description
+    return (
+        f"{panel.description}\n\nFirst step on Kubernetes: `{first_command(panel.runbook)}`"
+        f"\n\nRunbook: {runbook_path(panel.runbook)}"
+    )
 
 
 def _target(panel: Panel, query: Query, ref_id: str) -> prometheus.Dataquery:
@@ -180,7 +191,9 @@ def _name(panel: Panel) -> stat.Panel:
 
 def _states(panel: Panel) -> statetimeline.Panel:
     legend = common_builders.VizLegendOptions().show_legend(False)
-    return statetimeline.Panel().legend(legend).show_value(common.VisibilityMode.AUTO)
+    visual = statetimeline.Panel().legend(legend).show_value(common.VisibilityMode.AUTO)
+    # With colours from thresholds, the default, a timeline merges all states of one threshold.
+    return visual.color_scheme(builders.FieldColor().mode(models.FieldColorModeId.FIXED))
 
 
 def _heatmap(panel: Panel) -> heatmap.Panel:

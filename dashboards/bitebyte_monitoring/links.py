@@ -1,5 +1,5 @@
-"""Where an alert and a panel send their reader. Both are paths: the chart, or whoever installs the
-files by hand, puts the address of their own Grafana and repository before them."""
+"""The paths that alerts and panels link to. The chart prefixes them with the addresses of the
+user's own manual and Grafana."""
 
 from typing import Final
 

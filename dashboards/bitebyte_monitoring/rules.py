@@ -9,7 +9,8 @@ import yaml
 
 from bitebyte_monitoring.expressions import hastened, seconds
 from bitebyte_monitoring.faults import Fault
-from bitebyte_monitoring.links import DASHBOARDS_URL, RUNBOOKS_URL
+from bitebyte_monitoring.links import DASHBOARDS_URL
+from bitebyte_monitoring.runbooks import first_command, first_sentence, runbook_path
 
 Json = dict[str, Any]
 
@@ -71,6 +72,12 @@ _CHOSEN: Final = "".join(
 )
 """An empty variable would choose nothing; one that is left out chooses all."""
 
+_LABEL_OF_VARIABLE: Final = {
+    "$NAMESPACE": "namespace",
+    "$CLUSTER": "barcluster",
+    "$POD": "instance",
+}
+
 
 def rules_document(groups: Sequence[Group], *, hastened_by: float = 1) -> Json:
     """What Prometheus reads. With `hastened_by`, windows and waits are so many times shorter."""
@@ -116,11 +123,27 @@ def _alert(alert: Alert, factor: float) -> Json:
         document["labels"]["window"] = alert.window
     document["annotations"] = {
         "summary": alert.summary,
-        "description": alert.description,
+        "description": full_description(alert),
         "dashboard_url": f"{DASHBOARDS_URL}/{alert.board}?from=now-3h&to=now{_CHOSEN}",
-        "runbook_url": f"{RUNBOOKS_URL}/{alert.name}.md",
+        "runbook_url": runbook_path(alert.name),
     }
     return document
+
+
+def full_description(alert: Alert) -> str:
+    """Returns the description with the first diagnostic step and the runbook's name. They are not
+    annotations of their own, because most notification templates would leave those out."""
+    return f"{alert.description}{_first_step(alert)}\nRunbook: {runbook_path(alert.name)}"
+
+
+def _first_step(alert: Alert) -> str:
+    if team(alert) == "bar":
+        return f"\n{first_sentence(alert.name)}"
+    command = first_command(alert.name)
+    for variable, label in _LABEL_OF_VARIABLE.items():
+        command = command.replace(variable, f"{{{{ $labels.{label} }}}}")
+    step = f"\nFirst step on Kubernetes: `{command}`"
+    return f"{{{{ if $labels.namespace }}}}{step}{{{{ end }}}}" if "$labels" in step else step
 
 
 def team(alert: Alert) -> str:

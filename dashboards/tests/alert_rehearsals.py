@@ -109,11 +109,11 @@ CLUSTER = (
         about="one member after the other goes, and one comes back",
         series={
             'up{instance="node-1"}': level((1, 5), (0, 20)),
-            'up{instance="node-2"}': level((1, 10), (0, 5), (1, 10)),
+            'up{instance="node-2"}': level((1, 10), (0, 7), (1, 8)),
         },
         quiet_at=(9, 10),
         fires_at=(12,),
-        over_at=(16,),
+        over_at=(18,),
     ),
     Rehearsal(
         alert="BarDown",
@@ -131,9 +131,9 @@ CLUSTER = (
         alert="BarDown",
         about="a bar hibernates, and does not come up when it is woken",
         series={
-            CONDITION % "Available": level((0, 25)),
-            PHASE % "Hibernated": level((1, 10), (0, 15)),
-            PHASE % "Waking": level((0, 10), (1, 10), (0, 5)),
+            CONDITION % "Available": level((0, 30)),
+            PHASE % "Hibernated": level((1, 10), (0, 20)),
+            PHASE % "Waking": level((0, 10), (1, 10), (0, 10)),
         },
         quiet_at=(9, 19),
         fires_at=(23,),
@@ -157,7 +157,7 @@ CLUSTER = (
             CONDITION % "Available": f"{level((1, 5), (0, 10))} {gone(5)}",
             DELETION: f"{gone(5)} {level((300, 10))} {gone(5)}",
         },
-        quiet_at=(4, 7, 14, 19),
+        quiet_at=(4, 7, 14, 19, 26, 27, 28, 29),
     ),
     Rehearsal(
         alert="BarAbsent",
@@ -168,19 +168,67 @@ CLUSTER = (
         over_at=(37,),
     ),
     Rehearsal(
+        alert="BarAbsent",
+        about="one of two running clusters is not scraped",
+        series={
+            'up{barcluster="day",instance="day-0"}': level((1, 40)),
+            'up{instance="night-owl-0"}': f"{level((1, 5))} {gone(30)} {level((1, 5))}",
+            CONDITION % "Available": level((1, 40)),
+        },
+        quiet_at=(4, 12),
+        fires_at=(16,),
+        over_at=(36,),
+    ),
+    Rehearsal(
+        alert="BarAbsent",
+        about="one of two running clusters is deleted between two scrapes",
+        series={
+            'up{barcluster="day",instance="day-0"}': level((1, 25)),
+            'bitebyte_operator_is_leader{job="bitebyte-operator"}': level((1, 25)),
+            'up{instance="night-owl-0"}': f"{level((1, 5))} {gone(20)}",
+            CONDITION % "Available": f"{level((1, 5))} {gone(20)}",
+        },
+        quiet_at=(15, 16, 24),
+    ),
+    Rehearsal(
+        alert="RaftNoLeader",
+        about="a cluster is deleted, and its last member is scraped without a leader",
+        series={
+            'up{instance="node-1"}': f"{level((1, 6))} {gone(10)}",
+            'bitebyte_raft_has_leader{instance="node-1"}': f"{level((1, 5), (0, 1))} {gone(10)}",
+        },
+        quiet_at=(5, 6, 7, 15),
+    ),
+    Rehearsal(
         alert="RaftNoLeader",
         about="an election of half a minute, then a lost majority",
         series={
+            'up{instance="node-1"}': level((1, 22)),
             'bitebyte_raft_has_leader{instance="node-1"}': level(
-                (1, 5), (0, 1), (1, 4), (0, 5), (1, 5)
+                (1, 5), (0, 1), (1, 4), (0, 7), (1, 5)
             ),
             'bitebyte_raft_has_leader{instance="node-2"}': level(
-                (1, 5), (0, 1), (1, 4), (0, 5), (1, 5)
+                (1, 5), (0, 1), (1, 4), (0, 7), (1, 5)
             ),
         },
         quiet_at=(5, 6, 9),
         fires_at=(12,),
-        over_at=(16,),
+        over_at=(18,),
+    ),
+    Rehearsal(
+        alert="MemberDown",
+        about="a pod loses its machine, and waits for another without an address",
+        series={
+            'up{instance="node-1"}': level((1, 40)),
+            'up{instance="node-2"}': f"{level((1, 5), (0, 5))} {gone(20)} {level((1, 10))}",
+            'bitebyte_peer_healthy{instance="node-1",peer="node-2"}': level(
+                (1, 5), (0, 25), (1, 10)
+            ),
+        },
+        quiet_at=(14,),
+        fires_at=(15, 29),
+        over_at=(30,),
+        says="node-2 is down",
     ),
     Rehearsal(
         alert="MemberDown",
@@ -222,6 +270,25 @@ CLUSTER = (
         fires_at=(25,),
         over_at=(36,),
         says="node-2 is running but not ready",
+    ),
+    Rehearsal(
+        alert="MemberNotReady",
+        about="a member runs for a minute, crashes, and is restarted five minutes later",
+        series={
+            'bitebyte_ready{instance="node-1"}': level((1, 60)),
+            'bitebyte_ready{instance="node-2"}': " ".join([f"{level((0, 1))} {gone(5)}"] * 10),
+        },
+        quiet_at=(14,),
+        fires_at=(20, 59),
+    ),
+    Rehearsal(
+        alert="MemberNotReady",
+        about="a member is removed, and its last scrape finds it stopping",
+        series={
+            'bitebyte_ready{instance="node-1"}': level((1, 30)),
+            'bitebyte_ready{instance="node-2"}': f"{level((1, 4), (0, 1))} {gone(25)}",
+        },
+        quiet_at=(15, 19, 20, 29),
     ),
     Rehearsal(
         alert="RaftLeaderFlapping",
@@ -421,14 +488,14 @@ DATABASE = (
         about="idle ones pile up",
         series={
             'bitebyte_pg_connections{instance="node-1",state="idle"}': level(
-                (5, 5), (85, 10), (5, 5)
+                (5, 5), (85, 12), (5, 3)
             ),
             'bitebyte_pg_connections{instance="node-1",state="active"}': level((2, 20)),
             'bitebyte_pg_max_connections{instance="node-1"}': level((100, 20)),
         },
         quiet_at=(4, 8),
         fires_at=(12,),
-        over_at=(16,),
+        over_at=(18,),
     ),
     Rehearsal(
         alert="PostgresWraparound",

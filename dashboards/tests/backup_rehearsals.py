@@ -1,6 +1,6 @@
 """When somebody has to be told that the bar is not backed up, and when not."""
 
-from rehearsal import Rehearsal, level
+from rehearsal import Rehearsal, gone, level
 
 HOUR = 60
 MADE = 'bitebyte_backup_last_verified_timestamp_seconds{instance="%s"}'
@@ -28,5 +28,19 @@ BACKUPS = (
         quiet_at=(9, 14, 18),
         fires_at=(22,),
         over_at=(26,),
+    ),
+    Rehearsal(
+        alert="BackupLogBehind",
+        about="the store does not work from the first start, until it is fixed",
+        series={COPIED % "node-1": f"{gone(10)} {level((0, 20))} {30 * 60}+60x9"},
+        quiet_at=(9, 14),
+        fires_at=(15, 29),
+        over_at=(30,),
+    ),
+    Rehearsal(
+        alert="BackupLogBehind",
+        about="backups are switched off, or the cluster is deleted",
+        series={COPIED % "node-1": f"0+60x9 {gone(30)}"},
+        quiet_at=(15, 20, 21, 39),
     ),
 )

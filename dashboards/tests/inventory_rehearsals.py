@@ -49,14 +49,14 @@ INVENTORY = (
     ),
     Rehearsal(
         alert="OrdersWaiting",
-        about="nobody looks, until the order expires by itself after ten minutes",
+        about="nobody looks at an order for a quarter of an hour",
         series={
-            'bitebyte_oldest_open_order_age_seconds{instance="node-1",status="placed"}': "0+60x9"
+            'bitebyte_oldest_open_order_age_seconds{instance="node-1",status="placed"}': "0+60x14"
             f" {level((0, 9))}"
         },
         quiet_at=(4, 5),
         fires_at=(7, 9),
-        over_at=(10,),
+        over_at=(15,),
     ),
     Rehearsal(
         alert="WebhooksUndelivered",

@@ -1,6 +1,6 @@
 """When each alert about the operator and its BarClusters has to fire, and when not."""
 
-from rehearsal import Rehearsal, gone, level
+from rehearsal import Rehearsal, climb, gone, level
 
 OPERATOR = 'job="bitebyte-operator",namespace="bar"'
 BARCLUSTER = 'resource_namespace="bar",resource_name="night-owl"'
@@ -8,7 +8,8 @@ CONDITION = f'bitebyte_barcluster_condition{{job="bitebyte-operator",{BARCLUSTER
 PHASE = f'bitebyte_barcluster_phase{{job="bitebyte-operator",{BARCLUSTER},phase="%s"}}'
 DELETION = f'bitebyte_barcluster_deletion_timestamp_seconds{{job="bitebyte-operator",{BARCLUSTER}}}'
 LAST_SUCCESS = f"bitebyte_operator_last_success_timestamp_seconds{{{BARCLUSTER}}}"
-MEMBER = 'bitebyte_member_info{job="bitebyte",barcluster="night-owl",instance="night-owl-0"%s}'
+SUCCESSES = f'bitebyte_operator_reconciles_total{{{BARCLUSTER},outcome="success"}}'
+MEMBER = 'up{job="bitebyte",barcluster="night-owl",instance="night-owl-0"%s}'
 
 OPERATORS = (
     Rehearsal(
@@ -57,7 +58,7 @@ OPERATORS = (
         about="nobody misses one outside Kubernetes, or for pods that are of no BarCluster",
         series={
             MEMBER % ',namespace=""': level((1, 30)),
-            'bitebyte_member_info{job="bitebyte",instance="own-0"}': level((1, 30)),
+            'up{job="bitebyte",instance="own-0"}': level((1, 30)),
         },
         target=OPERATOR,
         quiet_at=(15, 29),
@@ -76,7 +77,10 @@ OPERATORS = (
     Rehearsal(
         alert="OperatorStuck",
         about="no pass goes through for half an hour",
-        series={LAST_SUCCESS: f"0+60x9 {level((540, 30))} 2400+60x9"},
+        series={
+            LAST_SUCCESS: f"0+60x9 {level((540, 30))} 2400+60x9",
+            SUCCESSES: climb((2, 9), (0, 30), (2, 11), start=1),
+        },
         target=OPERATOR,
         quiet_at=(9, 20),
         fires_at=(30,),
@@ -86,11 +90,14 @@ OPERATORS = (
     Rehearsal(
         alert="OperatorStuck",
         about="no pass over a new bar ever goes through, until it is deleted",
-        series={LAST_SUCCESS: f"{gone(5)} {level((300, 25))} {gone(5)}"},
+        series={
+            LAST_SUCCESS: f"{gone(5)} {level((300, 25))} {gone(15)}",
+            SUCCESSES: f"{gone(5)} {level((0, 25))} {gone(15)}",
+        },
         target=OPERATOR,
-        quiet_at=(4, 19),
-        fires_at=(22, 29),
-        over_at=(31,),
+        quiet_at=(4, 9),
+        fires_at=(10, 29),
+        over_at=(42,),
         says="The operator is failing to reconcile night-owl",
     ),
     Rehearsal(

@@ -43,12 +43,14 @@ def series_of(query: str) -> set[str]:
 class _Reader:
     def __init__(self, known: Mapping[str, Known]) -> None:
         self._known = known
+        self._is_test_for_zero = False
+        """Whether a counter is compared with 0, which asks if anything has happened at all."""
 
     def read(self, expr: promql.Expr) -> frozenset[str]:
         match expr:
             case promql.VectorSelector():
                 labels = self._select(expr)
-                if self._known[expr.name or ""].kind == "counter":
+                if self._known[expr.name or ""].kind == "counter" and not self._is_test_for_zero:
                     raise WrongQuery(f"{expr.name} says nothing without rate or increase")
                 return labels
             case promql.MatrixSelector():
@@ -92,7 +94,10 @@ class _Reader:
         return kept
 
     def _combine(self, expr: promql.BinaryExpr) -> frozenset[str]:
-        left, right = self.read(expr.lhs), self.read(expr.rhs)
+        self._is_test_for_zero = (str(expr.op), str(expr.rhs)) == ("==", "0")
+        left = self.read(expr.lhs)
+        self._is_test_for_zero = False
+        right = self.read(expr.rhs)
         matching = expr.modifier.matching if expr.modifier else None
         if matching is not None and matching.type == promql.LabelModifierType.Include:
             if missing := frozenset(matching.labels) - (left & right):

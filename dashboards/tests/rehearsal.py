@@ -2,13 +2,13 @@
 
 import re
 import subprocess
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
 from bitebyte_monitoring.alerts import ALERTS, GROUPS
-from bitebyte_monitoring.rules import Group, Recording, rules_document
+from bitebyte_monitoring.rules import Alert, Group, Recording, rules_document
 
 RECORDINGS = [rule for group in GROUPS for rule in group.rules if isinstance(rule, Recording)]
 _LABEL = re.compile(r'(\w+)=("[^"]*")')
@@ -43,10 +43,7 @@ class Rehearsal:
         """The alert with the rules that it stands on. What it says becomes a label, because only
         labels can be asked for."""
         [alert] = [one for one in ALERTS if (one.name, one.window) == (self.alert, self.window)]
-        group = Group(
-            "rehearsed", (*(one for one in RECORDINGS if one.record in alert.expr), alert)
-        )
-        document = rules_document([group])
+        document = rules_for([alert])
         rule = document["groups"][0]["rules"][-1]
         rule["labels"]["says"] = alert.summary
         return document
@@ -63,8 +60,8 @@ class Rehearsal:
             "name": f"{self.alert}: {self.about}",
             "interval": "1m",
             "input_series": [
-                {"series": self._complete(name), "values": values}
-                for name, values in self.series.items()
+                {"series": name, "values": values}
+                for name, values in self.labelled_series().items()
             ],
             "promql_expr_test": [
                 {
@@ -76,16 +73,27 @@ class Rehearsal:
             ],
         }
 
+    def labelled_series(self) -> dict[str, str]:
+        """Returns `series` with the target's labels added."""
+        return {self._complete(name): values for name, values in self.series.items()}
+
     def _complete(self, series: str) -> str:
         name, _, own = series.rstrip("}").partition("{")
         labels = dict(_LABEL.findall(f"{self.target},{own}"))
         return f"{name}{{{','.join(f'{label}={value}' for label, value in labels.items())}}}"
 
 
+def rules_for(alerts: Sequence[Alert]) -> dict[str, Any]:
+    """Returns a rule file with these alerts and the recording rules that they read."""
+    read = (one for one in RECORDINGS if any(one.record in alert.expr for alert in alerts))
+    return rules_document([Group("rehearsed", (*read, *alerts))])
+
+
 def promtool(*arguments: str | Path) -> str:
     """What Prometheus's own tool says; it must be content."""
     done = subprocess.run(["promtool", *arguments], capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
+    failures = re.sub(r"Unit Testing: .*\n +SUCCESS\n+", "", done.stdout)
+    assert done.returncode == 0, failures + done.stderr
     return done.stdout
 
 

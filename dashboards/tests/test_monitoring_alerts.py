@@ -1,11 +1,12 @@
 """Every alert fires when it has to, stays quiet otherwise, and ends. Its own tools judge."""
 
 import json
+import re
 from pathlib import Path
 
 import pytest
 from alert_rehearsals import REHEARSALS
-from rehearsal import promtool
+from rehearsal import level, promtool, rules_for
 
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.files import REPOSITORY, generated_files
@@ -48,6 +49,56 @@ def test_alerts_fire_and_end_as_rehearsed(tmp_path: Path) -> None:
         (tmp_path / f"rules-{number}.json").write_text(json.dumps(rehearsal.rules()))
         (tmp_path / f"test-{number}.json").write_text(json.dumps(document))
     promtool("test", "rules", *sorted(tmp_path.glob("test-*")))
+
+
+@pytest.mark.parametrize(
+    ("name", "series", "value", "description"),
+    [
+        (
+            "BackupLogBehind",
+            'bitebyte_backup_log_archived_timestamp_seconds{namespace="bar",barcluster="owl",',
+            -600,
+            "The log was last archived 20m 0s ago. Orders that are not archived would be lost if "
+            "every machine failed.\nFirst step on Kubernetes: "
+            '`kubectl exec -n "bar" "statefulset/owl" -- bitebyte backup list`\n',
+        ),
+        (
+            "BackupLogBehind",
+            "bitebyte_backup_log_archived_timestamp_seconds{",
+            -1.8e9,  # promtool's clock starts at 0, so this stands for the epoch
+            "No member has archived the log since it started, so the backup store is probably "
+            "unreachable or misconfigured. Orders that are not archived would be lost if every "
+            "machine failed.\n",
+        ),
+        (
+            "OrdersWaiting",
+            'bitebyte_oldest_open_order_age_seconds{status="placed",',
+            360,
+            "The oldest new order has been waiting for 6m 0s.\n"
+            'Check "Open orders" on the Orders & inventory dashboard.\n',
+        ),
+    ],
+    ids=["kubernetes", "standalone", "staff"],
+)
+def test_a_notification_gives_the_first_step(
+    name: str, series: str, value: float, description: str, tmp_path: Path
+) -> None:
+    rules = rules_for([alert for alert in ALERTS if alert.name == name])
+    [rule] = rules["groups"][0]["rules"]
+    rule["annotations"] = {"description": rule["annotations"]["description"]}
+    cluster = dict(re.findall(r'(namespace|barcluster)="(\w+)"', series))
+    expected = {
+        "exp_labels": rule["labels"] | cluster,
+        "exp_annotations": {"description": f"{description}Runbook: docs/runbooks/{name}.md"},
+    }
+    test = {
+        "interval": "1m",
+        "input_series": [{"series": f'{series}job="bitebyte"}}', "values": level((value, 11))}],
+        "alert_rule_test": [{"eval_time": "10m", "alertname": name, "exp_alerts": [expected]}],
+    }
+    (tmp_path / "rules.json").write_text(json.dumps(rules))
+    (tmp_path / "test.json").write_text(json.dumps({"rule_files": ["rules.json"], "tests": [test]}))
+    promtool("test", "rules", tmp_path / "test.json")
 
 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: f"{alert.name}{alert.window}")

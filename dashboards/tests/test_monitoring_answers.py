@@ -1,5 +1,8 @@
-"""What a panel shows where it is easy to be wrong: of two bars that are alike, of members that are
-gone, and of plain processes. The numbers are made up; Prometheus's own test runner answers."""
+"""Every panel query returns the expected value for known input, according to promtool.
+
+The cases also cover what is easy to get wrong: clusters with the same name, dead members, and nodes
+outside Kubernetes. `e2e/suites/monitoring` checks values against a workload on real nodes.
+"""
 
 import json
 import re
@@ -7,10 +10,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
-import pytest
 from rehearsal import gone, level, promtool
 
-from bitebyte_monitoring.boards import database, orders, overview, raft
+from bitebyte_monitoring.boards import BOARDS, database, operator, orders, overview, raft
 from bitebyte_monitoring.panels import Panel
 
 MINUTES = 70
@@ -21,6 +23,9 @@ VARIABLES = {"$__rate_interval": "2m", "$__range": "1h"}
 HERE = 'namespace="bar",barcluster="night-owl"'
 TEST = 'namespace="test",barcluster="night-owl"'
 GIN = 'bar="owl",ingredient="Gin",unit="ml"'
+NODE, OTHER, PEER = 'instance="node-1"', 'instance="node-2"', 'peer="node-3"'
+OWL = 'resource_namespace="bar",resource_name="night-owl"'
+FAILED = 'outcome="failed"'
 BUCKET = "bitebyte_order_duration_seconds_bucket{%s}"
 
 
@@ -34,6 +39,8 @@ class Glance:
     """By name and labels, `job` left out."""
     shows: Mapping[str, float]
     """Each line by its labels, again without `job`."""
+    query: int = 0
+    """The position of the query in the panel."""
 
 
 def always(number: float) -> str:
@@ -45,7 +52,245 @@ def died(number: float) -> str:
     return f"{level((number, MINUTES - 1))} {gone(2)}"
 
 
+def per_minute(count: float) -> str:
+    return f"0+{count}x{MINUTES}"
+
+
+def ago(seconds: float) -> str:
+    return always(MINUTES * 60 - seconds)
+
+
+def of_outcomes(metric: str, labels: str = "", **counts: float) -> dict[str, str]:
+    """Returns a counter that rises by these counts per minute."""
+    return {f'{metric}{{{labels}outcome="{name}"}}': per_minute(n) for name, n in counts.items()}
+
+
+def latencies(metric: str, labels: str = NODE) -> dict[str, str]:
+    """Returns a histogram with one observation per second, all between 0.1 and 0.2 s."""
+    buckets = (("0.1", 0), ("0.2", 60), ("+Inf", 60))
+    return {f'{metric}_bucket{{{labels},le="{le}"}}': per_minute(n) for le, n in buckets}
+
+
+def known(
+    panel: Panel, series: Mapping[str, str], shows: Mapping[str, float], query: int = 0
+) -> Glance:
+    return Glance("a known workload", panel, series, shows, query)
+
+
+def gauges(labels: str = NODE, **values: float) -> dict[str, str]:
+    return {f"bitebyte_{name}{{{labels}}}": always(value) for name, value in values.items()}
+
+
+ORDERS = of_outcomes("bitebyte_orders_total", accepted=15, rejected_stock=3, failed=1, unknown=1)
+SALES = {
+    f'bitebyte_order_value_minor_units_total{{currency="{code}"}}': per_minute(1250)
+    for code in ("EUR", "JPY", "KWD")
+}
+BUDGETS = {
+    f"barcluster:bitebyte_{name}{part}:rate5m{{{HERE}}}": always(rate)
+    for name in ("orders_failed", "orders_slow", "reads_failed")
+    for part, rate in (("", 1), ("_of", 4000))
+}
+PROPOSAL_TIMES = latencies("bitebyte_raft_proposal_duration_seconds")
+SNAPSHOTS = gauges(raft_snapshots_in_progress=1) | of_outcomes(
+    "bitebyte_raft_snapshots_total", f"{NODE},", failed=1, completed=5
+)
+BACKUPS = (
+    (database.BACKUP_AGE, "bitebyte_backup_last_verified_timestamp_seconds"),
+    (database.BACKUP_LAG, "bitebyte_backup_log_archived_timestamp_seconds"),
+)
+READY, TABLE, PLACED = f'{OWL},state="ready"', 'relation="orders"', 'status="placed"'
+
+WORKLOADS = (
+    known(overview.LEADER, gauges(raft_is_leader=1) | gauges(OTHER, raft_is_leader=0), {NODE: 1}),
+    known(overview.FAILED, ORDERS, {"": 0.1}),
+    known(overview.OUTCOMES, of_outcomes("bitebyte_orders_total", failed=15), {FAILED: 15}),
+    known(overview.DURATION, latencies("bitebyte_order_duration_seconds"), {"": 0.199}),
+    known(
+        overview.DURATIONS,
+        latencies("bitebyte_order_duration_seconds"),
+        {'le="0.1"': 0, 'le="0.2"': 1, 'le="+Inf"': 1},
+    ),
+    known(
+        overview.PROMISES,
+        gauges(stock_oversold_ingredients=2, raft_state_diverged=1)
+        | {f"bitebyte_acknowledged_orders_missing_total{{{NODE}}}": level((0, 30), (4, 41))},
+        {"": 7},
+    ),
+    *(
+        known(overview.BUDGETS, BUDGETS, {"": left}, query)
+        for query, left in enumerate((0.75, 0.975, 0.5))
+    ),
+    known(
+        overview.ERRORS,
+        {
+            f'bitebyte_http_responses_total{{http_response_status_code="{code}"}}': per_minute(30)
+            for code in (200, 503)
+        },
+        {'http_response_status_code="503"': 0.5},
+    ),
+    known(
+        overview.ALERTS,
+        {
+            'ALERTS{alertname="BarDown",severity="page",alertstate="firing"}': always(1),
+            'ALERTS{alertname="DiskSlow",severity="ticket",alertstate="pending"}': always(1),
+        },
+        {'alertname="BarDown",severity="page"': 1},
+    ),
+    known(orders.ACCEPTED, ORDERS, {"": 15}),
+    known(orders.ACCEPTED, ORDERS, {"": 3}, query=1),
+    known(
+        orders.REVENUE,
+        SALES,
+        {'currency="EUR"': 750, 'currency="JPY"': 75_000, 'currency="KWD"': 75},
+    ),
+    known(orders.WAITING, gauges(PLACED, oldest_open_order_age_seconds=90), {PLACED: 90}),
+    known(
+        orders.KITCHEN, latencies("bitebyte_order_status_duration_seconds", PLACED), {PLACED: 0.15}
+    ),
+    known(
+        orders.NOTICES,
+        latencies("bitebyte_event_delivery_seconds", 'kind="order"'),
+        {'kind="order"': 0.199},
+    ),
+    known(
+        orders.WEBHOOKS,
+        of_outcomes("bitebyte_webhook_attempts_total", refused=4),
+        {'outcome="refused"': 4},
+    ),
+    Glance("a member is dead", raft.ROLES, {f"up{{{NODE}}}": always(0)}, {NODE: 0}),
+    known(raft.TERM, gauges(raft_term=7), {NODE: 7}),
+    known(
+        raft.LEADERLESS,
+        {f"bitebyte_raft_leaderless_seconds_total{{{NODE}}}": per_minute(15)},
+        {NODE: 0.25},
+    ),
+    known(
+        raft.PROPOSALS,
+        of_outcomes("bitebyte_raft_proposals_total", refused=30),
+        {'outcome="refused"': 0.5},
+    ),
+    known(
+        raft.STAGES,
+        {
+            'bitebyte_raft_proposal_stage_duration_seconds_sum{stage="commit"}': per_minute(3),
+            'bitebyte_raft_proposal_stage_duration_seconds_count{stage="commit"}': per_minute(60),
+        },
+        {'stage="commit"': 0.05},
+    ),
+    known(raft.PROPOSAL_TIME, PROPOSAL_TIMES, {"": 0.15}),
+    known(raft.PROPOSAL_TIME, PROPOSAL_TIMES, {"": 0.199}, query=1),
+    known(raft.PEER_LAG, gauges(PEER, peer_lag_entries=40), {PEER: 40}),
+    known(raft.ROUND_TRIP, latencies("bitebyte_peer_round_trip_seconds", PEER), {PEER: 0.199}),
+    known(
+        raft.CONNECTED,
+        gauges(f"{NODE},{PEER}", peer_healthy=0) | gauges(f"{OTHER},{PEER}", peer_healthy=0),
+        {PEER: 2},
+    ),
+    known(raft.APPEND, latencies("bitebyte_raft_append_duration_seconds"), {NODE: 0.199}),
+    known(raft.LATENESS, latencies("bitebyte_event_loop_delay_seconds"), {NODE: 0.199}),
+    known(raft.LOG, gauges(raft_first_log_index=11, raft_last_log_index=30), {NODE: 20}),
+    known(raft.SNAPSHOTS, SNAPSHOTS, {NODE: 1}),
+    known(raft.SNAPSHOTS, SNAPSHOTS, {NODE: 2}, query=1),
+    known(
+        raft.AGREEMENT,
+        {'bitebyte_raft_state_comparisons_total{result="equal"}': per_minute(240)},
+        {'result="equal"': 4},
+    ),
+    known(database.UP, gauges(pg_up=1) | gauges(OTHER, pg_up=0), {NODE: 1, OTHER: 0}),
+    known(
+        database.AGE,
+        {f"bitebyte_pg_last_collection_timestamp_seconds{{{NODE}}}": ago(4)},
+        {NODE: 4},
+    ),
+    known(
+        database.TRANSACTIONS,
+        of_outcomes("bitebyte_pg_transactions_total", committed=600),
+        {'outcome="committed"': 10},
+    ),
+    known(
+        database.READS,
+        latencies("http_server_request_duration_seconds", f'{NODE},http_request_method="GET"')
+        | latencies("http_server_request_duration_seconds", f'{OTHER},http_request_method="PUT"'),
+        {NODE: 0.199},
+    ),
+    known(database.TRANSACTION_AGE, gauges(pg_longest_transaction_seconds=30), {NODE: 30}),
+    known(database.WAITING, gauges(pg_backends_waiting=2), {NODE: 2}),
+    known(
+        database.FULL, gauges(pg_volume_size_bytes=8e9, pg_volume_available_bytes=2e9), {NODE: 0.75}
+    ),
+    known(database.SIZES, gauges(TABLE, pg_table_size_bytes=8192), {TABLE: 8192}),
+    known(database.DEAD_ROWS, gauges(TABLE, pg_table_dead_rows=12), {TABLE: 12}),
+    known(database.WRAPAROUND, gauges(pg_transaction_id_age=5e8), {NODE: 0.25}),
+    known(
+        database.WRITTEN, {f"bitebyte_pg_wal_bytes_total{{{NODE}}}": per_minute(6000)}, {NODE: 100}
+    ),
+    known(
+        database.CACHE,
+        {
+            f'bitebyte_pg_blocks_total{{{NODE},source="read"}}': per_minute(5),
+            f'bitebyte_pg_blocks_total{{{NODE},source="hit"}}': per_minute(95),
+        },
+        {NODE: 0.05},
+    ),
+    *(
+        Glance(
+            about="two clusters have backups, and the store of a third has never worked",
+            panel=panel,
+            series={
+                f"{metric}{{{HERE},{NODE}}}": ago(600),
+                f"{metric}{{{HERE},{OTHER}}}": always(0),
+                f"{metric}{{{TEST}}}": ago(5),
+                f'{metric}{{barcluster="day"}}': always(0),
+            },
+            shows={HERE: 600, TEST: 5},
+        )
+        for panel, metric in BACKUPS
+    ),
+    known(
+        operator.ACTING,
+        gauges(operator_is_leader=1) | gauges(OTHER, operator_is_leader=0),
+        {NODE: 1},
+    ),
+    known(
+        operator.MEMBERS,
+        gauges(READY, barcluster_members=2) | gauges(f'{OWL},state="pods"', barcluster_members=3),
+        {READY: 2},
+    ),
+    known(operator.TOLERANCE, gauges(OWL, barcluster_fault_tolerance=1), {OWL: 1}),
+    known(
+        operator.PHASES,
+        gauges(f'{OWL},phase="Upgrading"', barcluster_phase=1)
+        | gauges(f'{OWL},phase="Settled"', barcluster_phase=0),
+        {f'{OWL},phase="Upgrading"': 1},
+    ),
+    known(
+        operator.PASSES,
+        of_outcomes("bitebyte_operator_reconciles_total", error=6),
+        {'outcome="error"': 0.1},
+    ),
+    known(
+        operator.SINCE_SUCCESS,
+        {f"bitebyte_operator_last_success_timestamp_seconds{{{OWL}}}": ago(20)},
+        {OWL: 20},
+    ),
+    known(
+        operator.PASS_TIME, latencies("bitebyte_operator_reconcile_duration_seconds"), {"": 0.199}
+    ),
+    known(
+        operator.CALLS,
+        of_outcomes("bitebyte_operator_api_requests_total", ok=120),
+        {'outcome="ok"': 2},
+    ),
+    known(
+        operator.STEPS,
+        {'bitebyte_operator_steps_total{step="Restart"}': per_minute(3)},
+        {'step="Restart"': 0.05},
+    ),
+)
+
 GLANCES = (
+    *WORKLOADS,
     Glance(
         about="the leader is dead",
         panel=overview.LEADER,
@@ -169,40 +414,50 @@ GLANCES = (
 )
 
 
-@pytest.mark.parametrize("glance", GLANCES, ids=lambda one: f"{one.panel.title} {one.about}")
-def test_a_panel_shows_what_is_so(glance: Glance, tmp_path: Path) -> None:
-    [query] = glance.panel.queries
-    expr = f"max without (job) ({query.expr})"
+def test_every_query_has_a_case_with_a_value() -> None:
+    checked = {(glance.panel.title, glance.query) for glance in GLANCES if glance.shows}
+    panels = [panel for board in BOARDS for panel in board.panels]
+    assert checked == {(panel.title, n) for panel in panels for n in range(len(panel.queries))}
+
+
+def test_panels_show_the_expected_values(tmp_path: Path) -> None:
+    document = {"evaluation_interval": "1m", "tests": list(map(_as_test, GLANCES))}
+    (tmp_path / "test.json").write_text(json.dumps(document))
+    promtool("test", "rules", tmp_path / "test.json")
+
+
+def test_the_lines_of_a_panel_have_different_legends() -> None:
+    for glance in GLANCES:
+        form = glance.panel.queries[glance.query].legend
+        legends = {_legend(form, labels) for labels in glance.shows}
+        assert len(legends) == len(glance.shows), glance.panel.title
+
+
+def _as_test(glance: Glance) -> dict[str, object]:
+    [job] = (board.job for board in BOARDS if glance.panel in board.panels)
+    expr = f"round(max without (job) ({glance.panel.queries[glance.query].expr}), 0.001)"
     for name, value in VARIABLES.items():
         expr = expr.replace(name, value)
-    document = {
-        "evaluation_interval": "1m",
-        "tests": [
+    return {
+        "name": f"{glance.panel.title}: {glance.about}",
+        "interval": "1m",
+        "input_series": [
+            {"series": series.replace("{", f'{{job="{job}",'), "values": values}
+            for series, values in glance.series.items()
+        ],
+        "promql_expr_test": [
             {
-                "interval": "1m",
-                "input_series": [
-                    {"series": series.replace("{", '{job="bitebyte",'), "values": values}
-                    for series, values in glance.series.items()
-                ],
-                "promql_expr_test": [
-                    {
-                        "expr": re.sub(r"\$\w+", ".*", expr),
-                        "eval_time": f"{MINUTES}m",
-                        "exp_samples": [
-                            {"labels": f"{{{labels}}}", "value": value}
-                            for labels, value in glance.shows.items()
-                        ],
-                    }
+                "expr": re.sub(r"\$\w+", ".*", expr),
+                "eval_time": f"{MINUTES}m",
+                "exp_samples": [
+                    {"labels": f"{{{labels}}}", "value": value}
+                    for labels, value in glance.shows.items()
                 ],
             }
         ],
     }
-    (tmp_path / "test.json").write_text(json.dumps(document))
-    promtool("test", "rules", tmp_path / "test.json")
-    legends = {_legend(query.legend, labels) for labels in glance.shows}
-    assert len(legends) == len(glance.shows), "two lines have one name"
 
 
 def _legend(form: str, labels: str) -> str:
-    known = dict(re.findall(r'(\w+)="([^"]*)"', labels))
-    return re.sub(r"{{(\w+)}}", lambda name: known.get(name[1], ""), form)
+    values = dict(re.findall(r'(\w+)="([^"]*)"', labels))
+    return re.sub(r"{{(\w+)}}", lambda name: values.get(name[1], ""), form)

@@ -8,6 +8,7 @@ import promql_parser as promql
 import pytest
 from grafana_foundation_sdk.models import units
 
+from bitebyte_e2e.walkthrough import commands
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.boards import BOARDS, OVERVIEW
 from bitebyte_monitoring.expressions import NODES, OPERATORS
@@ -84,6 +85,17 @@ def test_every_panel_asks_the_chosen_prometheus(board: Board) -> None:
     for panel in file_of(board)["panels"]:
         for target in panel.get("targets", ()):
             assert target["datasource"]["uid"] == panel["datasource"]["uid"] == "${datasource}"
+
+
+@by_board
+def test_a_panel_with_a_runbook_gives_its_first_step_and_no_dead_link(board: Board) -> None:
+    shown = {panel["title"]: panel for panel in file_of(board)["panels"] if panel["type"] != "row"}
+    for panel in board.panels:
+        assert "links" not in shown[panel.title]
+        if panel.runbook:
+            path = f"docs/runbooks/{panel.runbook}.md"
+            first = next(one for one in commands(REPOSITORY / path) if one.section == "Diagnosis")
+            assert shown[panel.title]["description"].endswith(f"`{first.text}`\n\nRunbook: {path}")
 
 
 def test_boards_and_panels_have_names_of_their_own() -> None:

@@ -11,7 +11,7 @@ from bitebyte_monitoring.alerts import ALERTS, GROUPS
 from bitebyte_monitoring.boards import BOARDS
 from bitebyte_monitoring.grafana import LEADER_CHANGES, board_json
 from bitebyte_monitoring.panels import Board, Panel, Query
-from bitebyte_monitoring.rules import Alert, Recording
+from bitebyte_monitoring.rules import Alert, Recording, full_description
 
 SUFFIXES = re.compile(r"_(bucket|sum|count)$")
 
@@ -40,7 +40,7 @@ def test_a_panel_asks_for_what_the_catalogue_has(panel: Panel, known: dict[str, 
 @pytest.mark.parametrize("alert", ALERTS, ids=lambda alert: f"{alert.name}{alert.window}")
 def test_an_alert_asks_for_what_the_catalogue_has(alert: Alert, known: dict[str, Known]) -> None:
     labels = labels_of(alert.expr, known)
-    assert set(re.findall(r"\$labels\.(\w+)", alert.summary + alert.description)) <= labels
+    assert set(re.findall(r"\$labels\.(\w+)", alert.summary + full_description(alert))) <= labels
 
 
 def test_the_lines_of_leader_changes_are_of_the_catalogue(known: dict[str, Known]) -> None:

@@ -38,6 +38,8 @@ class MonitoredCluster(FaultRecord):
     def __init__(self, cluster: Cluster, prometheus: Prometheus) -> None:
         super().__init__(prometheus)
         self.cluster = cluster
+        self.scene: Scene | None = None
+        """Set once the bar has been opened."""
 
     @contextlib.contextmanager
     def opened(
@@ -45,7 +47,7 @@ class MonitoredCluster(FaultRecord):
     ) -> Generator[Callable[[Fault], None]]:
         """The bar is open and guests order for the length of a `with`. What it gives causes a fault
         and ends it; afterwards the record tells of it."""
-        scene = Scene(self.cluster, open_doors(self.cluster))
+        self.scene = scene = Scene(self.cluster, open_doors(self.cluster))
         self._wait_seen()
         pause(RATE_WINDOW_S + 2)  # what is averaged still shows how the bar was set up
         before = look(CALM_S)
@@ -55,7 +57,7 @@ class MonitoredCluster(FaultRecord):
                 what="guests order",
                 timeout_s=60,
             )
-            self._wait_counted()
+            self.wait_counted()
             self.faults[Fault.ORDERS] = (before, look(FAULT_S))
 
             def cause(fault: Fault) -> None:
@@ -74,7 +76,7 @@ class MonitoredCluster(FaultRecord):
     def _wait_seen(self) -> None:
         wait_until(self.prometheus.are_targets_up, what="all nodes are seen", timeout_s=60)
 
-    def _wait_counted(self) -> None:
+    def wait_counted(self) -> None:
         """Until Prometheus knows the stock of all nodes as it is now: they count it every few
         seconds."""
         since_s = time.time()

@@ -1,5 +1,16 @@
 {{- if .Values.monitoring.dashboards.create }}
 {{- range $path, $_ := .Files.Glob "files/monitoring/*.json" }}
+{{- $dashboard := $.Files.Get $path | mustFromJson }}
+{{- range $panel := $dashboard.panels }}
+{{- range $link := $panel.links }}
+{{- $url := include "bitebyte-operator.runbookUrl" (dict "root" $ "path" $link.url) }}
+{{- if $url }}
+{{- $_ := set $link "url" $url }}
+{{- else }}
+{{- $_ := unset $panel "links" }}
+{{- end }}
+{{- end }}
+{{- end }}
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -12,6 +23,6 @@ metadata:
     {{- toYaml . | nindent 4 }}
     {{- end }}
 data:
-  {{ base $path }}: {{ $.Files.Get $path | replace "\"docs/runbooks/" (printf "\"%sdocs/runbooks/" $.Values.monitoring.repositoryUrl) | quote }}
+  {{ base $path }}: {{ mustToRawJson $dashboard | quote }}
 {{- end }}
 {{- end }}

@@ -5,7 +5,12 @@
 {{- range $rule := $group.rules }}
 {{- with $rule.annotations }}
 {{- $_ := set . "dashboard_url" (printf "%s%s" $.Values.monitoring.grafanaUrl .dashboard_url) }}
-{{- $_ := set . "runbook_url" (printf "%s%s" $.Values.monitoring.repositoryUrl .runbook_url) }}
+{{- $url := include "bitebyte-operator.runbookUrl" (dict "root" $ "path" .runbook_url) }}
+{{- if $url }}
+{{- $_ := set . "runbook_url" $url }}
+{{- else }}
+{{- $_ := unset . "runbook_url" }}
+{{- end }}
 {{- end }}
 {{- end }}
 {{- end }}

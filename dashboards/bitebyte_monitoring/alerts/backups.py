@@ -2,10 +2,20 @@
 
 from typing import Final
 
-from bitebyte_monitoring.expressions import CLUSTER, NODES
+from bitebyte_monitoring.expressions import CLUSTER, NODES, held
 from bitebyte_monitoring.rules import Alert, Group, Severity
 
 _OWN: Final = f'job="{NODES}"'
+
+
+def _age(timestamp: str) -> str:
+    """Members report 0 until they have used the store, which makes this the age of the epoch."""
+    return held(f"time() - max by ({CLUSTER}) ({timestamp}{{{_OWN}}})")
+
+
+def _known_or_never(known: str, never: str) -> str:
+    return f"{{{{ if lt $value 1e9 }}}}{known}{{{{ else }}}}{never}{{{{ end }}}}"
+
 
 BACKUPS_GROUP: Final = Group(
     "bitebyte-backups",
@@ -13,23 +23,30 @@ BACKUPS_GROUP: Final = Group(
         Alert(
             name="BackupMissing",
             severity=Severity.TICKET,
-            expr=f"time() - max by ({CLUSTER})"
-            f" (bitebyte_backup_last_verified_timestamp_seconds{{{_OWN}}}) > 36 * 3600",
+            expr=f"{_age('bitebyte_backup_last_verified_timestamp_seconds')} > 36 * 3600",
             wait="2h",
             summary="No verified backup in the last 36 hours",
-            description="The latest verified backup is {{ $value | humanizeDuration }} old. "
-            "Later changes may still be recoverable from the log archive.",
+            description=_known_or_never(
+                "The latest verified backup is {{ $value | humanizeDuration }} old. Later changes "
+                "may still be recoverable from the log archive",
+                "The members cannot find any verified backup. The backup store is unreachable, "
+                "or no backup has succeeded yet",
+            )
+            + ".",
             board="bitebyte-postgresql",
         ),
         Alert(
             name="BackupLogBehind",
             severity=Severity.TICKET,
-            expr=f"time() - max by ({CLUSTER})"
-            f" (bitebyte_backup_log_archived_timestamp_seconds{{{_OWN}}}) > 300",
+            expr=f"{_age('bitebyte_backup_log_archived_timestamp_seconds')} > 300",
             wait="5m",
             summary="Log archiving is behind: new orders are not being backed up",
-            description="The log was last archived {{ $value | humanizeDuration }} ago. "
-            "Orders placed since then would be lost if every machine failed.",
+            description=_known_or_never(
+                "The log was last archived {{ $value | humanizeDuration }} ago.",
+                "No member has archived the log since it started, so the backup store is probably "
+                "unreachable or misconfigured.",
+            )
+            + " Orders that are not archived would be lost if every machine failed.",
             board="bitebyte-postgresql",
         ),
     ),

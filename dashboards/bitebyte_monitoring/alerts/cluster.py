@@ -2,24 +2,47 @@
 
 from typing import Final
 
-from bitebyte_monitoring.expressions import CLUSTER, NODES, of_barcluster
+from bitebyte_monitoring.expressions import (
+    CLUSTER,
+    HOLD,
+    MEMBER,
+    NODES,
+    OPERATORS,
+    held,
+    of_barcluster,
+    per_bar,
+)
 from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.rules import Alert, Group, Severity
 
 _OWN: Final = f'job="{NODES}"'
 
+_UP: Final = f"up{{{_OWN}}}"
+"""Never held: a target that was removed on purpose often fails its last scrape."""
+_AVAILABLE: Final = per_bar(of_barcluster("bitebyte_barcluster_condition", condition="Available"))
+"""Has the labels of the members' own series, so that an alert continues when those vanish."""
+
 _SILENT: Final = (
-    f"max by ({CLUSTER}) (up{{{_OWN}}}) == 0"
-    f" or {of_barcluster('bitebyte_barcluster_condition', condition='Available')} == 0"
-    f" unless on ({CLUSTER}) up{{{_OWN}}}"
+    f"max by ({CLUSTER}) ({_UP}) == 0 or {held(_AVAILABLE)} == 0 unless on ({CLUSTER}) {_UP}"
 )
 """Prometheus does not look at a pod without an address, which waits for a machine or a volume. When
 a bar has no other pods, only the operator can tell."""
 _COMING_OR_GOING: Final = (
-    f"{of_barcluster('bitebyte_barcluster_condition', condition='Initialized')} < 1"
-    f" or {of_barcluster('bitebyte_barcluster_deletion_timestamp_seconds')}"
-    f" or {of_barcluster('bitebyte_barcluster_phase', phase='~Hibernated|Waking')} == 1"
+    f"{held(of_barcluster('bitebyte_barcluster_condition', condition='Initialized'))} < 1"
+    f" or {held(of_barcluster('bitebyte_barcluster_deletion_timestamp_seconds'))}"
+    f" or {held(of_barcluster('bitebyte_barcluster_phase', phase='~Hibernated|Waking'))} == 1"
 )
+_RUNNING: Final = (
+    f"{_AVAILABLE} == 1 or {held(_AVAILABLE)} == 1"
+    f' unless on () bitebyte_operator_is_leader{{job="{OPERATORS}"}} == 1'
+)
+"""A cluster whose series vanish while an operator is active has been deleted."""
+_HEARD_BY_PEERS: Final = (
+    f"max by (job, {MEMBER}) (label_replace("
+    f'bitebyte_peer_healthy{{{_OWN},namespace!=""}}, "instance", "$1", "peer", "(.*)"))'
+)
+"""A pod without an address has no `up`, so only its peers can report it. A member's name is its
+`instance` only on Kubernetes."""
 
 CLUSTER_GROUP: Final = Group(
     "bitebyte-cluster",
@@ -38,17 +61,18 @@ CLUSTER_GROUP: Final = Group(
         Alert(
             name="BarAbsent",
             severity=Severity.TICKET,
-            expr=f"absent(up{{{_OWN}}})",
+            expr=f"absent({_UP}) or ({_RUNNING}) unless on ({CLUSTER}) {_UP}",
             wait="10m",
-            summary="Prometheus is not scraping any BiteByte cluster",
-            description="The `bitebyte` job has no targets. No other cluster alert can fire "
-            "until it has one.",
+            summary="Prometheus is not scraping a BiteByte cluster",
+            description="The `bitebyte` job has no targets, or none for a cluster that is running. "
+            "Alerts about its members cannot fire.",
             board="bitebyte-overview",
         ),
         Alert(
             name="RaftNoLeader",
             severity=Severity.PAGE,
-            expr=f"max by ({CLUSTER}) (bitebyte_raft_has_leader{{{_OWN}}}) == 0",
+            expr=held(f"max by ({CLUSTER}) (bitebyte_raft_has_leader{{{_OWN}}})")
+            + f" == 0 and on ({CLUSTER}) {_UP}",
             wait="1m",
             summary="Cluster has no leader: guests cannot order",
             description="No reachable member reports a leader. A majority of the members are "
@@ -60,8 +84,9 @@ CLUSTER_GROUP: Final = Group(
             name="MemberDown",
             severity=Severity.TICKET,
             # A look at the others that fails once must not begin the wait anew.
-            expr=f"up{{{_OWN}}} == 0"
-            f" and on ({CLUSTER}) max by ({CLUSTER}) (max_over_time(up{{{_OWN}}}[2m])) == 1",
+            expr=f"(max by (job, {MEMBER}) ({_UP}) == 0"
+            f" or {held(_HEARD_BY_PEERS)} == 0 unless on ({MEMBER}) {_UP})"
+            f" and on ({CLUSTER}) max by ({CLUSTER}) (max_over_time({_UP}[2m])) == 1",
             wait="10m",
             summary="{{ $labels.instance }} is down",
             description="The member is stopped, hung or unreachable. Guests can order as "
@@ -72,8 +97,8 @@ CLUSTER_GROUP: Final = Group(
         Alert(
             name="MemberNotReady",
             severity=Severity.TICKET,
-            expr=f"bitebyte_ready{{{_OWN}}} == 0"
-            f" and on ({CLUSTER}) max by ({CLUSTER}) (bitebyte_ready{{{_OWN}}}) == 1",
+            expr=held(f"bitebyte_ready{{{_OWN}}}") + f" == 0 and on ({CLUSTER})"
+            f" max by ({CLUSTER}) (max_over_time(bitebyte_ready{{{_OWN}}}[{HOLD}])) == 1",
             wait="15m",
             summary="{{ $labels.instance }} is running but not ready",
             description="The member has lost contact with the leader, is too far behind or "
@@ -116,8 +141,8 @@ CLUSTER_GROUP: Final = Group(
         Alert(
             name="CertificateExpiring",
             severity=Severity.TICKET,
-            expr=f"bitebyte_tls_certificate_expiry_timestamp_seconds{{{_OWN}}} - time()"
-            " < 7 * 86400",
+            expr=held(f"bitebyte_tls_certificate_expiry_timestamp_seconds{{{_OWN}}}")
+            + " - time() < 7 * 86400",
             wait="1h",
             summary="A TLS certificate on {{ $labels.instance }} expires soon",
             description="The `{{ $labels.name }}` certificate expires in {{ $value | "

@@ -2,12 +2,14 @@
 
 from typing import Final
 
-from bitebyte_monitoring.expressions import CLUSTER, NODES
+from bitebyte_monitoring.expressions import CLUSTER, NODES, held
 from bitebyte_monitoring.rules import Alert, Group, Severity
 
 _OWN: Final = f'job="{NODES}"'
-_AVAILABLE: Final = f"bitebyte_pg_volume_available_bytes{{{_OWN}}}"
-_SHARE_LEFT: Final = f"{_AVAILABLE} / bitebyte_pg_volume_size_bytes{{{_OWN}}}"
+_AVAILABLE: Final = held(f"bitebyte_pg_volume_available_bytes{{{_OWN}}}")
+_SHARE_LEFT: Final = f"{_AVAILABLE} / " + held(f"bitebyte_pg_volume_size_bytes{{{_OWN}}}")
+_UP: Final = held(f"bitebyte_pg_up{{{_OWN}}}")
+_COLLECTION_AGE: Final = held(f"time() - bitebyte_pg_last_collection_timestamp_seconds{{{_OWN}}}")
 _PLENTY_BYTES: Final = "1e10"
 """On a large disk a small share is still room for years of orders."""
 
@@ -17,8 +19,7 @@ DATABASE_GROUP: Final = Group(
         Alert(
             name="PostgresDown",
             severity=Severity.TICKET,
-            expr=f"bitebyte_pg_up{{{_OWN}}} == 0"
-            f" or time() - bitebyte_pg_last_collection_timestamp_seconds{{{_OWN}}} > 120",
+            expr=f"{_UP} == 0 or {_COLLECTION_AGE} > 120",
             wait="2m",
             summary="PostgreSQL on {{ $labels.instance }} is not responding",
             description="The member cannot write. Guests can order as long as a majority of the"
@@ -50,7 +51,7 @@ DATABASE_GROUP: Final = Group(
         Alert(
             name="PostgresTransactionOpen",
             severity=Severity.TICKET,
-            expr=f"bitebyte_pg_longest_transaction_seconds{{{_OWN}}} > 900",
+            expr=held(f"bitebyte_pg_longest_transaction_seconds{{{_OWN}}}") + " > 900",
             wait="5m",
             summary="Long-running PostgreSQL transaction on {{ $labels.instance }}",
             description="A transaction has been open for {{ $value | humanizeDuration }}. It "
@@ -60,8 +61,11 @@ DATABASE_GROUP: Final = Group(
         Alert(
             name="PostgresConnectionsShort",
             severity=Severity.TICKET,
-            expr=f"sum by ({CLUSTER}, instance) (bitebyte_pg_connections{{{_OWN}}})"
-            f" / max by ({CLUSTER}, instance) (bitebyte_pg_max_connections{{{_OWN}}}) > 0.8",
+            expr=held(
+                f"sum by ({CLUSTER}, instance) (bitebyte_pg_connections{{{_OWN}}})"
+                f" / max by ({CLUSTER}, instance) (bitebyte_pg_max_connections{{{_OWN}}})"
+            )
+            + " > 0.8",
             wait="5m",
             summary="PostgreSQL on {{ $labels.instance }} is running out of connections",
             description="{{ $value | humanizePercentage }} of max_connections is in use.",
@@ -70,7 +74,7 @@ DATABASE_GROUP: Final = Group(
         Alert(
             name="PostgresWraparound",
             severity=Severity.TICKET,
-            expr=f"bitebyte_pg_transaction_id_age{{{_OWN}}} > 5e8",
+            expr=held(f"bitebyte_pg_transaction_id_age{{{_OWN}}}") + " > 5e8",
             wait="1h",
             summary="Risk of transaction ID wraparound on {{ $labels.instance }}",
             description="The oldest transaction ID is {{ $value | humanize }} transactions "

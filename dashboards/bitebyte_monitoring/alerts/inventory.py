@@ -3,13 +3,14 @@ at it."""
 
 from typing import Final
 
-from bitebyte_monitoring.expressions import CLUSTER, NODES
+from bitebyte_monitoring.expressions import CLUSTER, NODES, held
 from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.rules import Alert, Group, Recording, Severity
 
 _OWN: Final = f'job="{NODES}"'
 _INGREDIENT: Final = f"{CLUSTER}, bar, ingredient, unit"
-_AVAILABLE: Final = f"max by ({_INGREDIENT}) (bitebyte_stock_available{{{_OWN}}})"
+_AVAILABLE: Final = held(f"max by ({_INGREDIENT}) (bitebyte_stock_available{{{_OWN}}})")
+_THRESHOLD: Final = held(f"max by ({_INGREDIENT}) (bitebyte_stock_threshold{{{_OWN}}})")
 
 AVAILABLE: Final = "ingredient:bitebyte_stock_available:max"
 """Of the replicated state: all members say the same, or will in a moment."""
@@ -29,7 +30,7 @@ INVENTORY_GROUP: Final = Group(
         Alert(
             name="IngredientLow",
             severity=Severity.INFO,
-            expr=f"{AVAILABLE} <= max by ({_INGREDIENT}) (bitebyte_stock_threshold{{{_OWN}}})",
+            expr=f"{AVAILABLE} <= {_THRESHOLD}",
             wait="5m",
             summary="Low stock: {{ $labels.ingredient }}",
             description='{{ $value | printf "%.12g" }} {{ $labels.unit }} left.',
@@ -49,8 +50,10 @@ INVENTORY_GROUP: Final = Group(
         Alert(
             name="LowStockUnnoticed",
             severity=Severity.TICKET,
-            expr=f"max by ({CLUSTER}) (bitebyte_stock_oldest_open_alert_age_seconds{{{_OWN}}})"
-            " > 7200",
+            expr=held(
+                f"max by ({CLUSTER}) (bitebyte_stock_oldest_open_alert_age_seconds{{{_OWN}}})"
+            )
+            + " > 7200",
             wait="5m",
             summary="A low-stock alert has not been acknowledged",
             description="The oldest low-stock alert has been open for {{ $value | "
@@ -61,8 +64,11 @@ INVENTORY_GROUP: Final = Group(
             name="OrdersWaiting",
             severity=Severity.INFO,
             # One that nobody accepts expires after ten minutes, unless the bar wants otherwise.
-            expr=f"max by ({CLUSTER})"
-            f' (bitebyte_oldest_open_order_age_seconds{{{_OWN},status="placed"}}) > 300',
+            expr=held(
+                f"max by ({CLUSTER})"
+                f' (bitebyte_oldest_open_order_age_seconds{{{_OWN},status="placed"}})'
+            )
+            + " > 300",
             wait="1m",
             summary="An order is waiting to be accepted",
             description="The oldest new order has been waiting for {{ $value | "

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte_monitoring.expressions import CLUSTER, NODES
+from bitebyte_monitoring.expressions import CLUSTER, MEMBER, NODES, held
 from bitebyte_monitoring.rules import Alert, Group, Severity
 
 _OWN: Final = f'job="{NODES}"'
@@ -24,7 +24,8 @@ PROMISES_GROUP: Final = Group(
         Alert(
             name="IngredientOversold",
             severity=Severity.PAGE,
-            expr=f"max by ({CLUSTER}) (bitebyte_stock_oversold_ingredients{{{_OWN}}}) > 0",
+            expr=held(f"max by ({CLUSTER}) (bitebyte_stock_oversold_ingredients{{{_OWN}}})")
+            + " > 0",
             wait="0s",
             summary="Stock has been oversold",
             description="Reserved stock exceeds stock on hand for {{ $value }} ingredients.",
@@ -33,7 +34,7 @@ PROMISES_GROUP: Final = Group(
         Alert(
             name="StateDivergence",
             severity=Severity.PAGE,
-            expr=f"max by ({CLUSTER}, instance, peer) (bitebyte_raft_state_diverged{{{_OWN}}}) > 0",
+            expr=held(f"max by ({MEMBER}, peer) (bitebyte_raft_state_diverged{{{_OWN}}})") + " > 0",
             wait="0s",
             summary="State has diverged between {{ $labels.instance }} and {{ $labels.peer }}",
             description="Their state hashes differ at the same log index. Guests may see "
@@ -43,7 +44,7 @@ PROMISES_GROUP: Final = Group(
         Alert(
             name="MemberHalted",
             severity=Severity.PAGE,
-            expr=f"max by ({CLUSTER}, instance) (bitebyte_raft_halted_index{{{_OWN}}}) > 0",
+            expr=held(f"max by ({MEMBER}) (bitebyte_raft_halted_index{{{_OWN}}})") + " > 0",
             wait="0s",
             summary='{{ $labels.instance }} has halted at log entry {{ $value | printf "%.0f" }}',
             description="It cannot apply or store that entry. If all members have halted, no "
@@ -53,8 +54,11 @@ PROMISES_GROUP: Final = Group(
         Alert(
             name="RaftTwoLeaders",
             severity=Severity.PAGE,
-            expr=f'count_values by ({CLUSTER}) ("term", bitebyte_raft_term{{{_OWN}}}'
-            f" and bitebyte_raft_is_leader{{{_OWN}}} == 1) > 1",
+            expr=held(
+                f'count_values by ({CLUSTER}) ("term", bitebyte_raft_term{{{_OWN}}}'
+                f" and bitebyte_raft_is_leader{{{_OWN}}} == 1)"
+            )
+            + " > 1",
             wait="0s",
             summary="Split brain: multiple leaders in the same term",
             description="{{ $value }} members claim to be the leader of term {{ $labels.term "

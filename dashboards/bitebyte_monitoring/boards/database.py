@@ -23,6 +23,11 @@ def _by_member(metric: str) -> Query:
     return Query(of_members(metric), MEMBER_NAME)
 
 
+def _age(timestamp: str) -> str:
+    """Leaves out clusters whose members all report 0, which means never."""
+    return f"time() - (max by ({CLUSTER}) ({of_members(timestamp)}) > 0)"
+
+
 UP: Final = Panel(
     title="PostgreSQL status",
     question="Which databases are up?",
@@ -219,12 +224,11 @@ BACKUP_AGE: Final = Panel(
     title="Latest verified backup age",
     question="How old is the latest verified backup?",
     bad="Backups run nightly and are verified by a test restore. More than 36 hours means "
-    "one was missed.",
+    "one was missed. A missing line means that the members know of none.",
     queries=(
         Query(
-            f"time() - max by ({CLUSTER})"
-            f" ({of_members('bitebyte_backup_last_verified_timestamp_seconds')})",
-            "latest",
+            _age("bitebyte_backup_last_verified_timestamp_seconds"),
+            "backup {{barcluster}} {{namespace}}",
         ),
     ),
     moved_by=(),
@@ -238,12 +242,12 @@ BACKUP_AGE: Final = Panel(
 BACKUP_LAG: Final = Panel(
     title="Log archive lag",
     question="How much data would be lost if every machine failed?",
-    bad="Time since the Raft log was last archived to backup storage.",
+    bad="Time since the Raft log was last archived to backup storage. A missing line means that "
+    "no member has archived it since starting.",
     queries=(
         Query(
-            f"time() - max by ({CLUSTER})"
-            f" ({of_members('bitebyte_backup_log_archived_timestamp_seconds')})",
-            "log",
+            _age("bitebyte_backup_log_archived_timestamp_seconds"),
+            "log {{barcluster}} {{namespace}}",
         ),
     ),
     moved_by=(),

@@ -2,6 +2,7 @@
 
 from typing import Final
 
+from bitebyte.domain.kernel.currencies import EXPONENTS
 from bitebyte_monitoring.expressions import of_bar, of_members, per_bar, quantile, rate
 from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.panels import Board, Drawing, Panel, Query, Row, Unit, orange, red
@@ -11,6 +12,14 @@ _NAME: Final = "{{ingredient}} {{bar}} {{barcluster}} {{namespace}}"
 """What matters comes first: there is not room for all of it everywhere."""
 
 AVAILABLE: Final = per_bar(of_bar("bitebyte_stock_available"), *_INGREDIENT)
+
+
+def _sales_per_hour(decimals: int) -> str:
+    """Returns sales in major units, for the currencies with this many decimal places."""
+    codes = "|".join(code for code, exponent in EXPONENTS.items() if exponent == decimals)
+    sales = rate(of_members("bitebyte_order_value_minor_units_total", currency=f"~{codes}"))
+    return f"sum by (currency) ({sales}) * 3600 / {10**decimals}"
+
 
 ACCEPTED: Final = Panel(
     title="Order rate",
@@ -32,13 +41,9 @@ ACCEPTED: Final = Panel(
 REVENUE: Final = Panel(
     title="Sales per hour",
     question="How much is being sold?",
-    bad="In minor currency units, such as cents. Includes orders that were later cancelled.",
+    bad="The value of accepted orders per currency, including those that were later cancelled.",
     queries=(
-        Query(
-            "sum by (currency) ("
-            f"{rate(of_members('bitebyte_order_value_minor_units_total'))}) * 3600",
-            "{{currency}}",
-        ),
+        Query(" or ".join(map(_sales_per_hour, sorted(set(EXPONENTS.values())))), "{{currency}}"),
     ),
     moved_by=(Fault.ORDERS,),
     nothing="no sales",

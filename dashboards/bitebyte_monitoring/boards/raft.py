@@ -41,7 +41,8 @@ ROLES: Final = Panel(
         Query(
             f"3 * sum by ({MEMBER}) ({of_members('bitebyte_raft_role', role='leader')})"
             f" + 2 * sum by ({MEMBER}) ({of_members('bitebyte_raft_role', role='~.*candidate')})"
-            f" + sum by ({MEMBER}) ({of_members('bitebyte_raft_role', role='follower')})",
+            f" + sum by ({MEMBER}) ({of_members('bitebyte_raft_role', role='follower')})"
+            f" or 0 * sum by ({MEMBER}) ({of_members('up')})",
             MEMBER_NAME,
         ),
     ),

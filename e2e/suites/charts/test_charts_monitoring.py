@@ -10,6 +10,7 @@ from bitebyte_e2e.charts.operands import operands
 from bitebyte_monitoring.alerts import GROUPS
 from bitebyte_monitoring.boards import BOARDS
 from bitebyte_monitoring.expressions import NODES, OPERATORS
+from bitebyte_monitoring.grafana import board_json
 from bitebyte_monitoring.rules import rules_document
 
 CHART = "bitebyte-operator"
@@ -81,6 +82,26 @@ def test_alerts_are_those_of_the_definitions_with_your_addresses(helm: Helm) -> 
             assert texts["dashboard_url"].startswith("https://grafana.example/d/bitebyte-")
     defined = [rule for group in rules_document(GROUPS)["groups"] for rule in group["rules"]]
     assert [rule["expr"] for rule in shown] == [rule["expr"] for rule in defined]
+
+
+@pytest.mark.parametrize("manual", ["https://docs.example/bar", "https://docs.example/bar/"])
+def test_runbook_links_lead_to_the_manual(helm: Helm, manual: str) -> None:
+    asked = {"alerts": {"create": True}, "dashboards": {"create": True}}
+    addresses = {"manualUrl": manual, "repositoryUrl": "https://git.example/"}
+    text = json.dumps(rendered(helm, asked | addresses, api_versions=API))
+    assert '"runbook_url": "https://docs.example/bar/docs/runbooks/BarDown/"' in text
+    assert r"\"url\":\"https://docs.example/bar/docs/runbooks/RaftNoLeader/\"" in text
+    assert "git.example" not in text
+
+
+def test_without_an_address_there_are_no_runbook_links(helm: Helm) -> None:
+    asked = {"alerts": {"create": True}, "dashboards": {"create": True}}
+    objects = rendered(helm, asked, api_versions=API)
+    assert "runbook_url" not in json.dumps(objects)
+    maps = [item["data"] for item in objects if item["kind"] == "ConfigMap"]
+    assert {name: json.loads(text) for data in maps for name, text in data.items()} == {
+        f"{board.uid}.json": json.loads(board_json(board)) for board in BOARDS
+    }
 
 
 def test_every_dashboard_is_a_config_map_that_grafana_finds(helm: Helm) -> None:

@@ -229,5 +229,5 @@ def test_a_low_stock_alert_reaches_alertmanager(cluster: BarCluster) -> None:
     (alert,) = poll_until(low_stock, what="IngredientLow", timeout_s=WAIT_S)
     assert alert["labels"]["barcluster"] == cluster.name
     assert alert["annotations"]["summary"] == "Low stock: Absinthe"
-    assert alert["annotations"]["description"] == "1500 ml left."
+    assert alert["annotations"]["description"].startswith("1500 ml left.\nCheck Stock on the site")
     assert [one["name"] for one in alert["receivers"]] == ["bar"]

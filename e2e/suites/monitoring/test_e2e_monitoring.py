@@ -1,13 +1,15 @@
-"""On real nodes and a real Prometheus, every dashboard query returns data and every runbook command
-works.
+"""On real nodes and a real Prometheus, every dashboard query returns data, the values match a known
+workload, and every runbook command works.
 
 `test_monitoring_faults.py` checks which panels move and which alerts fire for each fault.
 """
 
-from collections.abc import Iterator
+import re
+from collections.abc import Iterator, Mapping
 
 import pytest
 
+from bitebyte_e2e.known_workload import run_known_workload
 from bitebyte_e2e.monitored_cluster import PANELS, MonitoredCluster, running_monitored_cluster
 from bitebyte_e2e.panel_checks import answers
 from bitebyte_e2e.runbook_shell import RUNBOOKS, RunbookShell, standalone_commands
@@ -48,6 +50,33 @@ def monitored(seed: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[M
 def test_every_query_of_a_panel_has_an_answer(monitored: MonitoredCluster, panel: Panel) -> None:
     for query in panel.queries:
         assert answers(monitored, query, monitored.whole), query.expr
+
+
+def test_panels_show_the_values_of_a_known_workload(monitored: MonitoredCluster) -> None:
+    assert monitored.scene is not None
+    expected = run_known_workload(monitored, monitored.scene)
+
+    def lines(panel: Panel) -> dict[str, float]:
+        return {
+            legend(query, series.labels): series.values[-1]
+            for query in panel.queries
+            for series in monitored.prometheus.query_range(
+                query.expr.replace("$__rate_interval", f"{expected.window_s}s"),
+                start_s=expected.end_s,
+                end_s=expected.end_s,
+            )
+        }
+
+    wrong = [
+        f"{panel.title}: {name!r} is not between {low:g} and {high:g} in {shown}"
+        for panel, name, (low, high) in expected.lines
+        if name not in (shown := lines(panel)) or not low <= shown[name] <= high
+    ]
+    assert not wrong, "\n".join(wrong)
+
+
+def legend(query: Query, labels: Mapping[str, str]) -> str:
+    return re.sub(r"{{(\w+)}}", lambda name: labels.get(name[1], ""), query.legend).strip()
 
 
 def test_every_rule_has_an_answer(monitored: MonitoredCluster) -> None:

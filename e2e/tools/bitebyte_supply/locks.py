@@ -21,6 +21,7 @@ def read_locks(repository: Path) -> dict[str, list[Locked]]:
     readers = {
         repository / "requirements.lock": _python,
         repository / "web" / "package-lock.json": _npm,
+        **dict.fromkeys(sorted(repository.glob("e2e/tools/*/package-lock.json")), _npm),
         **dict.fromkeys(sorted((repository / "e2e").rglob("go.mod")), _go),
         **dict.fromkeys(sorted(repository.glob("images/conda/*.json")), _conda),
     }
@@ -54,7 +55,7 @@ def _python(file: Path) -> Iterator[Locked]:
 
 def _npm(file: Path) -> Iterator[Locked]:
     for folder, entry in json.loads(file.read_text())["packages"].items():
-        if folder:  # The entry without one is the site itself.
+        if folder:  # The entry without one is the project itself.
             package = Package("npm", entry.get("name", npm_name(folder)), entry.get("version", ""))
             yield Locked(package, entry.get("integrity", "").startswith("sha512-"))
 
