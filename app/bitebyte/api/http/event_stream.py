@@ -25,7 +25,6 @@ from bitebyte.api.http.view_hub import ViewHub
 from bitebyte.node.types import EventsExpired, NodeError
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
-from bitebyte.service.notifications.access_leases import AccessLease, LeaseRound
 from bitebyte.service.notifications.events import Audience, Events, seen_by
 from bitebyte.service.services import Services
 from bitebyte.telemetry.catalogue.orders import OrderMetrics
@@ -111,15 +110,13 @@ class Viewer(msgspec.Struct, frozen=True):
 class _Round:
     """Calls each of `looks` every PERMISSION_CHECK_S, and stops once the set is empty."""
 
-    def __init__(self, streams: "OpenStreams") -> None:
+    def __init__(self) -> None:
         self.looks = set[Callable[[], None]]()
-        self._streams = streams
         asyncio.get_running_loop().call_later(PERMISSION_CHECK_S, self._go)
 
     def _go(self) -> None:
         if self.looks:
             asyncio.get_running_loop().call_later(PERMISSION_CHECK_S, self._go)
-        self._streams.leases = None
         for look in self.looks:
             look()
 
@@ -164,8 +161,6 @@ class OpenStreams:
         self._served_bytes = 0
         self._sent = list[Write]()
         self._last_write = Write([], b"")
-        self.leases: LeaseRound | None = None
-        """Set by the first stream of each round, and shared with the others."""
         self.hub = EventHub()
         self.views = ViewHub()
         self.hint_frame = lru_cache(maxsize=HINTS_CACHED_MAX)(_hint_frame)
@@ -177,7 +172,7 @@ class OpenStreams:
     def look_regularly(self, look: Callable[[], None]) -> set[Callable[[], None]]:
         """Calls `look` in every round, until it is removed from the returned set."""
         if self._round is None or not 0 < len(self._round.looks) < ROUND_STREAMS_MAX:
-            self._round = _Round(self)
+            self._round = _Round()
         self._round.looks.add(look)
         return self._round.looks
 
@@ -331,8 +326,6 @@ class StreamBody(ABC):
         self._is_waiting_its_turn = False
         self._is_sending = False
         self._is_in_doubt = True  # Start in doubt, so that no route can skip the first check.
-        self._leases = dict[int, AccessLease | None]()
-        """The leases of the viewers, by position."""
         self._silent_rounds = 0
         self._writer: asyncio.Task[Any] | None = None
         self._helpers: list[asyncio.Task[None]] = []
@@ -397,19 +390,9 @@ class StreamBody(ABC):
             self._wake()
 
     def _look(self) -> None:
-        leases = self._streams.leases
-        if leases is None:
-            services = self._viewers[0].services
-            leases = self._streams.leases = LeaseRound(services.bars.backend, services.sessions)
-        for number, viewer in enumerate(self._viewers):
-            lease = self._leases.get(number)
-            if lease is not None and leases.holds(lease):
-                continue
-            if viewer.is_allowed_at_once():
-                self._leases[number] = leases.grant(viewer.caller, viewer.audience)
-            else:
-                self._is_in_doubt = True
-                self._wake()
+        if not all(map(Viewer.is_allowed_at_once, self._viewers)):
+            self._is_in_doubt = True
+            self._wake()
         self._silent_rounds += 1
         silent_s = self._silent_rounds * PERMISSION_CHECK_S
         if self._is_sending:
