@@ -44,6 +44,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres, find_damage
 from bitebyte.repository.types import Identity, StoredLog
 from bitebyte.service.admin.bar_purge import BarPurge
 from bitebyte.service.admin.housekeeping import Housekeeping
+from bitebyte.service.admin.key_check import KeyCheck
 from bitebyte.service.admin.key_rotation import KeyRotation
 from bitebyte.service.billing.payment_links import PaymentLinks
 from bitebyte.service.cluster.log_clock import LogClock
@@ -78,6 +79,7 @@ class OpenMember:
     log_clock: LogClock | None = None
     setup: SetupFolder | None = None
     managed: ManagedSettingsFile | None = None
+    key_check: KeyCheck | None = None
 
     @property
     def keyring(self) -> Keyring:
@@ -175,8 +177,10 @@ async def open_member(
             managed = ManagedSettingsFile(file, backend, app.services.bars.backend, clients[2])
             await managed.reload()
             _start_leader_work(stack, managed.follow, managed.run)
+        key_check = KeyCheck(backend)
+        _start_leader_work(stack, key_check.run)
         stack.callback(app.services.mailer.close)
-        yield OpenMember(node, database, app, links, LogClock(backend), setup, managed)
+        yield OpenMember(node, database, app, links, LogClock(backend), setup, managed, key_check)
 
 
 async def _open_backend(

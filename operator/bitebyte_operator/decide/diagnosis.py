@@ -85,6 +85,8 @@ def why_not_running(pod: Pod | None) -> str:
         return "the pod does not exist yet"
     if pod.waiting_reason in ("ErrImagePull", "ImagePullBackOff"):
         return f"its image cannot be pulled (ImagePullBackOff: {pod.waiting_image or pod.image})"
+    if pod.waiting_reason in ("ErrImageNeverPull", "InvalidImageName"):
+        return f"its image cannot be used ({pod.waiting_reason}: {pod.waiting_image or pod.image})"
     if pod.waiting_reason == "Unschedulable":
         return f"it cannot be scheduled (Unschedulable: {pod.waiting_message[:WAITING_TEXT_MAX]})"
     if pod.waiting_reason == "CreateContainerConfigError":

@@ -36,6 +36,8 @@ def key_problem(pod: Pod, situation: Situation) -> str:
         return "the previous pod template does not provide them"
     name = situation.desired.spec.sealing_secret_name
     secret = f"Secret {name} (spec.sealingSecretName)" if name else "the encryption key Secret"
+    if not name and situation.status.key_secret_name:
+        secret = f"Secret {situation.status.key_secret_name}"
     if report.file_problem:
         return f"{secret} has no usable key file ({report.file_problem}). Correct the Secret"
     return (

@@ -16,6 +16,7 @@ from bitebyte.api.http.errors import problem_of_denied
 from bitebyte.api.http.headers import SECURITY_HEADERS
 from bitebyte.api.http.middleware import EdgeMiddleware, send_problem
 from bitebyte.node.node import Node
+from bitebyte.service.admin.key_check import KeyCheck
 from bitebyte.service.kernel.errors import Denied
 
 ADMIN_PATH: Final = "/admin/v1"
@@ -32,6 +33,7 @@ def create_admin_app(
     of_process: Iterable[APIRouter] = (),
     setup_problem: Callable[[], str] = str,
     settings_problem: Callable[[], str] = str,
+    key_check: KeyCheck | None = None,
 ) -> ASGIApp:
     """Returns the admin API of a running node.
 
@@ -39,7 +41,7 @@ def create_admin_app(
     exists only if `found` is given. `of_process` adds routes for components outside the node.
     """
     api = FastAPI(title="BiteByte admin API", openapi_url=None, docs_url=None, redoc_url=None)
-    api.state.admin = AdminState(node, entries, setup_problem, settings_problem)
+    api.state.admin = AdminState(node, entries, setup_problem, settings_problem, key_check)
     add_admin_exception_handlers(api)
     for part in (identity, members, log_pages, halts, verification, snapshots):
         api.include_router(part.router, prefix=ADMIN_PATH)

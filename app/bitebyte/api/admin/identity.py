@@ -7,6 +7,9 @@ from bitebyte.api.admin.state import WithAdmin
 from bitebyte.api.http.response_types import JsonAnswer
 from bitebyte.api.http.strict_route import StrictRoute
 from bitebyte.node.node import Node
+from bitebyte.service.admin.key_check import KeyReport
+from bitebyte.service.cluster.health_summary import backups_of
+from bitebyte.service.kernel.clock import SystemClock
 
 router = APIRouter(route_class=StrictRoute)
 
@@ -15,13 +18,20 @@ router = APIRouter(route_class=StrictRoute)
 async def get_identity(admin: WithAdmin) -> Response:
     """Returns this node's identity from memory, without needing a leader. Ids are strings because
     they have 63 bits. `state` is the membership state; `removed` is permanent."""
-    return identity_answer(admin.node, admin.setup_problem(), admin.settings_problem())
+    encryption = admin.key_check.report() if admin.key_check else None
+    return identity_answer(admin.node, admin.setup_problem(), admin.settings_problem(), encryption)
 
 
-def identity_answer(node: Node, setup_problem: str = "", settings_problem: str = "") -> Response:
+def identity_answer(
+    node: Node,
+    setup_problem: str = "",
+    settings_problem: str = "",
+    encryption: KeyReport | None = None,
+) -> Response:
     status = node.status()
     own = next(member for member in status.members if member.id == status.member_id)
     last_term, last_index = node.last_durable
+    backups = node.keeper.backups(node.healthy_ids())
     return JsonAnswer(
         {
             "cluster_id": str(status.cluster_id),
@@ -38,6 +48,8 @@ def identity_answer(node: Node, setup_problem: str = "", settings_problem: str =
             "halt": node.halting.own,
             "setup_problem": setup_problem,
             "settings_problem": settings_problem,
+            "backups": backups_of(backups, now_ms=SystemClock().now_ms()),
+            "encryption": encryption,
         },
         index=status.applied_index,
     )

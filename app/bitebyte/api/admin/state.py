@@ -8,6 +8,7 @@ from fastapi import Depends, Request
 
 from bitebyte.node.node import Node
 from bitebyte.raft.types import Entry
+from bitebyte.service.admin.key_check import KeyCheck
 
 
 class StoredEntries(Protocol):
@@ -37,6 +38,7 @@ class AdminState:
     """Returns why `--setup-dir` could not be used, or an empty string."""
     settings_problem: Callable[[], str] = str
     """Returns why `--managed-settings-file` could not be applied, or an empty string."""
+    key_check: KeyCheck | None = None
 
 
 def admin_state(request: Request) -> AdminState:

@@ -48,6 +48,11 @@ class _KeyFile:
         self.keys = SealingKeys()
 
     @property
+    def problem(self) -> str:
+        """Why the last reload failed, or an empty string. It never quotes the file."""
+        return self._trouble
+
+    @property
     def was_never_valid(self) -> bool:
         return self._path is not None and not self.keys.opening
 
@@ -74,6 +79,12 @@ class Keyring:
     @property
     def generated_keys(self) -> SealingKeys:
         return self._generated.keys
+
+    @property
+    def file_problem(self) -> str:
+        """Why a key file cannot be used, or an empty string."""
+        generated = self._generated.problem
+        return self._own.problem or (generated and f"the generated key: {generated}")
 
     @property
     def level(self) -> int:

@@ -173,6 +173,22 @@ async def test_without_the_key_orders_go_on_and_what_needs_it_waits_or_is_refuse
     await five.all_work()
 
 
+async def test_a_wrong_key_file_is_reported_before_any_request_needs_it(
+    scene: BarScene, member: OpenMember, file: Path
+) -> None:
+    check, own = member.key_check, SealingKey()
+    assert check is not None
+    await give(file, OLD, NEW, SealingKey(), sealing=NEW)
+    await set_up_table(scene.merchant, scene.bar.slug)
+    await give(file, own)
+    await until(lambda: NEW.id in (check.report().missing_key_ids or ()), "the missing key")
+    put(file, b"")
+    await until(lambda: check.report().file_problem == "it holds no key", "the unusable file")
+    await give(file, OLD, NEW, own)
+    await until(lambda: NEW.id not in (check.report().missing_key_ids or ()), "the returned key")
+    assert check.report().file_problem == ""
+
+
 async def test_the_code_that_a_sealed_secret_gives_away_seats_nobody(
     scene: BarScene, http: Http, member: OpenMember, file: Path
 ) -> None:
