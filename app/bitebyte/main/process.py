@@ -25,6 +25,7 @@ from bitebyte.api.admin.app import create_admin_app
 from bitebyte.api.admin.backups import backups_router
 from bitebyte.api.admin.certificates import certificates_router
 from bitebyte.api.admin.clock import clock_router
+from bitebyte.api.admin.generated_keys import generated_keys_router
 from bitebyte.api.admin.password_resets import password_resets_router
 from bitebyte.api.metrics_page import MetricsPage
 from bitebyte.backup.requests import BackupRequests
@@ -273,7 +274,7 @@ class NodeProcess:
                     self._volume.telling(member),
                     self._watching_database(dsn, member),
                     keeping_backups(
-                        _backup_plan(config), dsn, member.node, self._metrics.backups
+                        _backup_plan(config, member), dsn, member.node, self._metrics.backups
                     ) as backups,
                 ):
                     self._readings.watch(member)
@@ -361,11 +362,14 @@ class NodeProcess:
                 is_tls=self._config.admin_ca_file is not None,
                 found=self._founding.found,
                 setup_problem=lambda: member.setup.problem if member.setup else "",
+                settings_problem=lambda: member.managed.problem if member.managed else "",
+                key_check=member.key_check,
                 of_process=[
                     administration_router(member.app.services),
                     backups_router(backups),
                     certificates_router(certificates.by_name),
                     clock_router(member.log_clock),
+                    generated_keys_router(member.keyring),
                     password_resets_router(member.app.services, self._config.browser_origin),
                 ],
             )
@@ -453,11 +457,15 @@ async def _note_retired(member: OpenMember) -> None:
             return
 
 
-def _backup_plan(config: NodeConfig) -> BackupPlan | None:
+def _backup_plan(config: NodeConfig, member: OpenMember) -> BackupPlan | None:
     if config.backup_store is None or config.backup_password_file is None:
         return None  # validation ensures that both or neither are set
     return BackupPlan(
-        config.backup_store, config.backup_password_file, config.backup_hour, config.backup_days
+        config.backup_store,
+        config.backup_password_file,
+        config.backup_hour,
+        config.backup_days,
+        keys=lambda: member.keyring.keys,
     )
 
 

@@ -1,4 +1,4 @@
-"""Missing objects and rejected pods, with the permissions that the chart gives the operator."""
+"""Missing or wrong objects and rejected pods, under the permissions of the operator's chart."""
 
 from pathlib import Path
 
@@ -13,10 +13,16 @@ from test_apiserver_operator import (
     wait_until_ready,
 )
 
+from bitebyte.backup.formats import HEADER_PATH
+from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
 from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.bar import open_bar
+from bitebyte_e2e.client import Client
 from bitebyte_e2e.fake_kubelets import FakeKubelets
+from bitebyte_e2e.fake_s3 import running_fake_s3
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.operator_process import running_operator
+from bitebyte_e2e.process_kubelets import ProcessKubelets
 
 
 def wait_for_message(api_server: ApiServer, name: str, *texts: str) -> None:
@@ -77,3 +83,37 @@ def test_typos_and_a_quota_are_named_and_restart_no_pod(
         wait_for_message(api_server, "rejected", "exceeded quota: small", "Raise that")
         delete(api_server, "typos")
         delete(api_server, "rejected")
+
+
+def test_a_real_member_reports_a_store_that_never_worked_and_a_wrong_key(
+    api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
+) -> None:
+    keys = {"right": SealingKey(), "wrong": SealingKey()}
+    for name, key in keys.items():
+        data = {"sealing-keys": format_keys(SealingKeys((key,), key)).decode()}
+        api_server.call("POST", f"{CORE}/secrets", {"metadata": {"name": name}, "stringData": data})
+    machines = ProcessKubelets(api_server, "real", tmp_path, network=84)
+    with (
+        running_fake_s3() as storage,
+        machines.at_work(),
+        running_operator(operator_kubeconfig, tmp_path / "operator.log"),
+    ):
+        storage.refuses = HEADER_PATH
+        api_server.apply(f"{CORE}/secrets/backups", storage.secret("backups", "default"))
+        backup = {"store": "s3://bucket/real", "secretName": "backups", "endpoint": storage.url}
+        create(api_server, "real", replicas=1, backup=backup, sealingSecretName="right")
+        wait_for_message(api_server, "real", "no member can use s3://bucket/real")
+        with Client(machines.urls["real-0"]) as client:
+            open_bar(client, slug="real")
+            client.expect(200, "GET", "/push-key")  # This stores an encrypted secret.
+
+        storage.refuses = ""
+        change(api_server, "real", sealingSecretName="wrong")
+        wait_for_message(api_server, "real", "Secret wrong", f"lacks key {keys['right'].id}")
+        poll_until(
+            lambda: condition(api_server, "real", "BackedUp")["status"] == "True",
+            what="a verified backup",
+            timeout_s=DEADLINE_S,
+        )
+        assert "lastVerifiedBackupTime" in status_of(api_server, "real")
+        delete(api_server, "real")
