@@ -78,6 +78,8 @@ class ApiServer:
         if known is None:
             credentials = self.credentials(user, groups)
             context = ssl.create_default_context(cafile=str(self.authority.certificate_file))
+            # Python 3.13 would reject these minimal certificates, which have no key identifiers.
+            context.verify_flags &= ~ssl.VERIFY_X509_STRICT
             context.load_cert_chain(credentials.certificate_file, credentials.key_file)
             known = httpx.Client(base_url=self.url, verify=context, timeout=CALL_S_MAX)
             self._clients[user] = known
