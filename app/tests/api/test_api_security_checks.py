@@ -15,7 +15,7 @@ from api_scene import PASSWORD, BarScene, Http, new_number, order, sign_up
 from fastapi import FastAPI, Request
 
 from bitebyte.api.http.cookies import session_cookie
-from bitebyte.api.http.deps import AppState, address_of
+from bitebyte.api.http.deps import AppState, address_of, expects_https
 from bitebyte.api.http.event_stream import OpenStreams
 from bitebyte.api.http.settings import ApiSettings
 from bitebyte.telemetry.catalogue.orders import OrderMetrics
@@ -125,6 +125,32 @@ async def test_only_our_own_proxies_say_where_somebody_is(
     headers = [(b"x-forwarded-for", told.encode())] if told else []
     scope = {"type": "http", "app": api, "headers": headers, "client": ("10.0.0.9", 1)}
     assert address_of(Request(scope)) == address
+
+
+@pytest.mark.parametrize(
+    ("headers", "is_secure"),
+    [
+        ({}, False),
+        ({"origin": "http://127.0.0.1:8000", "cookie": "bitebyte_session=t"}, False),
+        ({"host": "bar.example.com"}, True),
+        ({"x-forwarded-for": "192.0.2.1"}, True),
+        # By default, nginx replaces Host with the upstream's address and adds no X-Forwarded-For.
+        ({"origin": "https://bar.example.com"}, True),
+        ({"cookie": "__Host-bitebyte_session=t"}, True),
+        ({"x-forwarded-proto": "https"}, True),
+        ({"forwarded": "proto=https"}, True),
+    ],
+)
+async def test_only_a_forwarded_port_gets_plain_cookies(
+    headers: dict[str, str], is_secure: bool
+) -> None:
+    streams = OpenStreams(1, OrderMetrics(Registry()))
+    api = FastAPI()
+    api.state.bitebyte = AppState(cast("Any", None), ApiSettings(proxies=1), streams, 1)
+    sent = {"host": "127.0.0.1:8000"} | headers
+    raw = [(name.encode(), value.encode()) for name, value in sent.items()]
+    scope = {"type": "http", "scheme": "http", "app": api, "headers": raw}
+    assert expects_https(Request(scope | {"client": ("127.0.0.1", 1)})) is is_secure
 
 
 @pytest.mark.security_check(37)

@@ -42,6 +42,7 @@ ADDRESS_LENGTH_MAX: Final = 64
 _HOST: Final = re.compile(r"[A-Za-z0-9.-]{1,253}(:\d{1,5})?|\[[0-9A-Fa-f:.]{2,45}\](:\d{1,5})?")
 _LOOPBACK_HOST: Final = re.compile(r"(localhost|127\.0\.0\.1|\[::1\])(:\d{1,5})?")
 _LOOPBACK_PEERS: Final = frozenset({"127.0.0.1", "::1", "::ffff:127.0.0.1"})
+_PROXY_HEADERS: Final = ("x-forwarded-for", "x-forwarded-proto", "forwarded")
 
 ANSWER_HEADERS: Final = (INDEX_HEADER, "X-Request-Id")
 
@@ -111,10 +112,21 @@ def expects_https(request: Request) -> bool:
         request.client is not None
         and request.client.host in _LOOPBACK_PEERS
         and request.scope["scheme"] == "http"
-        and "x-forwarded-for" not in request.headers
         and _LOOPBACK_HOST.fullmatch(request.headers.get("host", "")) is not None
+        and not _shows_a_proxy(request)
     )
     return not is_port_forward
+
+
+def _shows_a_proxy(request: Request) -> bool:
+    """A local proxy may rewrite Host and add no header, as nginx does by default. The browser then
+    reveals it: by `Origin` when it signs in, and by the `Secure` cookie afterwards."""
+    headers = request.headers
+    return (
+        any(name in headers for name in _PROXY_HEADERS)
+        or headers.get("origin", "").startswith("https://")
+        or cookie_value(headers.get("cookie", ""), SECURE_SESSION_COOKIE) is not None
+    )
 
 
 def cookie_token_of(request: Request) -> str | None:
