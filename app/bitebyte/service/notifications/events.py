@@ -164,7 +164,7 @@ class Events:
 
     async def is_staff(self, caller: Caller | None, bar_id: str) -> bool:
         """Returns whether the caller works at the bar, catching up if there is no record here."""
-        if caller is None or not await self._is_merchant(caller):
+        if caller is None or not await self.is_merchant(caller):
             return False
         return await self._bars.is_staff(caller, bar_id, ReadIntent())
 
@@ -176,7 +176,7 @@ class Events:
         is_merchant = isinstance(account, Account) and account.role == Role.MERCHANT
         return is_merchant and isinstance(member, BarMember) and bool(member.role)
 
-    async def _is_merchant(self, caller: Caller) -> bool:
+    async def is_merchant(self, caller: Caller) -> bool:
         """Only merchants work at bars."""
         account = await self._backend.row(Account, (caller.account_id,), ReadIntent())
         return account is not None and account.role == Role.MERCHANT

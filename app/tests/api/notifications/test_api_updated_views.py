@@ -23,6 +23,7 @@ from api_scene import (
 from member_waiting import until
 from menu_steps import CHOICES, put
 from stream_steps import follow, move
+from test_api_access_states import suspended
 
 from bitebyte.api.http import view_hub
 from bitebyte.api.routes.notifications import live_views
@@ -245,3 +246,16 @@ async def test_a_view_lingers_only_briefly(
         feeds = member.app._streams.views._feeds
         assert scene.customer.account["id"] in feeds
     await until(lambda: scene.customer.account["id"] not in feeds, "the view is closed")
+
+
+async def test_reloading_corrects_a_staff_members_count_after_a_change_without_an_event(
+    member: OpenMember, scene: BarScene, http: Http
+) -> None:
+    owner = await sign_up(http, "merchant")
+    bar = await open_bar(owner)
+    await move(scene.customer, await order(scene.customer, bar.slug, bar.martini), "cancelled")
+    async with follow(owner, "me") as bell:
+        await bell.shows("unread", 1)
+    await until(lambda: member.app.stream_count == 0, "the page is closed")
+    async with suspended(member, bar.slug), follow(owner, "me") as bell:
+        await bell.shows("unread", 0)

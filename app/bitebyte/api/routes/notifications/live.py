@@ -120,8 +120,11 @@ async def _authorise(
     if kind == "cluster":
         return Topic(name, own, shows, lambda: views.ClusterView(services, caller)), None
     if kind == "me":
+        # A staff member's inbox also changes without an event, as when their bar is suspended.
+        # Reloading the page must correct the count, so their view does not linger.
+        lingers = not await services.events.is_merchant(caller)
         account = Topic(
-            name, own, shows, lambda: views.AccountView(services, caller, since()), lingers=True
+            name, own, shows, lambda: views.AccountView(services, caller, since()), lingers=lingers
         )
         return account, None
     if kind == "order":
