@@ -18,6 +18,7 @@ from decide_looks import (
     voter,
     voters,
 )
+from msgspec import convert
 from msgspec.structs import replace
 from small_api_server import Refused
 from small_bar import Scene, play
@@ -142,6 +143,23 @@ def test_a_working_ingress_is_kept(change: dict[str, Any], is_applied: bool) -> 
         scene.want(ingress={"host": "bar.example.com"} | change)
         differ = names((await scene.look()).observed.objects_that_differ)
         assert ("Ingress night-owl" in differ) is is_applied
+
+    play(scene)
+
+
+def test_an_ingress_whose_controller_supplies_the_secret_can_be_exempted() -> None:
+    async def scene(scene: Scene) -> None:
+        scene.want(ingress={"host": "old.example.com"})
+        await settle(scene, pods=1)
+        ingress = {"host": "bar.example.com", "tlsSecretName": "elsewhere"}
+        cluster = scene.want(ingress=ingress, sealingSecretName="typo")
+        assert (await scene.look()).observed.objects_that_differ == ()
+
+        annotations = {"bitebyte.io/skip-reference-checks": "spec.ingress.tlsSecretName"}
+        scene.cluster = replace(cluster, orders=convert(annotations, AdminRequests))
+        observed = (await scene.look()).observed
+        assert [one.reference.name for one in observed.missing_references] == ["typo"]
+        assert names(observed.objects_that_differ) == {"Ingress night-owl"}
 
     play(scene)
 

@@ -13,6 +13,7 @@ FENCE: Final = "bitebyte.io/fence"
 TRANSFER: Final = "bitebyte.io/transfer"
 RECOVER: Final = "bitebyte.io/recover"
 LOST_KEYS: Final = "bitebyte.io/lost-keys"
+SKIP_REFERENCE_CHECKS: Final = "bitebyte.io/skip-reference-checks"
 
 
 class AdminRequests(msgspec.Struct, frozen=True, kw_only=True):
@@ -28,6 +29,12 @@ class AdminRequests(msgspec.Struct, frozen=True, kw_only=True):
     """The token of the recovery offer in the status."""
     lost_keys: str = msgspec.field(name=LOST_KEYS, default="")
     """The comma-separated ids of encryption keys that are gone for good."""
+    skip_reference_checks: str = msgspec.field(name=SKIP_REFERENCE_CHECKS, default="")
+    """The comma-separated spec fields whose object need not exist."""
+
+    @property
+    def unchecked_fields(self) -> tuple[str, ...]:
+        return tuple(self.skip_reference_checks.replace(",", " ").split())
 
     @property
     def lost_key_ids(self) -> tuple[str, ...]:

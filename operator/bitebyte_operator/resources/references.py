@@ -64,6 +64,8 @@ def references_of(cluster: BarCluster) -> Iterator[Reference]:
     for field in REFERENCE_FIELDS:
         if field.is_for_bootstrap and cluster.is_initialized:
             continue
+        if f"spec.{field.path}" in cluster.orders.unchecked_fields:
+            continue
         *parents, last = field.path.split(".")
         for parent in _values_at(spec, parents):
             if parent.get(last) and not parent.get("optional"):
