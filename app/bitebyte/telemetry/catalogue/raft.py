@@ -124,7 +124,7 @@ class RaftMetrics:
         )
         self.tick_delay = registry.histogram(
             "bitebyte_raft_tick_delay_seconds",
-            "Delay of the Raft tick, which is due every 50 ms.",
+            "Delay of the Raft tick, which is due every 100 ms.",
             buckets=LATENESS_BUCKETS_S,
         )
 
