@@ -11,7 +11,6 @@ from urllib.parse import unquote
 import pytest
 from bench.device import Network, Tally
 from bench.open_bars import STEPS, STOCK, OpenBars
-from bench.site_reads import CURRENT, Site
 from bench.venue import Venue, open_venues
 from playwright.sync_api import Browser, Page, Request, expect
 
@@ -35,9 +34,9 @@ INTERVALS = """{
 }"""
 
 
-async def serve_in_the_benchmark(cluster: Cluster, site: Site) -> tuple[Tally, Json]:
+async def serve_in_the_benchmark(cluster: Cluster) -> tuple[Tally, Json]:
     async with aclosing(Network()) as network:
-        bars = OpenBars(network, site, list(cluster.urls.values()))
+        bars = OpenBars(network, list(cluster.urls.values()))
         await bars.open(1)
         network.tally = Tally()
         for step in STEPS:
@@ -106,7 +105,7 @@ def test_the_benchmark_sends_what_the_site_sends(
     chromium: Browser, cluster: Cluster, tmp_path: Path
 ) -> None:
     with ThreadPoolExecutor(1) as pool:  # Playwright has this thread's event loop.
-        tally, menu = pool.submit(asyncio.run, serve_in_the_benchmark(cluster, CURRENT)).result()
+        tally, menu = pool.submit(asyncio.run, serve_in_the_benchmark(cluster)).result()
     url = cluster.urls["node-1"]
     (venue,) = open_venues(url, [1], menu, STOCK)
     assert not tally.failures

@@ -9,6 +9,7 @@ from bench.menu import BAR_PRODUCTS, order_mix
 from bench.report import (
     OBVIOUS,
     OURS,
+    PLAIN,
     TUNED,
     NodeMemory,
     Run,
@@ -58,13 +59,16 @@ def test_medians_and_ratios_are_against_each_alternative_with_its_better_workers
     assert (tuned.ratio_min, tuned.ratio_max) == (2, 7.5), "1000/500 and 3000/400"
 
 
-def test_the_table_has_a_row_for_each_system() -> None:
-    ours, obvious, tuned = table(compare(RUNS)).splitlines()[2:]
-    assert ours.startswith("| 64 | BiteByte | 2,000 |")
-    assert obvious.startswith("| 64 | obvious alternative, 2 workers | 200 |")
-    assert "**10.0×** (4.0–20.0)" in obvious
-    assert tuned.startswith("| 64 | tuned alternative, 1 worker | 500 |")
-    assert "**4.0×** (2.0–7.5)" in tuned
+def test_the_table_has_a_row_for_each_system_and_kind_of_order() -> None:
+    plain = [run(PLAIN, repeat, 4000) for repeat in (1, 2, 3)]
+    assert table(compare(RUNS + plain)).splitlines()[2:] == [
+        "| 64 | BiteByte, plain orders | 4,000 | 0.5 | 1.0"
+        " | **20.0×** (16.0–26.7) | **8.0×** (5.0–10.0) |",
+        "| 64 | BiteByte, table orders | 2,000 | 0.5 | 20.0"
+        " | **10.0×** (4.0–20.0) | **4.0×** (2.0–7.5) |",
+        "| 64 | obvious baseline, 2 workers | 200 | 0.5 | 50.0 | | |",
+        "| 64 | tuned baseline, 1 worker | 500 | 0.5 | 1.0 | | |",
+    ]
 
 
 def test_each_number_of_connections_is_compared_by_itself() -> None:
@@ -100,16 +104,26 @@ def test_memory_is_told_with_each_nodes_role() -> None:
 
 
 def test_each_target_is_judged_in_its_own_direction() -> None:
+    single = [
+        Run(system, 1, Measured(1, 8.0, 10, rate, 1, 1, p99_ms, 1))
+        for system, rate, p99_ms in ((OURS, 11, 16), ("obvious-1", 10, 10), ("tuned-1", 20, 5))
+    ]
     text = targets(
-        compare(RUNS), cpu_ms=(60, 200), reads=(9, 80), memory_mib=(151, 140), long_tab_ratio=1.1
+        compare(RUNS + single),
+        cpu_ms=(120, 200),
+        reads=(9, 9),
+        memory_mib=(154, 140),
+        idle_cores=(0.04, 0.08),
+        long_tab_ratio=1.1,
     )
     assert [line.split(" | ")[1::2] for line in text.splitlines()[2:]] == [
-        ["0.30×", "**no** |"],
-        ["9.0", "yes |"],
-        ["10.00×", "yes |"],
-        ["4.00×", "yes |"],
+        ["0.60×", "**no** |"],
+        ["0.50×", "yes |"],
+        ["1.10×", "**no** |"],
+        ["9.00", "yes |"],
         ["1.10×", "yes |"],
-        ["151", "**no** |"],
+        ["1.10×", "yes |"],
+        ["1.60×", "**no** |"],
     ]
 
 

@@ -19,7 +19,6 @@ from bench.alternative.replicated import ReplicatedPostgres
 from bench.alternative.system import POOL_BY_WORKERS, Alternative
 from bench.load import LoadFailed, Shop, Target, require_wrk, run_load, write_load_file
 from bench.menu import BAR_PRODUCTS, ORDERS, order_mix
-from bench.site_reads import CURRENT
 from bench.venue import menu_file, open_venues
 from bench.wheel import install_wheel
 from bitebyte_e2e.cluster import Cluster, running_cluster
@@ -80,6 +79,8 @@ class Bench:
         bars, accounts = self._plan.bars, self._plan.accounts
         url = cluster_setup.steady_leader_url(self._cluster)
         self._venues = open_venues(url, range(bars), menu_file(url))
+        shops = cluster_setup.fill(self._cluster, bars=bars, accounts=accounts)
+        self._plain_load_file = self._load_file(report.PLAIN, shops)
         cluster_setup.freeze(self._cluster)
         self._postgres.start()
         self._their_targets: dict[str, Target] = {}
@@ -111,6 +112,10 @@ class Bench:
                 target = Target(leader_url, self._folder / "ours.load")
                 placement.seat_guests(leader_url, self._venues, self._mix, target.load_file)
                 self._turn(report.OURS, target, repeat, connections)
+                plain = Target(
+                    cluster_setup.settled_leader_url(self._cluster), self._plain_load_file
+                )
+                self._turn(report.PLAIN, plain, repeat, connections)
                 cluster_setup.freeze(self._cluster)
                 for system, target in self._their_targets.items():
                     self._turn(system, target, repeat, connections)
@@ -129,7 +134,7 @@ class Bench:
             self._orders_by_system[system] = known + measured.orders
         self.runs.append(report.Run(system, repeat, measured))
         print(
-            f"  repeat {repeat}, {connections:>2} connections, {system:<13}"
+            f"  repeat {repeat}, {connections:>2} connections, {system:<14}"
             f" {measured.orders_per_s:>8,.0f}/s  p50 {measured.p50_ms:.2f} ms"
             f"  p99 {measured.p99_ms:.2f} ms",
             flush=True,
@@ -146,7 +151,7 @@ class Bench:
         if len(set(hashes.values())) != 1 or None in hashes.values():
             raise LoadFailed(f"the nodes' states differ at {index}: {hashes}")
         held = cluster_setup.orders_count(self._cluster, at_least=index)
-        self._check_count(report.OURS, held, [report.OURS])
+        self._check_count(report.OURS, held, [report.OURS, report.PLAIN])
         for alternative in self._alternatives:
             systems = [f"{alternative.name}-{workers}" for workers in alternative.urls]
             self._check_count(alternative.name, alternative.orders_count(), systems)
@@ -225,6 +230,7 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
         "cpu_ms": (now.cpu_ms_per_order, released.cpu_ms_per_order),
         "reads": (now.reads_per_order, released.reads_per_order),
         "memory_mib": (now.memory_mib, released.memory_mib),
+        "idle_cores": (now.idle_cores, released.idle_cores),
         "long_tab_ratio": long_tab_ratio,
     }
     text = (
@@ -252,9 +258,9 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
 
 
 def _serve(plan: Plan, program: Path) -> tuple[served.Served, served.Served]:
-    """This commit, then release 2. Raises LoadFailed if either fails a request."""
+    """This commit, then the last release. Raises LoadFailed if either fails a request."""
     print(served.HEAD, flush=True)
-    (now,) = served.measure("this commit", program, CURRENT, [plan.serving_bars], plan.serving_s)
+    (now,) = served.measure("this commit", program, [plan.serving_bars], plan.serving_s)
     (released,) = served.measure_release([plan.serving_bars], plan.serving_s)
     if failures := now.tally.failures + released.tally.failures:
         raise LoadFailed(f"orders were not served: {dict(failures)}")

@@ -2,8 +2,6 @@
 
 import asyncio
 import json
-import random
-import re
 import secrets
 import time
 from collections import Counter
@@ -14,7 +12,7 @@ from typing import Any, Final, TypeVar
 import aiohttp
 
 from bench.load import LoadFailed
-from bench.site_reads import PLACE, Page, Reads
+from bench.site_reads import Page
 from bench.venue import BROWSER_HEADERS, Venue
 
 TIMEOUT_S: Final = 10.0
@@ -46,7 +44,6 @@ class Network:
             headers=BROWSER_HEADERS,
         )
         self.tally = Tally()
-        self.chance = random.Random(1)
         self._tasks = set[asyncio.Future[Any]]()
         self._streams = set[asyncio.Future[Any]]()
 
@@ -90,30 +87,24 @@ class Device:
         self._network = network
         self._url = url
         self._index = 0
-        self._page = Page({})
-        self._streams = dict[str, asyncio.Future[Any]]()
+        self._stream: tuple[str, asyncio.Future[Any]] | None = None
         self._etags = dict[str, str]()
-        self._read_at_s = dict[str, float]()
         self._has_learned = asyncio.Event()
 
-    async def show(self, page: Page, keeps: Reads = ()) -> None:
-        """Goes to that page; see `Site.keeps_streams`."""
-        for path in list(self._streams):
-            if path not in keeps or page.streams.get(path) != self._page.streams[path]:
-                self._streams.pop(path).cancel()
-        self._page = page
+    async def show(self, page: Page, *, is_reload: bool = False) -> None:
+        """Goes to that page. Unless the browser loads it again, a stream that both pages use stays
+        open."""
+        if self._stream and (is_reload or self._stream[0] != page.stream):
+            self._stream[1].cancel()
+            self._stream = None
         await self.read(page.on_open)
-        for path in page.streams.keys() - self._streams.keys():
-            response = await self._send("GET", path)
-            hearing = self._hear(response, page.streams[path])
-            self._streams[path] = self._network.start(hearing, is_stream=True)
+        if not self._stream:
+            hearing = self._hear(await self._send("GET", page.stream))
+            self._stream = page.stream, self._network.start(hearing, is_stream=True)
 
-    async def read(self, paths: Reads) -> None:
+    async def read(self, paths: tuple[str, ...]) -> None:
         """One after the other, with a browser's cache for the menu."""
         for path in paths:
-            self._read_at_s[path] = time.monotonic()
-            if path == PLACE and self.order["status"] not in {"placed", "accepted"}:
-                continue
             cached = {"If-None-Match": self._etags[path]} if path in self._etags else {}
             response = await self._send("GET", path, None, cached)
             body = await response.read()
@@ -135,19 +126,6 @@ class Device:
                 await self._has_learned.wait()
         return found
 
-    def spread_polls(self) -> None:
-        """As if the page had been open for long."""
-        for path, every_s in self._page.polls_s.items():
-            self._read_at_s[path] = time.monotonic() - self._network.chance.uniform(0, every_s)
-
-    def poll(self) -> None:
-        """Starts the reads that are due. The page of a finished order no longer polls it."""
-        now_s, is_finished = time.monotonic(), self.order.get("status") == "completed"
-        for path, every_s in self._page.polls_s.items():
-            is_due = now_s - self._read_at_s.setdefault(path, now_s) >= every_s
-            if is_due and not (is_finished and "{order}" in path):
-                self._network.start(self.read((path,)))
-
     async def _send(
         self, method: str, path: str, body: Any = None, more: dict[str, str] | None = None
     ) -> aiohttp.ClientResponse:
@@ -168,7 +146,7 @@ class Device:
         times_ms.append(1e3 * (time.perf_counter() - began_s))
         return response
 
-    async def _hear(self, response: aiohttp.ClientResponse, reactions: dict[str, Reads]) -> None:
+    async def _hear(self, response: aiohttp.ClientResponse) -> None:
         async with response:
             async for line in response.content:
                 if not line.startswith(b"data: "):
@@ -177,9 +155,6 @@ class Device:
                 self._index = event.get("index", self._index)
                 items = event.get("items", {})
                 self._learn([*items.values(), *items.get("changed", ())])
-                for pattern, reads in reactions.items():
-                    if re.match(pattern, event["kind"]):
-                        self._network.start(self.read(reads))
         raise LoadFailed("a stream ended")
 
     def _learn(self, items: list[Any]) -> None:

@@ -11,9 +11,9 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
+from bench import site_reads
 from bench.device import TIMEOUT_S, Device, Network, Tally
 from bench.menu import BAR_INGREDIENTS, OrderLines, order_mix
-from bench.site_reads import Site
 from bench.venue import Venue, menu_file, open_venues
 from bitebyte_e2e.client import Client
 
@@ -34,11 +34,7 @@ _OPENED_AT_ONCE: Final = 8
 class OpenBar:
     """One bar's devices, and the steps of its orders. A step ends when the other side sees it."""
 
-    def __init__(
-        self, site: Site, venue: Venue, devices: list[Device], orders: Iterator[OrderLines]
-    ) -> None:
-        self.devices = devices
-        self._site = site
+    def __init__(self, venue: Venue, devices: list[Device], orders: Iterator[OrderLines]) -> None:
         self._venue = venue
         self._orders = orders
         self._board, self._till, *self._phones = devices
@@ -46,16 +42,16 @@ class OpenBar:
 
     async def open(self) -> None:
         """With one guest waiting for each step."""
-        await self._board.show(self._site.board)
-        await self._till.show(self._site.tabs)
+        await self._board.show(site_reads.BOARD)
+        await self._till.show(site_reads.TABS)
         for done, phone in zip(range(len(STEPS)), self._phones, strict=False):
             for step in STEPS[:done]:
                 await self._take(step, phone)
             if not done:
-                await phone.show(self._site.menu)
+                await phone.show(site_reads.MENU)
             self._awaiting[STEPS[done]].put_nowait(phone)
         for phone in self._phones[len(STEPS) :]:
-            await phone.show(self._site.menu)
+            await phone.show(site_reads.MENU)
 
     async def step(self, step: str) -> None:
         """For the guest who has waited longest for it. Whoever has paid orders again."""
@@ -71,19 +67,17 @@ class OpenBar:
             await self._take_payment(phone.order["id"])
 
     async def _order(self, phone: Device) -> None:
-        site, lines = self._site, next(self._orders)
+        lines = next(self._orders)
         cart = self._venue.cart(lines)
-        await phone.show(site.menu)
+        await phone.show(site_reads.MENU, is_reload=True)
         variant = {name: cart["lines"][0][name] for name in ("product_id", "choices")}
-        if site.asks_for_default_variant:
-            await phone.post("/bars/{bar}/variants", variant | {"choices": []})
         await phone.post("/bars/{bar}/variants", variant)
-        await phone.show(site.cart, site.keeps_streams)
+        await phone.show(site_reads.CART)
         quote = await phone.post("/bars/{bar}/quotes", cart)
         headers = _new_key() | {"BiteByte-Total-Minor-Max": str(quote["total_minor"])}
         phone.order = await phone.post("/bars/{bar}/orders", cart, headers)
         phone.names["order"] = phone.order["id"]
-        await phone.show(site.order, site.keeps_streams)
+        await phone.show(site_reads.ORDER)
 
     async def _move(self, phone: Device, to: str) -> None:
         self._board.names["order"] = phone.order["id"]
@@ -91,10 +85,9 @@ class OpenBar:
         phone.order["status"] = to
         body = {"to": to, "reason": ""}
         phone.order = await self._board.post("/orders/{order}/transitions", body, version)
-        await self._board.read(self._site.after_move)
 
     async def _take_payment(self, order_id: str) -> None:
-        site, till = self._site, self._till
+        till = self._till
 
         def find_tab() -> Any:
             tabs = till.tabs.values()
@@ -102,7 +95,7 @@ class OpenBar:
 
         tab = await till.until(find_tab)
         till.names["tab"] = tab["id"]
-        await till.show(site.tab, site.keeps_streams)
+        await till.show(site_reads.TAB)
         payment = {
             "method": "cash",
             "amount_minor": tab["balance_minor"],
@@ -110,8 +103,8 @@ class OpenBar:
             "lines": [line["number"] for line in tab["lines"] if line["due_minor"]],
         }
         await till.post("/bars/{slug}/tabs/{tab}/payments", payment, _new_key())
-        await till.read(site.after_payment)
-        await till.show(site.tabs, site.keeps_streams)
+        await till.read(site_reads.AFTER_PAYMENT)
+        await till.show(site_reads.TABS)
 
 
 def _new_key() -> dict[str, str]:
@@ -121,11 +114,10 @@ def _new_key() -> dict[str, str]:
 class OpenBars:
     """Opens more and more bars, and lets time pass in them."""
 
-    def __init__(self, network: Network, site: Site, urls: Sequence[str]) -> None:
+    def __init__(self, network: Network, urls: Sequence[str]) -> None:
         self.bars = list[OpenBar]()
         self.menu = menu_file(urls[0], copies=MENU_COPIES)
         self._network = network
-        self._site = site
         self._urls = urls
         self._orders = itertools.cycle(order_mix(1))
         self._played_s = 0.0
@@ -143,7 +135,7 @@ class OpenBars:
                     Device(self._network, self._urls[at % len(self._urls)], venue, token)
                     for at, token in enumerate(tokens, number)
                 ]
-                bar = OpenBar(self._site, venue, devices, self._orders)
+                bar = OpenBar(venue, devices, self._orders)
                 await bar.open()
                 self.bars.append(bar)
 
@@ -156,7 +148,7 @@ class OpenBars:
 
     async def play(self, duration_s: int) -> Tally:
         """Every step begins when it is due, however late the responses are."""
-        network, loop = self._network, asyncio.get_running_loop()
+        network = self._network
         tally = network.tally = Tally()
 
         async def take(bar: OpenBar, step: str, after_s: float) -> None:
@@ -171,14 +163,7 @@ class OpenBars:
             while at_s < duration_s:
                 network.start(take(bar, step, at_s))
                 at_s += ORDER_S
-        devices = [device for bar in self.bars for device in bar.devices]
-        for device in devices:
-            device.spread_polls()
-        end_s = loop.time() + duration_s
-        while loop.time() < end_s:
-            await asyncio.sleep(0.1)
-            for device in devices:
-                device.poll()
+        await asyncio.sleep(duration_s)
         await network.settle()
         self._played_s += duration_s
         return tally

@@ -3,16 +3,20 @@
 import statistics
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
+from itertools import groupby
 from typing import Any
 
 from bench.load import Measured
 
 OURS = "bitebyte"
+"""BiteByte, taking table guests' orders onto tabs."""
+PLAIN = "bitebyte-plain"
+"""BiteByte, taking the same plain orders as the alternatives."""
 OBVIOUS = "obvious"
 TUNED = "tuned"
 ALTERNATIVES = (OBVIOUS, TUNED)
 MEMORY_MIB_MAX = 150
-_RATIO_MIN_BY_CONNECTIONS = {1: 1, 64: 3}
+_ORDER_NAMES = {PLAIN: "plain orders", OURS: "table orders"}
 
 
 @dataclass(frozen=True)
@@ -20,7 +24,7 @@ class Run:
     """One measured turn of one system."""
 
     system: str
-    """`bitebyte`, or an alternative with its number of uvicorn workers: `obvious-1`, `tuned-2`."""
+    """OURS, PLAIN, or an alternative with its number of uvicorn workers, such as `tuned-2`."""
     repeat: int
     measured: Measured
 
@@ -42,6 +46,8 @@ class Comparison:
     connections."""
 
     connections: int
+    system: str
+    """OURS or PLAIN."""
     alternative: str
     better: str
     ours_orders_per_s: float
@@ -63,22 +69,30 @@ def compare(runs: Sequence[Run]) -> list[Comparison]:
     found: list[Comparison] = []
     for connections in sorted({run.measured.connections for run in runs}):
         here = [run for run in runs if run.measured.connections == connections]
-        found += [_compare_with(name, connections, here) for name in ALTERNATIVES]
+        systems = [name for name in _ORDER_NAMES if any(run.system == name for run in here)]
+        found += [
+            _compare_with(system, name, connections, here)
+            for system in systems
+            for name in ALTERNATIVES
+        ]
     return found
 
 
-def _compare_with(alternative: str, connections: int, runs: Sequence[Run]) -> Comparison:
+def _compare_with(
+    system: str, alternative: str, connections: int, runs: Sequence[Run]
+) -> Comparison:
     variants = sorted({run.system for run in runs if run.system.startswith(f"{alternative}-")})
-    better = max(variants, key=lambda system: _median(runs, system, "orders_per_s"))
+    better = max(variants, key=lambda variant: _median(runs, variant, "orders_per_s"))
     pairs = [
         ours.measured.orders_per_s / theirs.measured.orders_per_s
         for ours in runs
         for theirs in runs
-        if ours.system == OURS and theirs.system == better and ours.repeat == theirs.repeat
+        if ours.system == system and theirs.system == better and ours.repeat == theirs.repeat
     ]
-    rate, their_rate = (_median(runs, name, "orders_per_s") for name in (OURS, better))
+    rate, their_rate = (_median(runs, name, "orders_per_s") for name in (system, better))
     return Comparison(
         connections=connections,
+        system=system,
         alternative=alternative,
         better=better,
         ours_orders_per_s=rate,
@@ -86,9 +100,9 @@ def _compare_with(alternative: str, connections: int, runs: Sequence[Run]) -> Co
         ratio=rate / their_rate,
         ratio_min=min(pairs),
         ratio_max=max(pairs),
-        ours_p50_ms=_median(runs, OURS, "p50_ms"),
+        ours_p50_ms=_median(runs, system, "p50_ms"),
         theirs_p50_ms=_median(runs, better, "p50_ms"),
-        ours_p99_ms=_median(runs, OURS, "p99_ms"),
+        ours_p99_ms=_median(runs, system, "p99_ms"),
         theirs_p99_ms=_median(runs, better, "p99_ms"),
     )
 
@@ -98,7 +112,11 @@ def below(
 ) -> list[str]:
     """What falls short of the demanded ratios (connections, ratio) to this alternative, a sentence
     each. A number of connections that was not measured falls short too."""
-    reached = {row.connections: row.ratio for row in comparisons if row.alternative == alternative}
+    reached = {
+        row.connections: row.ratio
+        for row in comparisons
+        if (row.system, row.alternative) == (OURS, alternative)
+    }
     return [
         f"{reached.get(connections, 0):.2f}× of the {alternative} alternative at"
         f" {connections} connections, must be {ratio:g}×"
@@ -114,21 +132,29 @@ def _median(runs: Sequence[Run], system: str, figure: str) -> float:
 def table(comparisons: Sequence[Comparison]) -> str:
     """Markdown, readable on a terminal too."""
     lines = [
-        "| connections | system | orders/s | p50 ms | p99 ms | BiteByte does (min–max) |",
-        "|---:|---|---:|---:|---:|---:|",
+        "| Connections | System | Orders/s | p50 ms | p99 ms | Against obvious | Against tuned |",
+        "|---:|---|---:|---:|---:|---:|---:|",
     ]
-    for row in comparisons:
-        if row.alternative == ALTERNATIVES[0]:
+    for connections, group in groupby(comparisons, key=lambda row: row.connections):
+        rows = list(group)
+        for system, pair in groupby(rows, key=lambda row: row.system):
+            obvious, tuned = pair
             lines.append(
-                f"| {row.connections} | BiteByte | {row.ours_orders_per_s:,.0f}"
-                f" | {row.ours_p50_ms:.2f} | {row.ours_p99_ms:.2f} | |"
+                f"| {connections} | BiteByte, {_ORDER_NAMES[system]}"
+                f" | {obvious.ours_orders_per_s:,.0f} | {obvious.ours_p50_ms:.1f}"
+                f" | {obvious.ours_p99_ms:.1f} | {_ratio(obvious)} | {_ratio(tuned)} |"
             )
-        lines.append(
-            f"| {row.connections} | {row.alternative} alternative, {_workers(row.better)}"
-            f" | {row.theirs_orders_per_s:,.0f} | {row.theirs_p50_ms:.2f} | {row.theirs_p99_ms:.2f}"
-            f" | **{row.ratio:.1f}×** ({row.ratio_min:.1f}–{row.ratio_max:.1f}) |"
-        )
+        lines += [
+            f"| {connections} | {row.alternative} baseline, {_workers(row.better)}"
+            f" | {row.theirs_orders_per_s:,.0f} | {row.theirs_p50_ms:.1f}"
+            f" | {row.theirs_p99_ms:.1f} | | |"
+            for row in rows[: len(ALTERNATIVES)]
+        ]
     return "\n".join(lines)
+
+
+def _ratio(row: Comparison) -> str:
+    return f"**{row.ratio:.1f}×** ({row.ratio_min:.1f}–{row.ratio_max:.1f})"
 
 
 def _workers(system: str) -> str:
@@ -150,44 +176,32 @@ def targets(
     cpu_ms: tuple[float, float],
     reads: tuple[float, float],
     memory_mib: tuple[float, float],
+    idle_cores: tuple[float, float],
     long_tab_ratio: float,
 ) -> str:
-    """The performance targets in Markdown. Each pair is this commit's figure, then release 2's."""
-    cpu = cpu_ms[0] / cpu_ms[1]
+    """The performance targets in Markdown. Each pair is this commit's figure, then release 3's."""
     rows = [
-        ("CPU per served order, against release 2", f"{cpu:.2f}×", "≤ 0.25×", cpu <= 0.25),
-        (
-            f"reads per served order (release 2: {reads[1]:.0f})",
-            f"{reads[0]:.1f}",
-            "≤ 10",
-            reads[0] <= 10,
-        ),
+        _at_most("CPU per served order, against release 3", cpu_ms[0] / cpu_ms[1], 0.5),
+        _at_most("idle CPU, against release 3", idle_cores[0] / idle_cores[1], 1),
+        _at_most("memory per node, against release 3", memory_mib[0] / memory_mib[1], 1),
+        _at_most("reads per served order", reads[0], 10, unit=""),
+        _at_most("CPU per order on a 400-line tab, against a new tab", long_tab_ratio, 1.2),
     ]
     for row in comparisons:
-        if least := _RATIO_MIN_BY_CONNECTIONS.get(row.connections):
-            what = (
-                f"placement against the {row.alternative} baseline, connections: {row.connections}"
-            )
-            rows.append((what, f"{row.ratio:.2f}×", f"≥ {least}×", row.ratio >= least))
-    ours_mib, released_mib = memory_mib
-    rows += [
-        (
-            "CPU per order on a 400-line tab, against a new tab",
-            f"{long_tab_ratio:.2f}×",
-            "≤ 1.2×",
-            long_tab_ratio <= 1.2,
-        ),
-        (
-            f"MiB per node while serving (release 2: {released_mib:.0f})",
-            f"{ours_mib:.0f}",
-            f"≤ {MEMORY_MIB_MAX}",
-            ours_mib <= MEMORY_MIB_MAX,
-        ),
-    ]
+        if (row.connections, row.system, row.alternative) == (1, OURS, OBVIOUS):
+            what = "table orders on one connection, against the obvious baseline"
+            rows += [
+                (f"{what}: rate", f"{row.ratio:.2f}×", "≥ 1×", row.ratio >= 1),
+                _at_most(f"{what}: p99", row.ours_p99_ms / row.theirs_p99_ms, 1.5),
+            ]
     lines = [
         f"| {' | '.join(cells)} | {'yes' if is_met else '**no**'} |" for *cells, is_met in rows
     ]
     return "\n".join(["| | measured | target | met |", "|---|---:|---:|---|", *lines])
+
+
+def _at_most(what: str, value: float, most: float, unit: str = "×") -> tuple[str, str, str, bool]:
+    return what, f"{value:.2f}{unit}", f"≤ {most:g}{unit}", value <= most
 
 
 def as_json(

@@ -24,21 +24,26 @@ from bench import cluster_setup, cpu
 from bench.device import Network, Tally
 from bench.load import LoadFailed, allow_many_connections
 from bench.open_bars import STEPS, OpenBars
-from bench.site_reads import CURRENT, RELEASE_2, Site
 from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.released_program import unpack_release
+from bitebyte_e2e.waiting import pause
 
 BARS: Final = 80
-"""With fewer, idle CPU dominates. More take long to open, and may overload release 2."""
+"""With fewer, idle CPU dominates. More take long to open."""
 DURATION_S: Final = 30
 """Half the time between a bar's orders: with an even number of bars, all steps count alike."""
+
+RELEASE: Final = 3
+"""The release that this commit is compared with."""
 
 _WARM_UP_S: Final = 2
 
 HEAD: Final = (
     f"| program | bars | orders/s | reads per order | CPU ms per order | {' | '.join(cpu.ROLES)}"
-    " | cores | write p50, p99 ms | read p50, p99 ms | MiB | failed |\n|---" + "|---:" * 12 + "|"
+    " | cores | idle cores | write p50, p99 ms | read p50, p99 ms | MiB | failed |\n|---"
+    + "|---:" * 13
+    + "|"
 )
 
 
@@ -53,6 +58,8 @@ class Served:
     used_us: Counter[str]
     memory_mib: float
     """Of the largest node."""
+    idle_cores: float
+    """Used by the same cluster before any bar was opened."""
 
     @property
     def orders(self) -> float:
@@ -74,6 +81,7 @@ class Served:
             *(f"{self.reads_per_order:.1f}", f"{self.cpu_ms_per_order:.0f}"),
             *(f"{self.used_us[role] / 1e3 / self.orders:.0f}" for role in cpu.ROLES),
             f"{self.used_us.total() / 1e6 / self.duration_s:.2f}",
+            f"{self.idle_cores:.3f}",
             *(_percentiles(self.tally.writes_ms), _percentiles(self.tally.reads_ms)),
             f"{self.memory_mib:.0f}",
             ", ".join(f"{count} × {what}" for what, count in failures) or "0",
@@ -88,7 +96,17 @@ def _percentiles(times_ms: list[float]) -> str:
     )
 
 
-async def _turn(name: str, cluster: Cluster, bars: OpenBars, duration_s: int) -> Served:
+def _idle_cores(cluster: Cluster, duration_s: float) -> float:
+    pause(_WARM_UP_S)
+    leader = cluster.wait_leader().name
+    before_us = cpu.used_us(cluster, leader).total()
+    pause(duration_s)
+    return (cpu.used_us(cluster, leader).total() - before_us) / 1e6 / duration_s
+
+
+async def _turn(
+    name: str, cluster: Cluster, bars: OpenBars, duration_s: int, idle_cores: float
+) -> Served:
     gc.freeze()  # A pause of this program would count as the cluster's.
     await bars.play(_WARM_UP_S)
     leader = cluster.wait_leader()
@@ -98,22 +116,22 @@ async def _turn(name: str, cluster: Cluster, bars: OpenBars, duration_s: int) ->
     used, took_s = cpu.used_us(cluster, leader.name) - before, time.perf_counter() - began_s
     tally.failures["elections"] = cluster.wait_leader().term - leader.term
     memory_mib = max(node.pss_mib for node in cluster_setup.memory(cluster).values())
-    return Served(name, len(bars.bars), took_s, tally, used, memory_mib)
+    return Served(name, len(bars.bars), took_s, tally, used, memory_mib, idle_cores)
 
 
 def measure(
-    name: str, program: Path | None, site: Site, counts: Sequence[int], duration_s: int
+    name: str, program: Path | None, counts: Sequence[int], duration_s: int
 ) -> list[Served]:
     """A turn for each number of bars, on a new cluster. Raises LoadFailed if they cannot open."""
 
-    async def run(cluster: Cluster) -> list[Served]:
+    async def run(cluster: Cluster, idle_cores: float) -> list[Served]:
         turns = list[Served]()
         async with contextlib.aclosing(Network()) as network:
             leader = cluster_setup.steady_leader_url(cluster)
-            bars = OpenBars(network, site, [leader, *set(cluster.urls.values()) - {leader}])
+            bars = OpenBars(network, [leader, *set(cluster.urls.values()) - {leader}])
             for count in sorted(counts):
                 await bars.open(count)
-                turns.append(await _turn(name, cluster, bars, duration_s))
+                turns.append(await _turn(name, cluster, bars, duration_s, idle_cores))
                 print(turns[-1].row(), flush=True)
         return turns
 
@@ -127,21 +145,21 @@ def measure(
         running_cluster(Path(folder) / "ours", seed=1, program=program) as cluster,
     ):
         try:
-            return uvloop.run(run(cluster))
+            return uvloop.run(run(cluster, _idle_cores(cluster, duration_s / 2)))
         except (aiohttp.ClientError, TimeoutError) as problem:
             raise LoadFailed(f"bars could not be opened: {problem!r}") from problem
 
 
 def measure_release(counts: Sequence[int], duration_s: int) -> list[Served]:
-    """The same for release 2, with the requests of its own site."""
-    return measure("release 2", unpack_release(2), RELEASE_2, counts, duration_s)
+    """The same for RELEASE."""
+    return measure(f"release {RELEASE}", unpack_release(RELEASE), counts, duration_s)
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m bench.served", description=__doc__)
     parser.add_argument("--bars", type=int, nargs="+", default=[BARS], help="that are busy")
     parser.add_argument("--seconds", type=int, default=DURATION_S, help="for each number of bars")
-    parser.add_argument("--release", action="store_true", help="measure release 2 instead")
+    parser.add_argument("--release", action="store_true", help=f"measure release {RELEASE} instead")
     options = parser.parse_args()
     if min(options.seconds, *options.bars) < 1:
         parser.error("--bars and --seconds must be 1 or more")
@@ -150,7 +168,7 @@ def main() -> int:
         if options.release:
             measure_release(options.bars, options.seconds)
         else:
-            measure("checkout", None, CURRENT, options.bars, options.seconds)
+            measure("checkout", None, options.bars, options.seconds)
     except LoadFailed as problem:
         print(f"bench: {problem}", file=sys.stderr)
         return 1
