@@ -1,4 +1,4 @@
-"""What docs/reference/scale.md rests on: its commands, the copied bars, and the model of a move."""
+"""The commands of the capacity and sharding pages, the copied bars, and the model of a move."""
 
 import json
 from pathlib import Path
@@ -14,6 +14,7 @@ from bitebyte_e2e.runbook_shell import of_page, type_line
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "reference" / "scale.md"
+SHARDING = REPOSITORY / "docs" / "internals" / "sharding.md"
 
 
 @pytest.mark.parametrize(
@@ -29,9 +30,9 @@ def test_what_measures_for_minutes_begins(command: str) -> None:
 
 
 def test_the_page_says_what_the_simulation_prints() -> None:
-    printed = type_line(of_page(PAGE, ".venv/bin/python -m bench.saturday"))
+    printed = type_line(of_page(SHARDING, ".venv/bin/python -m bench.saturday"))
     assert "10,000 bars" in printed
-    assert " ".join(printed.split()) in " ".join(PAGE.read_text().split())
+    assert " ".join(printed.split()) in " ".join(SHARDING.read_text().split())
 
 
 def test_copied_bars_serve_their_guests_at_all_nodes(tmp_path: Path) -> None:

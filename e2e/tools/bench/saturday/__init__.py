@@ -1,2 +1,2 @@
-"""A model of many clusters on a Saturday night. It tries the design of docs/reference/scale.md, of
-which the product has nothing yet; none of the product's code runs in it."""
+"""A model of many clusters on a Saturday night, which tests the design in
+docs/internals/sharding.md. It runs none of the product's code."""

@@ -12,7 +12,7 @@ from typing import Final
 from bench.saturday.move import Move, Moved
 
 BUSY_BARS_MAX: Final = 400
-"""Measured: what one cluster carries (docs/reference/scale.md). All that follows is assumed."""
+"""Within the measured capacity (docs/reference/scale.md). All that follows is assumed."""
 
 PLANNED_SHARE: Final = 0.7
 """Of that, at the peak that is expected: it says how many clusters there are."""
