@@ -28,7 +28,7 @@ SETTINGS = {
     "max_wal_size": "2GB",
     "jit": "off",
     "listen_addresses": "",
-    "autovacuum_naptime": "10s",
+    "autovacuum_naptime": "30s",
     "log_min_messages": "fatal",
     "wal_sender_timeout": "0",
     "wal_receiver_timeout": "0",
