@@ -84,6 +84,11 @@ def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) 
         (TESTING, "make e2e", "--dry-run"),
         (TESTING, "make test-parts TIER=full", ""),
         (TESTING, 'make test-full PARTS="mutation soak"', "--dry-run"),
+        (
+            DOCS / "internals" / "supply-chain.md",
+            "make test-full PARTS=version-ranges",
+            "--dry-run",
+        ),
         (CONTRIBUTING, "make setup", "--dry-run"),
         (REPOSITORY / "README.md", "make images", "--dry-run"),
         (DOCS / "reference" / "benchmarks.md", "make bench", "--dry-run"),
