@@ -163,6 +163,11 @@ def edited(programs: Programs, *edits: tuple[str, Any]) -> Programs:
             "BarCluster v1alpha1.spec has a new rule: self.replicas > 1",
         ),
         (
+            f"{CRD}|spec|x-kubernetes-validations",
+            [{"rule": "!has(self.paused) || self.replicas > 1"}],
+            "BarCluster v1alpha1.spec has a new rule: !has(self.paused) || self.replicas > 1",
+        ),
+        (
             f"{CRD}|status|properties|leader",
             GONE,
             "BarCluster v1alpha1.status.leader is gone from answers",

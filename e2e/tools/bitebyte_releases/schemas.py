@@ -187,9 +187,13 @@ def _narrowed(place: str, old: Json, new: Json) -> Iterator[str]:
     if pattern_now and pattern_now != pattern and is_narrower(pattern_now, pattern):
         yield f"{place} has to match {pattern_now}, and had to match {pattern or 'nothing'}"
     rules = {_words(one["rule"]) for one in old.get("x-kubernetes-validations", ())}
+    # An object of the old schema has none of the new fields, so it passes a rule that starts thus.
+    new_fields = new.get("properties", {}).keys() - old.get("properties", {}).keys()
+    guards = tuple(f"!has(self.{name}) || " for name in new_fields)
     for one in new.get("x-kubernetes-validations", ()):
-        if _words(one["rule"]) not in rules:
-            yield f"{place} has a new rule: {_words(one['rule'])}"
+        rule = _words(one["rule"])
+        if rule not in rules and not (rule.startswith(guards) and "?" not in rule):
+            yield f"{place} has a new rule: {rule}"
     for name in sorted((old.keys() | new.keys()) - COMPARED_APART - WITHOUT_EFFECT):
         # What only the old schema asks for was given up, unless it says how the server merges.
         if old.get(name) != new.get(name) and (name in new or name.startswith("x-")):
