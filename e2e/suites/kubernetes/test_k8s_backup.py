@@ -88,7 +88,7 @@ def test_a_lost_bar_comes_back_with_every_order(
 
 def key_of(bar: BarCluster) -> str:
     """Returns the id of the generated key, after checking that every member encrypts with it."""
-    secret = bar.api.get("Secret", bar.status()["keySecretName"], bar.namespace)
+    secret = bar.api.get("Secret", bar.status["keySecretName"], bar.namespace)
     assert secret is not None
     key_id = base64.b64decode(secret["data"]["sealing-keys"]).decode().split()[1]
     for pod in bar.pods():

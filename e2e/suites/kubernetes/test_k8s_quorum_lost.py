@@ -10,7 +10,7 @@ from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, volume_names
-from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.k8s.session import INGRESS_HOST, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 
@@ -78,25 +78,27 @@ def test_a_survivor_whose_peers_came_back_empty_is_enough(
 
 
 def test_a_follower_that_survives_alone_serves_the_menu_and_refuses_writes(
-    kubernetes: Kubernetes, night_owl: BarCluster
+    kubernetes: Kubernetes, night_owl: BarCluster, ingress_address: str
 ) -> None:
     guests = Guests(night_owl, "menu-only")
     survivor = min(set(night_owl.pods()) - {night_owl.wait_leader()})
     address = night_owl.pods()[survivor]["status"]["podIP"]
-    bar = f"{guests.url}/api/v1/bars/menu-only"
+    site, host = f"http://{ingress_address}", {"Host": INGRESS_HOST}
+    bar = f"{site}/api/v1/bars/menu-only"
 
     def serves_menu() -> bool:
         try:
-            return night_owl.slice_address() == address and httpx.get(f"{bar}/menu").is_success
+            is_published = night_owl.slice_address() == address
+            return is_published and httpx.get(f"{bar}/menu", headers=host).is_success
         except httpx.TransportError:
             return False
 
     with step(f"every machine but that of {survivor} loses its power"):
         for node in set(kubernetes.machines.nodes) - {night_owl.node_of(survivor)}:
             kubernetes.machines.power_off(node)
-        wait_until(serves_menu, what="the leader Service serves the menu", timeout_s=60)
-    assert "<html" in httpx.get(guests.url).text
-    owner = {"Authorization": f"Bearer {guests.merchant_token}"}
+        wait_until(serves_menu, what="the ingress serves the menu", timeout_s=60)
+    assert "<html" in httpx.get(site, headers=host).text
+    owner = host | {"Authorization": f"Bearer {guests.merchant_token}"}
     refused = httpx.patch(bar, json={"ordering_state": "paused"}, headers=owner, timeout=30)
     assert (refused.status_code, refused.json()["code"]) == (503, "no_leader")
     with step("the machines return, and so do orders"):
