@@ -32,7 +32,7 @@ async def test_a_waiting_node_becomes_the_only_voter_in_the_same_process(
 
         assert answer.status_code == 200, answer.text
         log = {key: answer.json()[key] for key in ("last_term", "last_index", "commit_index")}
-        assert answer.json() == {**waiting, **log, "state": "voter"}
+        assert answer.json() == {**waiting, **log, "state": "voter", "encryption": None}
         await node.until_ready()
         confirmed = await node.answer("GET", "/members?confirmed=true")
         assert [(m["id"], m["state"]) for m in confirmed.json()["members"]] == [
