@@ -224,6 +224,7 @@ def test_a_failure_on_one_member_alone_is_never_skipped(
         assert isinstance(done.result, Accepted)
         await until(lambda: alone.role == "follower" and alone.has_leader, "the hand-over")
         assert not alone.is_caught_up
+        await until(lambda: any(one.halt for one in other.halting.others()), "the halt's report")
         for node in (alone, other):
             voiding = void(node, done.index, ignores_unreachable=True, discards_orders=True)
             assert (await refusal_of(voiding)).code == "entry_applied_elsewhere"

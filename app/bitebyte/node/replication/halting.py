@@ -127,8 +127,10 @@ class Halting:
     ) -> VoidPreview:
         """Voids the entry and returns once this member is past it. Raises OutcomeUnknown, or one of
         the errors of `preview` if nothing was changed."""
-        is_elsewhere = any(one.halt and one.halt.index == index for one in self.others())
-        if is_elsewhere and self._applier.flushed.index >= index:
+        stages = {one.halt.stage for one in self.others() if one.halt and one.halt.index == index}
+        # Applying an entry proves nothing if it failed in the flush elsewhere.
+        passed = self._applier.applied_index if stages == {"apply"} else self._applier.flushed.index
+        if stages and passed >= index:
             raise applied_elsewhere(index, self._keeper.name_of(self._raw.id) or "")
         preview = await self.preview()
         halt = preview.halt
