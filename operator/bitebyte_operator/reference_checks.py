@@ -12,7 +12,7 @@ from bitebyte_operator.model.observed import MissingReference, Reference
 from bitebyte_operator.resources.references import references_of
 
 RECHECK_S: Final = 300.0
-"""The interval for an object that is in order or may not be read. For 1,000 clusters with five
+"""The interval for a valid object, or one that RBAC hides. For 1,000 clusters with five
 references each, that is 17 requests a second. A spec change triggers a check at once."""
 RECHECK_MISSING_S: Final = 10.0
 """The interval for a missing object or key, which someone is probably about to create."""

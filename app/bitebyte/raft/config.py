@@ -9,11 +9,11 @@ class RaftConfig(msgspec.Struct, frozen=True, kw_only=True):
     id: int
     election_ticks: int = 12
     """The minimum number of ticks without a leader before a follower campaigns. The randomized
-    timeout is in [election_ticks, 2 * election_ticks), or 600 to 1,200 ms with 50 ms ticks."""
+    timeout is in [election_ticks, 2 * election_ticks). `NodeOptions` has a node's values."""
 
     heartbeat_ticks: int = 2
-    """The heartbeat interval (100 ms with 50 ms ticks). It may be at most a third of
-    election_ticks, so that two lost heartbeats do not cause an election."""
+    """The heartbeat interval. It may be at most a third of election_ticks, so that two lost
+    heartbeats do not cause an election."""
 
     size_per_message_bytes_max: int = 1024 * 1024
     """The maximum payload of one MsgApp. A larger entry is sent in a message of its own."""

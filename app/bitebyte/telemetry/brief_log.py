@@ -27,7 +27,7 @@ _OMITTED: Final = frozenset(
 
 
 def render_brief(_logger: WrappedLogger, _method: str, event: EventDict) -> str:
-    """Returns a problem as one line of words, in local time. Drops routine events."""
+    """Formats a problem as one readable line, in local time. Drops routine events."""
     name, label = event["event"], _LABELS.get(event["level"], "")
     if name in ANNOUNCED or not (label or name in RECOVERIES):
         raise DropEvent

@@ -118,7 +118,7 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     setup_problem: str = ""
     """Why the administrator's Secret cannot be used. Only the leader's value is current."""
     settings_problem: str | None = ""
-    """The same for the managed settings. None if the node is too old to have them."""
+    """Why the managed settings cannot be applied. None if the node is too old to have them."""
     backups: BackupHealth | None = None
     encryption: EncryptionHealth | None = None
 

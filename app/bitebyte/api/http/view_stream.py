@@ -22,8 +22,8 @@ QUEUE_BYTES_MAX: Final = 1024 * 1024
 backlog."""
 
 LEADERLESS_ROUNDS: Final = 4
-"""The rounds without a leader, about three seconds, after which the page is told. An election is
-over sooner."""
+"""Clients are told of an outage after this many rounds without a leader, or about three seconds. An
+election takes less."""
 
 _NO_LEADER: Final = Frame(b"event: no_leader\ndata: {}\n\n")
 _HEARTBEAT: Final = Frame(b"event: heartbeat\ndata: {}\n\n")
