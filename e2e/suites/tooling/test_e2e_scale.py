@@ -21,7 +21,7 @@ SHARDING = REPOSITORY / "docs" / "internals" / "sharding.md"
     "command",
     [
         ".venv/bin/python -m bench.large --no-backup",
-        ".venv/bin/python -m bench.served --bars 100 200 400 600",
+        ".venv/bin/python -m bench.served --bars 400 600 800",
     ],
 )
 def test_what_measures_for_minutes_begins(command: str) -> None:
