@@ -1,4 +1,4 @@
-"""What each series that an alert reads depends on, and what Prometheus sees when that fails.
+"""The source of each series that an alert reads, and its behaviour when that source fails.
 
 `test_monitoring_outages.py` tests every alert against these statements, and
 `test_monitoring_real_node.py` tests the statements against a real node.

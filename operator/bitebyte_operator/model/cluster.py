@@ -126,7 +126,7 @@ class CaBundleSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
 
 
 class PoliciesSpec(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
-    """Who may register and open a bar. None leaves the policy to the site's administrators."""
+    """The policies for registration and new bars. None leaves one to the site's administrators."""
 
     registration: str | None = None
     bar_opening: str | None = None
