@@ -81,6 +81,8 @@ def _inner(annotation: Any) -> tuple[Any, bool]:
     """Returns the type of a single value, and whether the setting is repeatable."""
     if typing.get_origin(annotation) in (types.UnionType, typing.Union):
         annotation = next(one for one in typing.get_args(annotation) if one is not type(None))
+    if typing.get_origin(annotation) is typing.Annotated:
+        annotation = typing.get_args(annotation)[0]
     if typing.get_origin(annotation) is tuple:
         return typing.get_args(annotation)[0], True
     return annotation, False

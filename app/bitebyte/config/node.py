@@ -221,9 +221,10 @@ class NodeConfig(BaseSettings):
     """
 
     link_origin: str | None = None
-    """The one of --site-origin that leads to any working member, for table codes and invitations.
+    """Address to put in table codes and invitations. Must be one of the --site-origin values.
 
-    Pages that are opened under one machine's own address or name put it in their links.
+    Choose one that reaches any working member. It replaces a single machine's address or name in
+    those links.
     """
 
     peer_listen: Annotated[Address, NoDecode] = Address(host="127.0.0.1", port=7080)

@@ -35,6 +35,11 @@ def test_the_page_of_settings_is_what_the_configuration_says() -> None:
     assert PAGE.read_text(encoding="utf-8") == write_reference(), "run `make reference`"
 
 
+def test_only_switches_are_described_as_on_or_off() -> None:
+    described = set(re.findall(r"^\| `(--[\w-]+)`.* \| on or off \|", write_reference(), re.M))
+    assert described == {setting.flag for setting in node_settings() if setting.kind is bool}
+
+
 def test_the_help_names_every_setting_with_its_bounds_and_default() -> None:
     shown = CliRunner().invoke(app, ["node", "--help"], env={"COLUMNS": "300"}).stdout
     for setting in node_settings():
