@@ -3,8 +3,6 @@
 import re
 from pathlib import Path
 
-import pytest
-
 ROOT = Path(__file__).parents[3]
 
 LEVEL_2 = {
@@ -34,11 +32,10 @@ def page(name: str) -> str:
     return (ROOT / "docs" / name).read_text(encoding="utf-8")
 
 
-@pytest.mark.parametrize("name", ["operating/security.md", "reference/asvs.md"])
-def test_every_test_that_a_page_names_exists(name: str) -> None:
+def test_every_test_that_the_asvs_checklist_names_exists() -> None:
     files = [*ROOT.glob("app/tests/**/test_*.py"), *ROOT.glob("e2e/suites/*/test_*.py")]
     defined = {test for file in files for test in re.findall(r"def (\w+)", file.read_text("utf-8"))}
-    named = set(re.findall(r"`(test_\w+)`", page(name)))
+    named = set(re.findall(r"`(test_\w+)`", page("reference/asvs.md")))
     assert named
     assert not named - defined
 

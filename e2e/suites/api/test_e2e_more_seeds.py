@@ -1,4 +1,4 @@
-"""The command of docs/operating/security.md for more seeds works as it stands."""
+"""The fuzzing command in docs/internals/testing.md works as written."""
 
 import os
 import re
@@ -9,7 +9,8 @@ from bitebyte_e2e.walkthrough import REPOSITORY
 
 def test_the_command_for_more_seeds_runs_one_of_the_last() -> None:
     (command,) = re.findall(
-        r"```sh\n(.+)\n```", (REPOSITORY / "docs/operating/security.md").read_text("utf-8")
+        r"`(BITEBYTE_FUZZ_SEEDS=[^`]+)`",
+        (REPOSITORY / "docs/internals/testing.md").read_text("utf-8"),
     )
     ran = subprocess.run(
         f"{command} -q -p no:cacheprovider -k 99-price",
