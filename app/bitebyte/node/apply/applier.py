@@ -274,7 +274,7 @@ class Applier:
         return decoded
 
     def _read_ahead(self, wanted: frozenset[Key]) -> frozenset[Key]:
-        """Returns the uncached keys among `wanted` and those that queued entries will need."""
+        """Returns `wanted` and the uncached keys that queued entries will need."""
         ahead = map(self._decode, islice(self._queue, ENTRIES_READ_AHEAD_MAX))
         try:
             commands = [decoded[3] for decoded in ahead if decoded and not is_bulk(decoded[3])]

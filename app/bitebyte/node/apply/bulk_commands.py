@@ -12,6 +12,7 @@ from typing import Any, Final
 from bitebyte.domain.apply import apply
 from bitebyte.domain.billing.manual_charges import CorrectTab
 from bitebyte.domain.billing.tab import TabLineKind
+from bitebyte.domain.billing.tab_commands import SplitTab
 from bitebyte.domain.cluster.log_time import RedateRows
 from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
@@ -27,7 +28,7 @@ from bitebyte.domain.orders.stocktake_commands import CountStock
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales.counter_sales import RingUp
 from bitebyte.domain.sales.sale_reversal import UndoSale
-from bitebyte.node.apply.identity_map import IdentityMap
+from bitebyte.node.apply.identity_map import IDEMPOTENCY, IdentityMap
 
 ORDER_LINES_ON_LOOP_MAX: Final = 10
 """`make bench-limits` measures commands on both sides of these thresholds."""
@@ -48,6 +49,7 @@ _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     UndoSale: lambda _: True,
     EditOrder: lambda edit: len(edit.changes) > 1,
     CorrectTab: lambda correction: correction.kind == TabLineKind.VOID,
+    SplitTab: lambda _: True,
     CountStock: lambda count: len(count.rejected_order_ids) > REJECTED_ON_LOOP_MAX,
     ReceiveDelivery: lambda delivery: len(delivery.lines) > DELIVERY_LINES_ON_LOOP_MAX,
     SaveBatchRecipe: lambda _: True,
@@ -85,7 +87,8 @@ async def apply_in_thread(
         except NotLoaded as missing:
             # The copy has no Bloom filter, so it cannot tell that an idempotency key is new. Until
             # it can, `needs` reports only that key, and other rows would be loaded one by one.
-            if loaded := rows.loaded_among(missing.keys):
+            keys = (key for key in missing.keys if key.kind == IDEMPOTENCY)
+            if loaded := rows.loaded_among(keys):
                 found = {key: row for key, row in loaded.items() if row is not None}
                 view.end_load(view.begin_load(frozenset(loaded)), found)
                 continue

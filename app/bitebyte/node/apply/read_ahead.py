@@ -15,19 +15,18 @@ from bitebyte.node.apply.identity_map import IdentityMap
 def rows_to_read(
     rows: IdentityMap, wanted: frozenset[Key], queued: Sequence[AnyCommand]
 ) -> frozenset[Key]:
-    """Returns the uncached keys among `wanted` and those that `queued` will probably need.
+    """Returns `wanted` and the uncached keys that `queued` will probably need.
 
     Computing all of an order's needs costs more than placing it. So if only an account or an
     idempotency key is missing, only that kind is prefetched, and other misses need another read.
     """
     kinds = {key.kind for key in wanted}
     if kinds == {Account.KIND}:
-        keys = wanted.union(Account.at(command.actor_id) for command in queued)
+        ahead = (Account.at(command.actor_id) for command in queued)
     elif kinds == {IdempotencyRecord.KIND}:
         orders = (command for command in queued if isinstance(command, PlaceOrder))
-        keys = wanted.union(
-            IdempotencyRecord.at(order.actor_id, order.idempotency_key) for order in orders
-        )
+        ahead = (IdempotencyRecord.at(order.actor_id, order.idempotency_key) for order in orders)
     else:
-        keys = wanted.union(*(needs(rows, command) for command in queued))
-    return frozenset(filterfalse(rows.is_loaded, keys))
+        ahead = (key for command in queued for key in needs(rows, command))
+    # `wanted` was just found missing. A menu file wants too many keys to look them up again.
+    return wanted.union(filterfalse(rows.is_loaded, ahead))
