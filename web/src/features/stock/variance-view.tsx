@@ -58,7 +58,7 @@ export function VarianceView({ bar }: { bar: string }) {
       <Hint>
         {matching > 0 &&
           plural(matching, { one: "# ingredient had no variance.", other: "# ingredients had no variance." })}{" "}
-        {differing.length > 0 && t`A minus means stock is missing. Values are at current costs.`}{" "}
+        {differing.length > 0 && t`A minus means stock is missing. Values use the costs at the time of counting.`}{" "}
         {unpriced > 0 &&
           plural(unpriced, {
             one: "# ingredient has no cost and isn’t in the total.",
