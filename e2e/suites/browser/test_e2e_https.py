@@ -39,7 +39,6 @@ ASKED = {
     "camera": "'mediaDevices' in navigator",
     "service workers": "'serviceWorker' in navigator",
     "notifications": "await Notification.requestPermission() === 'granted'",
-    "copies": "'clipboard' in navigator",
     "screen": "'wakeLock' in navigator",
 }
 """By a word of the page's row."""
