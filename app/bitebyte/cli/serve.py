@@ -29,6 +29,7 @@ from bitebyte.config import Address
 from bitebyte.demo.api_client import PublicApi, Unreachable
 from bitebyte.domain.accounts.installation import Policy
 from bitebyte.domain.bars.bar import BarKind
+from bitebyte.domain.kernel.currencies import is_currency
 from bitebyte.domain.kernel.limits import FIRST_BAR_OPEN_DRINKS_MAX
 from bitebyte.home.backups import read_backups
 from bitebyte.home.first_start import FirstBarSetup, machine_timezone
@@ -46,6 +47,13 @@ FIRST_OWNER_S: Final = 10.0
 IS_HOME_BAR: Final = "Is this a home bar, without prices? You can change this later."
 
 
+def _parse_currency(text: str) -> str:
+    code = text.strip().upper()
+    if not is_currency(code):
+        raise typer.BadParameter("the currency must be an ISO 4217 code, such as EUR or USD")
+    return code
+
+
 def register(app: typer.Typer) -> None:
     app.command()(serve)
 
@@ -57,7 +65,13 @@ def serve(
     admin_port: AdminPort = 9080,
     address: OwnAddress = None,
     bar: Annotated[str | None, typer.Option(help="Name of the bar (first start only).")] = None,
-    currency: Annotated[str, typer.Option(help="The bar's currency, as an ISO 4217 code.")] = "EUR",
+    currency: Annotated[
+        str,
+        typer.Option(
+            help="The bar's currency, as an ISO 4217 code (first start only).",
+            callback=_parse_currency,
+        ),
+    ] = "EUR",
     email: Annotated[
         str | None, typer.Option(help="The owner's e-mail address (first start only).")
     ] = None,
@@ -130,6 +144,9 @@ def _ask(
     email = email or (typer.prompt("Your e-mail address") if can_ask else None)
     if bar is None or email is None:
         fail("--bar and --email must be set together", exit_code=USAGE)
+    if not is_script:
+        question = "Currency (it cannot be changed later)"
+        currency = typer.prompt(question, default=currency, value_proc=_parse_currency)
     password = read_password(password_file, is_new=True)
     if kind is None:
         is_home = not is_script and typer.confirm(IS_HOME_BAR, default=True)

@@ -89,6 +89,16 @@ def test_a_mistyped_code_changes_nothing(tmp_path: Path) -> None:
     assert not (tmp_path / "new").exists()
 
 
+def test_an_unknown_currency_is_refused_before_anything_starts(tmp_path: Path) -> None:
+    told = CliRunner().invoke(app, ["serve", "--currency=Euro", f"--data={tmp_path / 'new'}"])
+    assert (told.exit_code, "--currency" in told.output, "ISO 4217" in told.output) == (
+        2,
+        True,
+        True,
+    )
+    assert not (tmp_path / "new").exists()
+
+
 @pytest.mark.parametrize(
     ("is_terminal", "variable", "log_format"),
     [(True, None, "brief"), (False, None, "json"), (True, "json", "json")],

@@ -39,12 +39,13 @@ def test_the_manuals_commands_work_after_an_interactive_start(
 ) -> None:
     keyboard, terminal = pty.openpty()
     with os.fdopen(keyboard, "wb", buffering=0) as keys, os.fdopen(terminal, "rb"):
-        keys.write(b"Night Owl\nada@example.org\n\n\n")
+        keys.write(b"Night Owl\nada@example.org\ndollars\nusd\n\n\n")
         served.start(password=PASSWORD, stdin=terminal)
     with Client(served.url) as client:
         client.sign_in(email="ada@example.org", password=PASSWORD)
         assert client.expect(200, "GET", "/admin/settings")["bar_opening"] == "invitation"
-        assert client.expect(200, "GET", "/bars/night-owl")["kind"] == "home"
+        bar = client.expect(200, "GET", "/bars/night-owl")
+        assert (bar["kind"], bar["currency"]) == ("home", "USD")
         bea = {"email": "bea@example.org", "password": PASSWORD, "display_name": "[bold]Bea"}
         client.expect(201, "POST", "/accounts", json=bea | {"role": "merchant"})
 

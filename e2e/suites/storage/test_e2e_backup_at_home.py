@@ -139,6 +139,7 @@ def _start_at_a_terminal(bar: ServedBar, disk: Path) -> None:
     answers = (
         ("called?", "Zur Eule"),
         ("e-mail address", "olga@eule.example"),
+        ("Currency", ""),
         ("home bar", "n"),
         *(
             step
