@@ -13,6 +13,7 @@ from bitebyte.cli.backup_options import (
     BackupId,
     DatabaseDsnFile,
     DataDir,
+    GeneratedKeysFile,
     KeysFile,
     LineageId,
     PasswordFile,
@@ -60,6 +61,7 @@ def create(
     ] = True,
     as_json: AsJson = False,
     sealing_keys_file: KeysFile = None,
+    generated_keys_file: GeneratedKeysFile = None,
 ) -> None:
     """Back up the bar, even while it is running.
 
@@ -78,13 +80,18 @@ def create(
         from bitebyte.backup.key_archive import archive_keys
         from bitebyte.backup.verification import verify_backup
         from bitebyte.repository.maintenance.backup_source import BackupSource
-        from bitebyte.service.kernel.encryption_keys import BadKeys
+        from bitebyte.service.kernel.encryption_keys import BadKeys, SealingKeys, merge_keys
         from bitebyte.service.kernel.keyring import read_key_file
 
-        try:
-            keys = await read_key_file(sealing_keys_file)
-        except (OSError, BadKeys) as error:
-            fail(f"--sealing-keys-file: {sealing_keys_file}: {error}", exit_code=USAGE)
+        keys = SealingKeys()
+        for option, file in (
+            ("--sealing-keys-file", sealing_keys_file),
+            ("--generated-keys-file", generated_keys_file),
+        ):
+            try:
+                keys = merge_keys(keys, await read_key_file(file))
+            except (OSError, BadKeys) as error:
+                fail(f"{option}: {file}: {error}", exit_code=USAGE)
         async with database.running() as dsn:
             place, password = await open_store(
                 store, password_file, home=database.home, may_begin=True

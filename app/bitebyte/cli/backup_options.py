@@ -54,8 +54,15 @@ DatabaseDsnFile = Annotated[
 KeysFile = Annotated[
     Path | None,
     typer.Option(
-        envvar=["BITEBYTE_SEALING_KEYS_FILE", "BITEBYTE_GENERATED_KEYS_FILE"],
+        envvar="BITEBYTE_SEALING_KEYS_FILE",
         help="The node's encryption keys, to include in the backup.",
+    ),
+]
+GeneratedKeysFile = Annotated[
+    Path | None,
+    typer.Option(
+        envvar="BITEBYTE_GENERATED_KEYS_FILE",
+        help="The key that the Kubernetes operator generated, to include in the backup.",
     ),
 ]
 BackupId = Annotated[

@@ -2,6 +2,7 @@
 
 import asyncio
 import contextlib
+import os
 import shutil
 import subprocess
 import sys
@@ -190,6 +191,27 @@ async def test_a_standalone_node_recovers_its_keys_from_the_store(
             await asyncio.to_thread(lost.run, tmp_path, *command.split()[1:-2])
             await until(lambda: any(one.get("resealed") for one in lines), "the new key")
         await lost.assert_works_on(node)
+
+
+async def test_a_manual_backup_includes_the_keys_of_both_files(
+    postgres_dsn: str, tmp_path: Path
+) -> None:
+    store, dsn_file = str(tmp_path / "store"), tmp_path / "dsn"
+    async with bootstrapped(tmp_path, postgres_dsn):
+        dsn_file.write_text(postgres_dsn)
+        variables = {
+            "BITEBYTE_BACKUP_PASSWORD": BACKUP_PASSWORD,
+            "BITEBYTE_SEALING_KEYS_FILE": str(key_file(tmp_path / "own", NEW)),
+            "BITEBYTE_GENERATED_KEYS_FILE": str(key_file(tmp_path / "generated", GENERATED)),
+        }
+        process = await asyncio.create_subprocess_exec(
+            *(sys.executable, "-m", "bitebyte", "backup", "create", "--no-verify"),
+            *("--store", store, "--database-dsn-file", dsn_file),
+            env=os.environ | variables,
+        )
+        assert await process.wait() == 0
+    archived = await read_archived_keys(await BackupStore.open(store, BACKUP_PASSWORD))
+    assert {*archived.opening} == {NEW, GENERATED}
 
 
 async def test_the_first_key_format_stays_readable_and_a_damaged_key_is_rewritten(
