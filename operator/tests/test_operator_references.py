@@ -242,7 +242,10 @@ def test_repairs_and_scaling_go_on_with_the_old_templates() -> None:
         seen = replace(seen, stateful_set=found, claims=(*claims,), is_storage_class_missing=True)
         return with_missing(seen, **spec)
 
-    assert decided(bar(**spec), held(look())).rule == "rest"
+    waiting = decided(bar(**spec), held(look()))
+    assert waiting.rule == "rest"
+    assert reasons(waiting)["Progressing"] == ("False", "StorageChangeRefused")
+    assert "StorageClass typo" in message(waiting, "Progressing")
     assert isinstance(decided(bar(5, **spec), held(look())).step, SetReplicas)
     ordered = replace(bar(**spec), orders=AdminRequests(replace="102"))
     assert isinstance(decided(ordered, held(look())).step, ReleaseClaim)

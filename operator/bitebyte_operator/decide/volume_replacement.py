@@ -130,13 +130,24 @@ def move_to_the_storage_class(situation: Situation) -> Verdict | Refusal | None:
     leading = situation.claim_of(situation.leader.name) if situation.leader is not None else None
     claim = min(situation.claims_of_another_class, key=lambda one: one == leading, default=None)
     if claim is None:
-        return None
+        return _held_migration(situation)
     name = situation.desired.pod_name(claim.ordinal)
     if situation.working_voter(name) is None:
         message = f"StorageClass migration is blocked while {name} is unhealthy."
         return Refusal(reason="StorageChangeRefused", message=message)
     why = f"the StorageClass changed to {situation.desired.spec.storage.storage_class_name}"
     return _release(claim, situation, why, refused_as="StorageChangeRefused")
+
+
+def _held_migration(situation: Situation) -> Refusal | None:
+    """Reports a StorageClass change that waits for a missing object, such as the class itself."""
+    wanted = situation.desired.spec.storage.storage_class_name
+    if not any(claim.is_of_another_class(wanted) for claim in situation.claims_in_use):
+        return None
+    missing = (one.reference for one in situation.observed.missing_references)
+    names = ", ".join(str(one) for one in missing if one.holds == "StatefulSet")
+    message = f"StorageClass migration is waiting for {names}."
+    return Refusal(reason="StorageChangeRefused", message=message)
 
 
 def release(claim: Claim, member_id: str | None) -> ReleaseClaim:
