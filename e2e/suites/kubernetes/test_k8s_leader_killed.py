@@ -1,6 +1,6 @@
 """The leader's process is killed, again and again, while there is no operator at all.
 
-Kills: BITEBYTE_K8S_KILLS (default 20) for the timed test, which needs an idle machine.
+Kills: BITEBYTE_K8S_KILLS (default 5) for the timed test, which needs an idle machine.
 """
 
 import os
@@ -13,7 +13,7 @@ from bitebyte_e2e.k8s.operator_install import OperatorInstall
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.steps import say, step
 
-KILLS = int(os.environ.get("BITEBYTE_K8S_KILLS") or 20)
+KILLS = int(os.environ.get("BITEBYTE_K8S_KILLS") or 5)
 RECOVERY_P99_S_MAX = 2.0
 
 

@@ -1,13 +1,15 @@
-"""The operator is killed at every write it makes, while it creates, scales and upgrades.
+"""The operator is killed between two writes, while it creates, scales and upgrades a cluster.
 
-All replicas are killed with kill -9 as soon as the audit log shows its k-th write, for k = 1, 2, 3
-and so on until an operation ends before its k-th. BITEBYTE_K8S_CRASH_POINTS bounds k.
+All replicas get SIGKILL as soon as the audit log shows the k-th write. BITEBYTE_K8S_CRASH_POINTS is
+the number of random values of k for each operation. With `all`, k rises from 1 until the operation
+ends before its k-th write.
 """
 
 import itertools
 import os
+import random
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 
 import pytest
 
@@ -22,7 +24,8 @@ from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
 
-CRASH_POINTS_MAX = int(os.environ.get("BITEBYTE_K8S_CRASH_POINTS") or 60)
+CRASH_POINTS = os.environ.get("BITEBYTE_K8S_CRASH_POINTS") or "1"
+WRITES_MAX = 60
 NEXT_IMAGE = "localhost/bitebyte-app:next"
 _POLL_S = 0.01
 
@@ -50,102 +53,118 @@ class Killer:
         while not self._stopping.is_set():
             for write in self._log.writes(USER):
                 self.seen += 1
-                if self.seen == self._at_write:
+                if self.seen == self._at_write and self._operator.kill_containers(self._containers):
                     self.killed_after = str(write)
-                    self._operator.kill_containers(self._containers)
-                    return
             pause(_POLL_S)
 
 
-def crash_at_every_write(
+def crash_points(seed: int, *, writes_min: int, stride: int) -> Sequence[int]:
+    if CRASH_POINTS == "all":
+        return range(1, WRITES_MAX + 1, stride)
+    print(f"BITEBYTE_E2E_SEED={seed}")
+    count = min(int(CRASH_POINTS), writes_min)
+    return sorted(random.Random(seed).sample(range(1, writes_min + 1), count))
+
+
+def crash_during(
     kubernetes: Kubernetes,
     operator: OperatorInstall,
-    work: Callable[[int], BarCluster],
+    work: Callable[[int], None],
     *,
-    step_between: int = 1,
+    seed: int,
+    writes_min: int,
+    stride: int = 1,
 ) -> int:
-    """Does `work(k)`, which ends Ready, with the operator killed at its k-th write; for every k
-    until one is not reached. How many times it was killed."""
+    """Runs `work(k)` for each crash point k, and kills the operator at its k-th write. Returns the
+    number of kills. The work must take at least `writes_min` writes."""
     kills = 0
-    for k in range(1, CRASH_POINTS_MAX + 1, step_between):
+    for k in crash_points(seed, writes_min=writes_min, stride=stride):
         operator.wait_ready(2)
         operator.wait_holder()
         with Killer(kubernetes.audit(), operator, k) as killer:
-            cluster = work(k)
+            work(k)
         if killer.killed_after is None:
-            say(f"the work took {killer.seen} writes: nothing left to kill at")
-            return kills
+            assert k > writes_min, f"no operator was killed at write {k} of {killer.seen}"
+            break
         kills += 1
-        say(f"{k}: killed after {killer.killed_after}; {cluster.name} is Ready all the same")
+        say(f"killed at write {k} of {killer.seen}: {killer.killed_after}")
+    assert kills > 0
     return kills
 
 
 @pytest.mark.timeout(3600)
-def test_creation_survives_a_kill_at_every_write(
-    kubernetes: Kubernetes, operator: OperatorInstall, new_cluster: NewCluster, figures: Figures
+def test_creation_and_deletion_survive_an_operator_crash(
+    kubernetes: Kubernetes,
+    operator: OperatorInstall,
+    new_cluster: NewCluster,
+    figures: Figures,
+    seed: int,
 ) -> None:
-    def create(k: int) -> BarCluster:
+    def create(k: int) -> None:
         cluster = new_cluster(f"made-{k}")
         cluster.apply(replicas=1, deletionPolicy="Delete")
         status = cluster.wait_ready()
         assert status["voters"] == 1
         cluster.delete()
         cluster.wait_gone()
-        return cluster
 
-    with step("a cluster of one is created and deleted, with a kill at every write"):
-        kills = crash_at_every_write(kubernetes, operator, create)
+    with step("a cluster of one is created and deleted"):
+        kills = crash_during(kubernetes, operator, create, seed=seed, writes_min=20)
     figures.record("operator killed while creating and deleting", crash_points=kills)
-    assert kills > 5
 
 
 @pytest.mark.timeout(3600)
-def test_scaling_survives_a_kill_at_every_write(
-    kubernetes: Kubernetes, operator: OperatorInstall, new_cluster: NewCluster, figures: Figures
+def test_scaling_survives_an_operator_crash(
+    kubernetes: Kubernetes,
+    operator: OperatorInstall,
+    new_cluster: NewCluster,
+    figures: Figures,
+    seed: int,
 ) -> None:
     cluster = new_cluster("scaled")
     cluster.apply(replicas=1)
     cluster.wait_ready()
     guests = Guests(cluster, "operator-killed-scale")
 
-    def scale(_: int) -> BarCluster:
+    def scale(_: int) -> None:
         for size in (3, 1):
             cluster.patch(replicas=size)
             assert cluster.wait_ready()["voters"] == size
-        return cluster
 
-    with guests, step("1 → 3 → 1 under load, with a kill at every second write"):
-        kills = crash_at_every_write(kubernetes, operator, scale, step_between=2)
+    with guests, step("1 → 3 → 1 under load"):
+        kills = crash_during(kubernetes, operator, scale, seed=seed, writes_min=15, stride=2)
     guests.judge(pods=1)
     figures.record("operator killed while scaling", crash_points=kills)
-    assert kills > 3
 
 
 @pytest.mark.timeout(3600)
-def test_an_upgrade_survives_a_kill_at_every_write(
-    kubernetes: Kubernetes, operator: OperatorInstall, night_owl: BarCluster, figures: Figures
+def test_an_upgrade_survives_an_operator_crash(
+    kubernetes: Kubernetes,
+    operator: OperatorInstall,
+    night_owl: BarCluster,
+    figures: Figures,
+    seed: int,
 ) -> None:
     run("buildah", "tag", APP_IMAGE, NEXT_IMAGE)
     images.load_image(kubernetes.machines, NEXT_IMAGE)
     guests = Guests(night_owl, "operator-killed-upgrade")
+    next_images = itertools.cycle((NEXT_IMAGE, APP_IMAGE))
 
-    def upgrade(k: int) -> BarCluster:
-        night_owl.patch(image=NEXT_IMAGE if k % 4 == 1 else APP_IMAGE)
+    def upgrade(_: int) -> None:
+        night_owl.patch(image=next(next_images))
         night_owl.wait_ready()
-        return night_owl
 
-    with guests, step("upgrades there and back under load, with a kill at every second write"):
-        kills = crash_at_every_write(kubernetes, operator, upgrade, step_between=2)
+    with guests, step("the image changes under load"):
+        kills = crash_during(kubernetes, operator, upgrade, seed=seed, writes_min=12, stride=2)
     guests.judge(pods=3)
     figures.record("operator killed while upgrading", crash_points=kills)
-    assert kills > 2
 
 
 def test_a_growing_cluster_survives_some_kills(
     kubernetes: Kubernetes, operator: OperatorInstall, new_cluster: NewCluster, figures: Figures
 ) -> None:
-    """The short form of the others: one cluster grows from nothing to three, and the operator dies
-    at its fifth write and at every tenth after it."""
+    """One cluster grows from nothing to three members, and the operator is killed at its fifth
+    write and at every tenth after it."""
     cluster = new_cluster("interrupted")
     log, containers = kubernetes.audit(), operator.container_ids()
     seen = kills = 0

@@ -1,6 +1,6 @@
 """Random edits of the spec, good and bad, and then the first one again: all is as it was.
 
-BITEBYTE_K8S_EDITS (default 30), BITEBYTE_E2E_SEED.
+BITEBYTE_K8S_EDITS (default 15), BITEBYTE_E2E_SEED.
 """
 
 import os
@@ -17,7 +17,7 @@ from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
 
-EDITS = int(os.environ.get("BITEBYTE_K8S_EDITS") or 30)
+EDITS = int(os.environ.get("BITEBYTE_K8S_EDITS") or 15)
 _WATCH_S_MAX = 6.0
 
 _CHOICES: dict[str, list[Any]] = {

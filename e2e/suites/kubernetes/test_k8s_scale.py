@@ -2,29 +2,23 @@
 
 import time
 
-import pytest
-
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 
+SIZES = (1, 3, 5, 3)
+"""`test_k8s_scale_down_leader.py` covers the step from three members to one."""
 
-@pytest.mark.parametrize(
-    "sizes",
-    [(1, 3, 5, 3), (1, 3, 5, 3, 1)],
-    ids=lambda sizes: "-".join(map(str, sizes)),
-)
-def test_scaling_under_load_loses_nothing(
-    new_cluster: NewCluster, figures: Figures, sizes: tuple[int, ...]
-) -> None:
-    cluster = new_cluster(f"growing-{len(sizes)}")
-    with step(f"a cluster of {sizes[0]} is Ready"):
-        cluster.apply(replicas=sizes[0])
+
+def test_scaling_under_load_loses_nothing(new_cluster: NewCluster, figures: Figures) -> None:
+    cluster = new_cluster("growing")
+    with step(f"a cluster of {SIZES[0]} is Ready"):
+        cluster.apply(replicas=SIZES[0])
         cluster.wait_ready()
-    guests = Guests(cluster, f"scale-{len(sizes)}")
+    guests = Guests(cluster, "scale")
     with guests:
-        for size in sizes[1:]:
+        for size in SIZES[1:]:
             began_ns = time.monotonic_ns()
             with step(f"the spec says {size}; the cluster becomes Ready with {size} voters"):
                 cluster.patch(replicas=size)
@@ -38,6 +32,6 @@ def test_scaling_under_load_loses_nothing(
                 confirmed=felt.confirmed,
             )
             guests.wait_more()
-    guests.judge(pods=sizes[-1])
+    guests.judge(pods=SIZES[-1])
     assert guests.history.unknown == []
     cluster.delete()
