@@ -138,7 +138,7 @@ class BarCluster:
         self.api.delete("BarCluster", self.name, self.namespace)
 
     def wait_gone(self, *, timeout_s: float = 300.0) -> None:
-        wait_until(
+        poll_until(
             lambda: self.api.get("BarCluster", self.name, self.namespace) is None,
             what=f"{self.name} is gone",
             timeout_s=timeout_s,

@@ -1,6 +1,7 @@
 """Measurements of the Kubernetes scenarios: one line of JSON for each test, below build/."""
 
 import json
+import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
@@ -9,15 +10,14 @@ from bitebyte_e2e.k8s.steps import say
 
 
 class Figures:
-    """Collects figures of all tests in one file, which is begun anew with each run."""
+    """Appends the figures of all tests, workers and parts to one file."""
 
     def __init__(self, path: Path) -> None:
         self._path = path
-        path.unlink(missing_ok=True)
 
     def record(self, test: str, **figures: Any) -> None:
         """Prints a test's figures and keeps them. Names end in their unit."""
-        line = json.dumps({"test": test} | figures)
+        line = json.dumps({"test": test, "at": time.strftime("%FT%T%z")} | figures)
         with self._path.open("a") as file:
             file.write(line + "\n")
         say(f"measured: {', '.join(f'{name} = {value}' for name, value in figures.items())}")

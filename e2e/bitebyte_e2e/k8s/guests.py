@@ -1,5 +1,6 @@
 """Places orders continuously through the Services, and checks the invariants afterwards."""
 
+import os
 import random
 import time
 from dataclasses import dataclass
@@ -12,10 +13,12 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.node_states import node_state
 from bitebyte_e2e.waiting import pause, wait_until
-from bitebyte_e2e.workload import Workload
+from bitebyte_e2e.workload import THINK_PAUSE_S_MAX, Workload
 
 CUSTOMERS = 4
 """Enough for orders at any moment; more would only starve two cores that carry three machines."""
+THINK_S_MAX = float(os.environ.get("BITEBYTE_K8S_THINK_S") or THINK_PAUSE_S_MAX)
+"""A customer's longest pause between orders. The default load takes about one core."""
 CONFIRMED_MIN = 15
 """Fewer orders have shown nothing."""
 _SETTLE_TIMEOUT_S = 180.0
@@ -59,6 +62,7 @@ class Guests:
             customer_tokens=tokens,
             merchant_token=self.merchant_token,
             seed=seed,
+            think_s_max=THINK_S_MAX,
         )
 
     def wait_served(self, *, timeout_s: float = 180.0) -> None:

@@ -8,8 +8,9 @@ from collections.abc import Generator
 from bitebyte_e2e.k8s.bar_cluster import CHANGE_TIMEOUT_S, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.steps import say
-from bitebyte_e2e.waiting import WaitExpired, wait_until
+from bitebyte_e2e.waiting import WaitExpired
 
 
 def member_ids(cluster: BarCluster) -> dict[str, str]:
@@ -37,14 +38,14 @@ def told_to_type(cluster: BarCluster, condition: str, holding: str) -> str:
         return match[0] if match else None
 
     try:
-        return wait_until(found, what=f"{condition} tells of {holding}", timeout_s=300)
+        return poll_until(found, what=f"{condition} tells of {holding}", timeout_s=300)
     except WaitExpired as problem:
         raise WaitExpired(f"{problem}: {cluster.condition(condition)}") from None
 
 
 def wait_replaced(cluster: BarCluster, *old_ids: str) -> None:
     """Until none of these is a member, and all is well."""
-    wait_until(
+    poll_until(
         lambda: not set(old_ids) & set(member_ids(cluster).values()),
         what=f"members {old_ids} have left",
         timeout_s=CHANGE_TIMEOUT_S,

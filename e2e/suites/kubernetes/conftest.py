@@ -1,15 +1,18 @@
 """One cluster of machines for the whole session, the operator on it, and a namespace for each
 test file. BITEBYTE_K8S_KEEP=1 leaves the cluster up for the next run, and uses one that is up.
+
+Several workers can share the cluster, if their tests disrupt neither machines nor the operator.
 """
 
 import os
 import re
 from collections.abc import Generator, Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
 
-from bitebyte_cluster import cgroups, images, kind, lifecycle
+from bitebyte_cluster import cgroups, images, kind
 from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import CONTROL_PLANE, in_url
 from bitebyte_cluster.paths import Paths, default_paths
@@ -20,6 +23,7 @@ from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, POSTGRES_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.operator_install import IMAGE, OperatorInstall, ensure_namespace
 from bitebyte_e2e.k8s.session import ARTIFACTS, INGRESS_HOST, REPOSITORY, Kubernetes, NewCluster
+from bitebyte_e2e.k8s.shared_cluster import setup_lock, shared_cluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 
@@ -39,22 +43,19 @@ def kubernetes(request: pytest.FixtureRequest) -> Iterator[Kubernetes]:
     """Three machines and a control plane; with an ingress if any of the tests asks for it."""
     paths, keep = default_paths(), os.environ.get("BITEBYTE_K8S_KEEP") == "1"
     if kind.is_usable():
+        assert not hasattr(request.config, "workerinput"), "a kind cluster needs a single worker"
         yield from _by_kind(paths, keep=keep)
         return
-    machines = Machines(paths)
     needs_ingress = any("ingress_address" in item.fixturenames for item in request.session.items)
-    if machines.names and not keep:
-        lifecycle.down(paths)
-    with step("a cluster of three machines comes up"):
-        level = "ingress" if needs_ingress else "cluster"
-        lifecycle.up(paths, level=level, node_count=NODES)
-        helm = find_programs(paths, LEVELS["helm"])["helm"]
-    cluster = Kubernetes(paths, machines, Api(paths.kubeconfig), helm)
-    with cgroups.as_much_cpu_as_machines():
-        yield cluster
-    cluster.api.close()
-    if not keep:
-        lifecycle.down(paths)
+    with ExitStack() as stack:
+        with step("a cluster of three machines comes up"):
+            level = "ingress" if needs_ingress else "cluster"
+            stack.enter_context(shared_cluster(paths, level=level, node_count=NODES, keep=keep))
+            helm = find_programs(paths, LEVELS["helm"])["helm"]
+        cluster = Kubernetes(paths, Machines(paths), Api(paths.kubeconfig), helm)
+        with cgroups.as_much_cpu_as_machines():
+            yield cluster
+        cluster.api.close()
 
 
 def _by_kind(paths: Paths, *, keep: bool) -> Iterator[Kubernetes]:
@@ -71,7 +72,7 @@ def _by_kind(paths: Paths, *, keep: bool) -> Iterator[Kubernetes]:
 @pytest.fixture(scope="session")
 def operator(kubernetes: Kubernetes) -> OperatorInstall:
     """Installed by its chart, two replicas, on duty for all namespaces."""
-    with step("the images are loaded into every machine"):
+    with setup_lock(kubernetes.paths), step("the images are loaded into every machine"):
         for image in (APP_IMAGE, POSTGRES_IMAGE, IMAGE):
             if isinstance(kubernetes.machines, kind.KindMachines):
                 kind.load_image(image)
@@ -80,7 +81,7 @@ def operator(kubernetes: Kubernetes) -> OperatorInstall:
     installed = OperatorInstall(
         kubernetes.api, kubernetes.paths.kubeconfig, kubernetes.helm, REPOSITORY / "charts"
     )
-    with step("the operator is installed by its chart"):
+    with setup_lock(kubernetes.paths), step("the operator is installed by its chart"):
         installed.install()
         installed.wait_holder()
     return installed
@@ -128,9 +129,9 @@ def new_cluster(kubernetes: Kubernetes, namespace: str) -> Iterator[NewCluster]:
 
 
 @pytest.fixture(scope="session")
-def owl(kubernetes: Kubernetes, operator: OperatorInstall) -> Iterator[BarCluster]:
-    """Three members that many tests share, each of which leaves it whole. Use `night_owl`."""
-    api, cluster = kubernetes.api, BarCluster(kubernetes.api, "bars", "night-owl")
+def owl(kubernetes: Kubernetes, operator: OperatorInstall, worker_id: str) -> Iterator[BarCluster]:
+    """Three members that a worker's tests share and must leave healthy. Use `night_owl`."""
+    api, cluster = kubernetes.api, BarCluster(kubernetes.api, f"bars-{worker_id}", "night-owl")
     if api.get("Namespace", cluster.namespace) is not None:
         with step("the night-owl of an earlier session goes, with its guests"):
             cluster.delete()
@@ -145,6 +146,7 @@ def owl(kubernetes: Kubernetes, operator: OperatorInstall) -> Iterator[BarCluste
     kubernetes.namespaces.add(cluster.namespace)
     yield cluster
     cluster.close()
+    api.delete("Namespace", cluster.namespace)
 
 
 @pytest.fixture

@@ -16,10 +16,10 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.operator_install import ensure_namespace
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.node_states import node_state
-from bitebyte_e2e.waiting import wait_until
 
 
 def test_a_lost_bar_comes_back_with_every_order(
@@ -52,7 +52,7 @@ def test_a_lost_bar_comes_back_with_every_order(
             last = wait_complete(lost, "last")
             lost.api.delete("BarBackup", "last", lost.namespace)
             api.delete("Namespace", namespace)
-            wait_until(
+            poll_until(
                 lambda: api.get("Namespace", namespace) is None,
                 what="the namespace is gone",
                 timeout_s=300,
@@ -115,4 +115,4 @@ def wait_complete(bar: BarCluster, prefix: str) -> Json:
                 return one
         return None
 
-    return wait_until(complete, what=f"BarBackup {prefix} is complete", timeout_s=300)
+    return poll_until(complete, what=f"BarBackup {prefix} is complete", timeout_s=300)

@@ -5,8 +5,8 @@ import time
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator.rotation.rotator import ROTATE, ROTATED
 
 
@@ -20,7 +20,7 @@ def test_a_rotation_restarts_no_pod_and_fails_no_request(
         began_ns = time.monotonic_ns()
         order = {"metadata": {"annotations": {ROTATE: str(began_ns)}}}
         api.patch("BarCluster", night_owl.name, namespace, order)
-        wait_until(
+        poll_until(
             lambda: night_owl.get()["metadata"]["annotations"].get(ROTATED) == str(began_ns),
             what="the rotation is done",
             timeout_s=900,
@@ -31,7 +31,7 @@ def test_a_rotation_restarts_no_pod_and_fails_no_request(
     with step("a new pod is accepted by those that ran all the time"):
         pod = min(pods.keys() - {night_owl.wait_leader()})
         api.delete("Pod", pod, namespace)
-        wait_until(
+        poll_until(
             lambda: night_owl.uids().get(pod) not in (None, pods[pod]),
             what="a new pod",
             timeout_s=300,

@@ -9,9 +9,9 @@ import pytest
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
 
 HEALED_S_MAX = 420.0
 """Until all pages are read again, and PostgreSQL's first start on a busy machine."""
@@ -65,7 +65,7 @@ def test_a_damaged_member_is_replaced_its_data_is_kept_and_no_order_is_lost(
                 owner.type(f"{kubectl} delete pod/{victim}")
         began_s = time.monotonic()
         with step("another member takes its place, by itself"):
-            wait_until(
+            poll_until(
                 lambda: ids[victim] not in {one["memberID"] for one in cluster.status["members"]},
                 what=f"member {ids[victim]} is gone",
                 timeout_s=HEALED_S_MAX,

@@ -6,10 +6,10 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
 
 
 def test_a_fenced_member_stands_still_until_the_fence_is_lifted(
@@ -24,7 +24,7 @@ def test_a_fenced_member_stands_still_until_the_fence_is_lifted(
         with step(f"{leader} is fenced"):
             owner.type(fence + leader)
             logs = f"{kubectl} logs {leader} || true"
-            wait_until(lambda: "node.fenced" in owner.type(logs), what="it says so", timeout_s=180)
+            poll_until(lambda: "node.fenced" in owner.type(logs), what="it says so", timeout_s=180)
             assert [one["name"] for one in night_owl.status["members"] if one["fenced"]] == [leader]
         psql = f"{kubectl} exec {leader} -c postgres -- psql -h /run/postgresql"
         count = f"{psql} -Atc 'select count(*) from raft_log'"

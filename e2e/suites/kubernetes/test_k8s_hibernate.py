@@ -6,10 +6,10 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
 
 
 def test_a_bar_wakes_with_every_order(
@@ -20,7 +20,7 @@ def test_a_bar_wakes_with_every_order(
     with guests:
         with step("all pods stop"):
             night_owl.patch(hibernated=True)
-            wait_until(lambda: not night_owl.pods(), what="no pod is left", timeout_s=180)
+            poll_until(lambda: not night_owl.pods(), what="no pod is left", timeout_s=180)
         assert night_owl.condition("Degraded")[0] == "False"
         with healing(night_owl, guests, figures, "waking"):
             owner.type(told_to_type(night_owl, "Available", "hibernated"))

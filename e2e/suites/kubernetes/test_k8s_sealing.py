@@ -7,10 +7,10 @@ from bitebyte_e2e.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import GIVE_SEALING_KEYS
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
 
 
 def test_a_table_keeps_its_code_when_it_is_sealed(
@@ -40,7 +40,7 @@ def test_a_table_keeps_its_code_when_it_is_sealed(
         with step("the key seals, and nobody restarts for it"):
             uids, one_secret = night_owl.uids(), '"resealed": 1'
             change_and_give_keys("use-key")
-            wait_until(
+            poll_until(
                 lambda: counts_of("sealing.keys_read") == [2, 2, 2] and any(counts_of(one_secret)),
                 what="all have the new file, and the leader has sealed",
                 timeout_s=300,

@@ -5,9 +5,9 @@ from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import say, step
-from bitebyte_e2e.waiting import wait_until
 
 BAD_IMAGE = "localhost/bitebyte-app:no-such-tag"
 NEXT_IMAGE = "localhost/bitebyte-app:next"
@@ -24,7 +24,7 @@ def test_a_broken_pod_is_upgraded_first(
         before = night_owl.uids()
         with step("a bad image breaks one pod"):
             night_owl.patch(image=BAD_IMAGE)
-            [sick] = wait_until(
+            [sick] = poll_until(
                 lambda: [pod for pod, uid in night_owl.uids().items() if before[pod] != uid],
                 what="a pod is replaced",
                 timeout_s=120,
@@ -40,7 +40,7 @@ def test_a_broken_pod_is_upgraded_first(
                         order.append(pod)
                 return len(order) == 3
 
-            wait_until(all_replaced, what=f"all pods are new: {order}", timeout_s=300)
+            poll_until(all_replaced, what=f"all pods are new: {order}", timeout_s=300)
             night_owl.wait_ready()
         say(f"order: {order}")
         assert order[0] == sick
