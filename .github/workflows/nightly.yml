@@ -46,3 +46,18 @@ jobs:
     with:
       arguments: soak HOURS=72 SPEED=120
       tools: false
+
+  operator-killed:
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: test-full PARTS=operator-killed BITEBYTE_K8S_CRASH_POINTS=all
+
+  kubernetes-failover:
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: e2e-full PARTS=leader_killed BITEBYTE_K8S_KILLS=20
+
+  kubernetes-edits:
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: e2e-full PARTS=random_edits BITEBYTE_K8S_EDITS=100
