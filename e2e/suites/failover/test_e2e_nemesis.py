@@ -14,6 +14,7 @@ from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_nemesis.machine import Dials
 from bitebyte_nemesis.prerequisites import build_bad_hardware
+from bitebyte_releases.programs import release_folders
 
 PAGE = REPOSITORY / "docs" / "internals" / "fault-injection.md"
 NEMESIS = (sys.executable, "-m", "bitebyte_nemesis")
@@ -35,10 +36,11 @@ def volumes() -> list[str]:
     return [file.parts[3] for file in files if "/volume.ext4" in file.read_text()]
 
 
-def test_the_bar_keeps_its_promises_beside_the_release() -> None:
+def test_the_bar_keeps_its_promises_beside_the_newest_release() -> None:
     done = make("make nemesis SECONDS=1200", "SEED=1", "EPISODES=3", "MIXED=always")
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "rounds: 1, 1 of them with the release, 1 with mutual TLS\nepisodes: 3\n" in done.stdout
+    assert f"from release {release_folders()[-1].name}\n" in done.stdout
+    assert "rounds: 1, 1 of them with a release, 1 with mutual TLS\nepisodes: 3\n" in done.stdout
     assert "power-cut-all 1," in done.stdout
     assert "power cuts passed: 1, in which 3 machines lost power\n" in done.stdout
     assert "to go on: --seed 2\n" in done.stdout

@@ -24,11 +24,11 @@ from bitebyte_nemesis.planted_bugs import BUGS
 from bitebyte_nemesis.prerequisites import build_bad_hardware, check_machine
 from bitebyte_nemesis.sandbox import play_in_sandbox
 from bitebyte_nemesis.schedule import KINDS, POWER_CUTS
+from bitebyte_releases.programs import release_folders
 from bitebyte_simulation.mutation import mutated_copy
 
-_RELEASE: Final = 1
 _MIXED_EVERY: Final = 4
-"""A round whose seed is a multiple of it begins with the release."""
+"""A round whose seed is a multiple of it begins on an earlier release."""
 _TLS_EVERY: Final = 3
 """In a round whose seed is one more than a multiple of it, members have certificates."""
 _SHOWN_MAX: Final = 10
@@ -54,7 +54,7 @@ def _options() -> argparse.Namespace:
         "--mixed",
         choices=("never", "sometimes", "always"),
         default="sometimes",
-        help="rounds with members of the release beside today's",
+        help="rounds with members of an earlier release beside today's",
     )
     add("--plant", choices=BUGS, help="run a copy of the program that has this bug")
     options = parser.parse_args()
@@ -63,6 +63,12 @@ def _options() -> argparse.Namespace:
         parser.error("--only and --without leave no kind of fault")
     options.seconds = options.seconds or (math.inf if options.episodes else 300)
     return options
+
+
+def _release_for(seed: int) -> int:
+    """Mixed rounds take the recorded releases in turn, starting with the newest."""
+    releases = release_folders()
+    return int(releases[-1 - seed // _MIXED_EVERY % len(releases)].name)
 
 
 def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
@@ -76,6 +82,7 @@ def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
         if played and (episodes_left <= 0 or time.monotonic() >= until_s):
             break
         is_due = options.mixed == "sometimes" and seed % _MIXED_EVERY == 0
+        release = _release_for(seed) if is_due or options.mixed == "always" else None
         plan = Plan(
             seed=seed,
             kinds=options.kinds,
@@ -84,10 +91,11 @@ def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
             folder=str(folder / f"round-{seed}"),
             bad_hardware=None if bad_hardware is None else str(bad_hardware),
             program=program,
-            release=str(unpack_release(_RELEASE)) if is_due or options.mixed == "always" else None,
+            release=None if release is None else str(unpack_release(release)),
             has_tls=seed % _TLS_EVERY == 1,
         )
-        print(f"== round with seed {seed}{', mutual TLS' if plan.has_tls else ''}", flush=True)
+        heading = f"== round with seed {seed}{', mutual TLS' if plan.has_tls else ''}"
+        print(heading if release is None else f"{heading}, from release {release}", flush=True)
         Path(plan.folder).mkdir()
         yield (result := play_in_sandbox(plan))
         played += result.episodes
@@ -112,7 +120,7 @@ def _tell_totals(options: argparse.Namespace, results: list[Result]) -> None:
     faults = sum((Counter(result.faults) for result in results), Counter[str]())
     mixed = sum(result.is_mixed for result in results)
     with_tls = sum(result.has_tls for result in results)
-    print(f"rounds: {len(results)}, {mixed} of them with the release, {with_tls} with mutual TLS")
+    print(f"rounds: {len(results)}, {mixed} of them with a release, {with_tls} with mutual TLS")
     print(f"episodes: {sum(result.episodes for result in results)}")
     print(f"faults: {faults.total()}:", ", ".join(f"{k} {faults[k]}" for k in options.kinds))
     print("left out:", ", ".join(kind for kind in KINDS if kind not in options.kinds) or "none")
