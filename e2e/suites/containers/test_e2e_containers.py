@@ -77,6 +77,7 @@ def test_a_bar_opens_and_comes_back_from_its_backup(tmp_path: Path, backups: Pat
             with Client(url) as owner:
                 owner.sign_in(email=EMAIL, password=PASSWORD)
         finally:
+            print(machine.type("docker compose logs --tail 50 || true"))
             machine.type(delete)
 
 
@@ -94,6 +95,7 @@ def test_two_members_go_on_when_the_third_is_killed(tmp_path: Path) -> None:
             with Client("http://127.0.0.1:8080") as guest:
                 guest.sign_in(email=EMAIL, password=PASSWORD)
         finally:
+            print(machine.type(f"{THREE} logs --tail 50 || true"))
             machine.type(f"{THREE} down --volumes")
 
 

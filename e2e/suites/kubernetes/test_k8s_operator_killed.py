@@ -1,8 +1,8 @@
 """The operator is killed between two writes, while it creates, scales and upgrades a cluster.
 
 All replicas get SIGKILL as soon as the audit log shows the k-th write. BITEBYTE_K8S_CRASH_POINTS is
-the number of random values of k for each operation. With `all`, k rises from 1 until the operation
-ends before its k-th write.
+the number of random values of k for each operation, among the writes that it always takes. With
+`all`, k rises from 1 until the operation ends before its k-th write.
 """
 
 import itertools
