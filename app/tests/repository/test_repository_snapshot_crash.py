@@ -27,14 +27,19 @@ OLD_ORDER = build_order(numbered_id(77))
 OLD_ENTRIES = (Entry(2, 1, b"a"), Entry(2, 2, b"b"), Entry(2, 3, b"c"))
 
 
+def step_of(statement: str) -> str:
+    """The first two words, so that a statement that is repeated for every table is one step."""
+    return " ".join(statement.split()[:2])
+
+
 class ConnectionThatDies:
-    """The log writer's connection, whose backend is ended before its n-th statement."""
+    """The log writer's connection, which `killer` ends before the first step that is not spared."""
 
     def __init__(self, connection: asyncpg.Connection) -> None:
         self._connection = connection
         self.killer: asyncpg.Connection | None = None
-        self.statements_left = 0
-        self.statements: list[str] = []
+        self.spared: list[str] = []
+        self.steps: list[str] = []
 
     async def execute(self, statement: str, *arguments: Any) -> str:
         await self._die_if_it_is_time(statement)
@@ -45,11 +50,10 @@ class ConnectionThatDies:
         return await self._connection.fetchval(statement)
 
     async def _die_if_it_is_time(self, statement: str) -> None:
-        if self.killer is not None and self.statements_left == 0:
+        self.steps.append(step_of(statement))
+        if self.killer is not None and self.steps[-1] not in self.spared:
             pid = self._connection.get_server_pid()
             await self.killer.fetchval("SELECT pg_terminate_backend($1, 10000)", pid)
-        self.statements_left -= 1
-        self.statements.append(statement)
 
 
 def make_mortal(database: Database) -> ConnectionThatDies:
@@ -94,21 +98,21 @@ async def test_a_crash_before_any_step_leaves_the_old_world_and_the_commit_the_n
     while True:
         await stage(joiner, meta, pieces)
         mortal = make_mortal(joiner)
-        mortal.killer, mortal.statements_left = killer, len(died_before)
+        mortal.killer, mortal.spared = killer, died_before
         try:
             await joiner.snapshots.install(meta, NEW_HARD_STATE)
         except WriteFailed:
-            died_before.append(mortal.statements[-1])
+            died_before.append(mortal.steps[-1])
             await joiner.close()
             joiner = await Database.open(joiner_dsn)
             await assert_old_world(joiner)
         else:
             break
 
-    assert died_before == mortal.statements
+    assert died_before == list(dict.fromkeys(mortal.steps))
     assert died_before[0] == "BEGIN"
     assert died_before[-1] == "COMMIT"
-    assert len(died_before) > 30, "the steps are those of a whole installation"
+    assert len(mortal.steps) > 30, "the steps are those of a whole installation"
     await joiner.close()
     joiner = await Database.open(joiner_dsn)
     await assert_new_world(joiner)
@@ -166,7 +170,7 @@ async def test_after_a_failed_installation_both_stores_refuse_everything(
     meta, pieces = await export(database)
     await stage(joiner, meta, pieces)
     mortal = make_mortal(joiner)
-    mortal.killer, mortal.statements_left = await asyncpg.connect(joiner_dsn), 5
+    mortal.killer, mortal.spared = await asyncpg.connect(joiner_dsn), ["BEGIN", "SET LOCAL"]
 
     with pytest.raises(WriteFailed):
         await joiner.snapshots.install(meta, NEW_HARD_STATE)
