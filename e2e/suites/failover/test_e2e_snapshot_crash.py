@@ -4,8 +4,9 @@ from pathlib import Path
 
 import pytest
 
+from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX
 from bitebyte_e2e import member_commands
-from bitebyte_e2e.bar import open_bar, register_customers
+from bitebyte_e2e.bar import open_bar
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.database import staged_tables
@@ -13,11 +14,20 @@ from bitebyte_e2e.node_process import NodeProcess
 from bitebyte_e2e.slow_link import SlowLink, slow_link
 from bitebyte_e2e.waiting import wait_until
 
-CUSTOMERS = 150
-"""Their accounts and sessions make a snapshot of half a minute at the pace of the link. On a busy
+PRODUCTS = 75
+"""Their long descriptions make a snapshot of half a minute at the pace of the link. On a busy
 machine it takes eight seconds to see it under way and kill its sender."""
 UNDER_WAY_BYTES = 8 * 1024
 TIMEOUT_S = 60.0
+
+
+def fill_bar(owner: Client) -> None:
+    bar = open_bar(owner, slug="moving")
+    recipe = [{"ingredient_id": bar.ingredients["Gin"], "amount": "40", "unit": "ml"}]
+    product = {"section": "Gin", "price_minor": 900, "recipe": recipe}
+    for number in range(PRODUCTS):
+        texts = {"name": f"Gin {number}", "description": "x" * DESCRIPTION_LENGTH_MAX}
+        owner.create_product(bar.id, product | texts)
 
 
 def times_logged(node: NodeProcess, event: str) -> int:
@@ -52,8 +62,7 @@ def test_a_snapshot_begins_anew_when_its_receiver_or_its_sender_dies(
 ) -> None:
     with running_cluster(tmp_path, seed=seed) as cluster:
         with Client(cluster.urls["node-1"]) as client:
-            open_bar(client, slug="moving")
-            register_customers(client, slug="moving", count=CUSTOMERS)
+            fill_bar(client)
         joiner = cluster.lay_out_joiner("node-4")
         with slow_link(joiner.spec.peer_port) as link:
             try:
