@@ -114,7 +114,7 @@ def _show(bar: RunningBar, roster: Roster) -> None:
     if ordering.voters_down:
         name = ordering.voters_down[0]
         typer.echo(f"If {name} is permanently lost, run `bitebyte invite --replace {name}`.")
-    else:
+    elif all(one.halted_at is None for one in members):
         typer.echo(fault_tolerance_text(sum(one.state == "voter" for one in members)))
 
 
@@ -125,4 +125,6 @@ def host_of(member: MemberRow) -> str:
 def _state(member: MemberRow, roster: Roster) -> str:
     if not roster.is_up(member):
         return "does not answer"
+    if member.halted_at is not None:
+        return "halted"
     return "runs" if member.state == "voter" else "catching up"

@@ -9,6 +9,7 @@ from rich.text import Text
 from bitebyte.cli.admin_client import AdminClient, Refused
 from bitebyte.cli.fitted_table import FittedTable
 from bitebyte.doctor.ordering import OrderingStatus
+from bitebyte.node.members.outage import blocking_entry
 
 MEMBERS_PATH = "/admin/v1/members"
 
@@ -38,6 +39,7 @@ class MemberRow(msgspec.Struct, frozen=True):
     healthy: bool = False
     version: str | None = None
     level: int | None = None
+    halted_at: int | None = None
 
 
 class Roster(msgspec.Struct, frozen=True):
@@ -90,6 +92,7 @@ class Roster(msgspec.Struct, frozen=True):
             voters_down=tuple(one.name for one in voters if not self.is_up(one)),
             has_leader=self.leader_id is not None,
             is_read_only=self.read_only,
+            halted_at=blocking_entry([one.halted_at for one in voters if self.is_up(one)]),
         )
 
     @property
@@ -174,6 +177,8 @@ def state_text(member: MemberRow, members: Sequence[MemberRow]) -> str:
 
 def _cells(member: MemberRow, roster: Roster) -> tuple[str | Text, ...]:
     health = Text("healthy", style="green") if roster.is_up(member) else Text("lost", style="red")
+    if member.halted_at is not None:
+        health = Text("halted", style="red")
     return (
         member.name,
         member.id,

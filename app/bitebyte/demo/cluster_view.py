@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 
 import msgspec
 
-from bitebyte.node.members.outage import find_outage
+from bitebyte.node.members.outage import blocking_entry, find_outage
 
 
 class MemberReport(msgspec.Struct, frozen=True):
@@ -23,6 +23,7 @@ class MemberReport(msgspec.Struct, frozen=True):
     lag: int | None = None
     version: str | None = None
     is_healthy: bool = msgspec.field(name="healthy", default=False)
+    halted_at: int | None = None
 
 
 class StateReport(msgspec.Struct, frozen=True):
@@ -71,11 +72,19 @@ class ClusterView(msgspec.Struct, frozen=True):
         return sum(voter.is_healthy for voter in voters) * 2 > len(voters)
 
     @property
+    def halted_at(self) -> int | None:
+        """The log entry that no healthy voter gets past, if there is one."""
+        voters = [one for one in self.members if one.is_voter and one.is_healthy]
+        return blocking_entry([one.halted_at for one in voters])
+
+    @property
     def can_serve(self) -> bool:
         """Whether orders can be confirmed, which needs a leader and a quorum with disk space."""
-        has_leader = self.leader_name is not None
         return not find_outage(
-            has_quorum=self.has_quorum, has_leader=has_leader, is_read_only=self.is_read_only
+            has_quorum=self.has_quorum,
+            has_leader=self.leader_name is not None,
+            is_read_only=self.is_read_only,
+            is_halted=self.halted_at is not None,
         )
 
 
@@ -170,6 +179,7 @@ def _merge_member(
         version=next((one.version for one in seen if one.version is not None), None),
         # A node without a leader reports itself as unhealthy, but it did respond.
         is_healthy=seen[0].is_healthy or (newest.node is not None and newest.node.id == member_id),
+        halted_at=seen[0].halted_at,
     )
 
 

@@ -240,6 +240,10 @@ def _ordering(own: ClusterReport) -> Iterator[Finding]:
         yield ok("orders", ordering.verdict())
     else:
         yield problem("orders", ordering.verdict(), ordering.next_step())
+    for member in own.members:
+        if member.halted_at is not None and ordering.outage != "halted":
+            text = f"{member.name} has halted at log entry {member.halted_at}"
+            yield problem("members", text, "Restart it, and replace it if it halts again")
     if own.node is not None and own.node.is_database_refusing:
         yield problem(
             "database",

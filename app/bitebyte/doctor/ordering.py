@@ -24,6 +24,8 @@ class OrderingStatus:
     voters_down: tuple[str, ...]
     has_leader: bool
     is_read_only: bool = False
+    halted_at: int | None = None
+    """The log entry that none of `voters_up` gets past, if there is one."""
 
     @classmethod
     def of(cls, view: ClusterView) -> "OrderingStatus":
@@ -33,6 +35,7 @@ class OrderingStatus:
             voters_down=tuple(one.name for one in voters if not one.is_healthy),
             has_leader=view.leader_name is not None,
             is_read_only=view.is_read_only,
+            halted_at=view.halted_at,
         )
 
     @property
@@ -44,7 +47,10 @@ class OrderingStatus:
     def outage(self) -> Outage | None:
         """The reason why orders are not being taken, or None if they are."""
         return find_outage(
-            has_quorum=self.spare >= 0, has_leader=self.has_leader, is_read_only=self.is_read_only
+            has_quorum=self.spare >= 0,
+            has_leader=self.has_leader,
+            is_read_only=self.is_read_only,
+            is_halted=self.halted_at is not None,
         )
 
     def verdict(self) -> str:
@@ -57,6 +63,8 @@ class OrderingStatus:
                     f"{NOT_TAKEN} here: no quorum, with {len(self.voters_up)} of "
                     f"{self._voter_count} machines reachable and {self._quorum} needed"
                 )
+            case "halted":
+                return f"{NOT_TAKEN}: the bar has halted at log entry {self.halted_at}"
             case "volumes_full":
                 return f"{NOT_TAKEN}: disks are full, so the bar is read-only"
             case "no_leader":
@@ -82,6 +90,8 @@ class OrderingStatus:
                     f"orders. Only if they are permanently lost, {recover}. Recovery may lose "
                     "recent orders"
                 )
+            case "halted":
+                return "Run `bitebyte log void`, which shows the entry and changes nothing"
             case "volumes_full":
                 return "Run `bitebyte doctor` on each machine, and free space where it is short"
             case "no_leader":

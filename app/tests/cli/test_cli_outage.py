@@ -18,11 +18,12 @@ from bitebyte.home.folder import Identity, Running, write_identity, write_runnin
 Body = dict[str, Any]
 
 
-def answer(*, leader: str | None, heard: str, read_only: bool = False) -> Body:
+def answer(*, leader: str | None, heard: str, read_only: bool = False, halted: str = "") -> Body:
     """Of node-1, to every request. Without a leader it calls itself unhealthy."""
     body: Body = cluster_body(leader=leader, healthy=heard + ("1" if leader else ""))
     for member in body["members"]:
         member |= {"state": "voter", "peer_address": f"10.0.0.{member['id']}:7080"}
+        member["halted_at"] = 53 if member["id"] in halted else None
     own = {"id": "1", "name": "node-1", "node": {"id": "1"}, "answered_by": "1"}
     return body | own | {"cluster_version": 7, "commit_index": 1_234, "read_only": read_only}
 
@@ -53,6 +54,7 @@ def doctor(body: Body, _: Path) -> str:
     return " ".join(f"{one.text}. {one.remedy}" for one in findings)
 
 
+HALTED = ("NOT being taken: the bar has halted at log entry 53", "`bitebyte log void`")
 NO_QUORUM = (
     "NOT being taken here: no quorum, with 1 of 3 machines reachable and 2 needed",
     "Start node-2 and node-3",
@@ -69,8 +71,14 @@ NO_QUORUM = (
         (answer(leader=None, heard="2"), ("NOT being taken here: no leader", "`bitebyte doctor`")),
         (answer(leader="1", heard="23", read_only=True), ("NOT being taken: disks are full",)),
         (answer(leader="1", heard="2"), ("taken without node-3, and one more failure stops them",)),
+        (answer(leader="1", heard="23", halted="123"), HALTED),
+        (answer(leader="1", heard="2", halted="12"), HALTED),
+        (answer(leader="1", heard="23", halted="3"), ("rders are being taken", "halted")),
     ],
-    ids=["alone", "a leader left alone", "an election", "full disks", "one is down"],
+    ids=[
+        *("alone", "a leader left alone", "an election", "full disks", "one is down"),
+        *("all have halted", "all that run have halted", "one has halted"),
+    ],
 )
 def test_no_command_promises_what_is_not_so(
     command: Callable[[Body, Path], str], body: Body, told: tuple[str, ...], tmp_path: Path

@@ -115,6 +115,9 @@ def test_an_entry_that_fails_everywhere_is_voided_and_stays_so_in_a_fixed_progra
         menu = await client.send(0, "GET", "/bars/owl/menu?consistency=linearizable")
         assert menu.status_code == 200
         assert all(node.is_caught_up for node in cluster.nodes), "they are ready for reads"
+        seen = (await client.send(0, "GET", "/cluster")).json()
+        assert [one["halted_at"] for one in seen["members"]] == [index] * 3
+        assert (seen["upkeep"]["takes_orders"], seen["upkeep"]["outage"]) == (False, "halted")
         assert (await refusal_of(void(cluster.leader, index + 1))).code == "not_halted"
 
         away, here = cluster.numbers_of_followers()

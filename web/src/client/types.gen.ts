@@ -3177,6 +3177,7 @@ export type MappingQuestionAnswer = {
  * MemberAnswer
  *
  * A cluster member. Ids are strings because they have 63 bits. Unknown values are null.
+ * `halted_at` is the log entry that the member cannot apply, and null unless it has halted.
  */
 export type MemberAnswer = {
     /**
@@ -3187,6 +3188,10 @@ export type MemberAnswer = {
      * Commit Index
      */
     commit_index: number | null;
+    /**
+     * Halted At
+     */
+    halted_at: number | null;
     /**
      * Healthy
      */
@@ -9385,7 +9390,7 @@ export type UpkeepAnswer = {
     /**
      * Outage
      */
-    outage: 'no_quorum' | 'volumes_full' | 'no_leader' | null;
+    outage: 'no_quorum' | 'halted' | 'volumes_full' | 'no_leader' | null;
     /**
      * Takes Orders
      */

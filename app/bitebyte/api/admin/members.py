@@ -68,6 +68,8 @@ class MemberAnswer(TypedDict):
     wants_vote: bool
     replaces: str | None
     healthy: bool
+    halted_at: int | None
+    """The log entry that the member cannot apply. Null unless it has halted."""
     version: str | None
     level: int | None
 

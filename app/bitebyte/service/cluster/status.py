@@ -4,7 +4,7 @@ import msgspec
 
 from bitebyte.domain.accounts.account import Account, Role
 from bitebyte.node.members.disk_space import is_majority
-from bitebyte.node.members.outage import find_outage
+from bitebyte.node.members.outage import blocking_entry, find_outage
 from bitebyte.node.members.peer_clocks import is_log_ahead
 from bitebyte.node.types import NodeStatus
 from bitebyte.service.cluster.health_summary import HealthSummary, backups_of, machine_of, may_fail
@@ -58,11 +58,14 @@ class Cluster:
             return None
         status, now_ms = self._node.status(), self._backend.now_ms()
         own_id = status.member_id
+        up = self._node.healthy_ids() | {own_id}
+        halts = [one.halted_at for one in status.members if one.is_voter and one.id in up]
         return HealthSummary(
             outage=find_outage(
-                has_quorum=is_majority(self._node.conf_state, self._node.healthy_ids() | {own_id}),
+                has_quorum=is_majority(self._node.conf_state, up),
                 has_leader=self._node.has_leader,
                 is_read_only=status.is_read_only,
+                is_halted=blocking_entry(halts) is not None,
             ),
             may_fail=may_fail(self._node.conf_state, self._node.healthy_ids()),
             machines=tuple(

@@ -35,6 +35,7 @@ it("does not say that the bar works where nobody can order", () => {
   expect(text).toMatch(/^2 of 3 servers are offline: cellar, office\. Ordering is down until more than half/);
   expect(text).toContain("bitebyte status");
   expect(tell({ takes_orders: false, outage: "volumes_full" }).text).toContain("disks are full");
+  expect(tell({ takes_orders: false, outage: "halted" }).text).toContain("software error");
 });
 
 it("does not wait for a dead server during a failover", () => {

@@ -35,6 +35,8 @@ export function tellMachines({ machines, may_fail: mayFail, outage }: Upkeep, no
   const isWhole = machines.every(({ answers }) => answers);
   if (outage === "volumes_full")
     return { tone: "bad", text: t`Ordering is down because server disks are full. Free up space to resume.` };
+  if (outage === "halted")
+    return { tone: "bad", text: t`Ordering is down because of a software error. Run “bitebyte status” on a server.` };
   if (outage === "no_leader") return { tone: "bad", text: t`Switching servers. Ordering will resume in a moment.` };
   if (outage === "no_quorum") {
     const away = tellAway(machines, nowMs);

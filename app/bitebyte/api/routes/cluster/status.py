@@ -23,7 +23,8 @@ router = Routes("cluster")
 
 
 class MemberAnswer(TypedDict):
-    """A cluster member. Ids are strings because they have 63 bits. Unknown values are null."""
+    """A cluster member. Ids are strings because they have 63 bits. Unknown values are null.
+    `halted_at` is the log entry that the member cannot apply, and null unless it has halted."""
 
     id: str
     name: str
@@ -34,6 +35,7 @@ class MemberAnswer(TypedDict):
     lag: int | None
     version: str | None
     healthy: bool
+    halted_at: int | None
 
 
 class StateAnswer(TypedDict):
