@@ -9,8 +9,9 @@ from pathlib import Path
 import pytest
 
 from bitebyte.domain.orders import placement
+from bitebyte.service.kernel.backend import PROPOSE_TIMEOUT_S
 from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.client import Answer, Client
+from bitebyte_e2e.client import REQUEST_TIMEOUT_S, Answer, Client
 from bitebyte_e2e.home_network import HomeNetwork, Machine, RunningCommand, running_home_network
 from bitebyte_e2e.runbook_shell import of_page
 from bitebyte_e2e.waiting import wait_until
@@ -65,7 +66,8 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
 
         return wait_until(look, what="all three have halted", timeout_s=60)
 
-    with Client(counter.url) as client:
+    # The order that halts the bar gets its response only when the node stops waiting for it.
+    with Client(counter.url, timeout_s=PROPOSE_TIMEOUT_S + REQUEST_TIMEOUT_S) as client:
         bar = open_bar(client, slug="stocked")
         body = {"lines": [{"product_id": next(iter(bar.products.values())), "quantity": 1}]}
 
@@ -102,7 +104,8 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
     for one in serving:
         one.end(signal.SIGKILL)
 
-    # Without the bug, which must not bring the voided order back.
+    # Without the bug, which must not bring the voided order back. The backup is older than the
+    # joins, which a restore drops, so its state hashes differ from those of the old cluster.
     cellar = home.machine("cellar")
     finish(cellar.start(f"bitebyte backup restore --store {store}", **SECRETS))
     cellar.start("bitebyte serve").wait_said(OPEN)

@@ -31,7 +31,7 @@ from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.node.apply.bulk_commands import Outcome, apply_in_thread, is_bulk
 from bitebyte.node.apply.configuration import apply_conf_change
 from bitebyte.node.apply.halts import reason_of
-from bitebyte.node.apply.hash_history import HashHistory
+from bitebyte.node.apply.hash_history import HASH_HISTORY_ENTRIES, HashHistory
 from bitebyte.node.apply.idempotency_filter import SeenKeys
 from bitebyte.node.apply.identity_map import ROWS_PER_OTHER_KIND_MAX, IdentityMap
 from bitebyte.node.apply.index_waiters import IndexWaiters
@@ -191,7 +191,8 @@ class Applier:
         self.halt: HaltReport | None = None
         """Set if the entry after `applied_index` has failed."""
         self._voids = voids
-        self._voided_index = 0
+        self._voided_indexes = deque([0], maxlen=HASH_HISTORY_ENTRIES)
+        """The entries that this process has voided, as far back as their hashes can be checked."""
         self._on_halt = on_halt
         self._on_rewind = on_rewind
         self._unflushed_entries: list[Entry] = []
@@ -462,13 +463,13 @@ class Applier:
         if self._voids is None or not self._voids.by_index or not self._queue:
             return
         entry = self._queue[0]
-        if entry.index != self._voided_index and self._voids.verdict_on(entry) == "voided":
+        if entry.index != self._voided_indexes[-1] and self._voids.verdict_on(entry) == "voided":
             self.halt = None
         self._pump()
 
     def _void(self, entry: Entry) -> tuple[int, int, Applied[Any]]:
         """Returns the origin, sequence and effect of a voided entry. Raises NotLoaded."""
-        self._voided_index = entry.index
+        self._voided_indexes.append(entry.index)
         if command_in(entry) is None:
             origin, sequence, applied = 0, 0, voided(self.rows, None)
         else:
@@ -479,6 +480,10 @@ class Applier:
         return origin, sequence, applied
 
     def _check_voided(self, void: VoidEntry) -> None:
+        """Raises if this member applied the voided entry. The hash alone does not prove that: a
+        restore drops the membership changes in its log, which changes every later hash."""
+        if void.index in self._voided_indexes:
+            return
         if self.hash_at(void.index) not in (None, void.state_hash):
             raise AppliedVoidedEntry(void.index)
 
