@@ -192,7 +192,11 @@ def run_backup_command(work: Callable[[], Awaitable[None]], *, as_json: bool) ->
 
     # Hide the node's info-level log lines, which are noise in a command's output.
     quiet = structlog.make_filtering_bound_logger(logging.WARNING)
-    structlog.configure(wrapper_class=quiet)
+    # The default traceback prints local variables, which hold the bar's rows and secrets.
+    plain = structlog.dev.plain_traceback
+    renderer = structlog.dev.ConsoleRenderer(colors=False, exception_formatter=plain)
+    processors = [structlog.processors.add_log_level, renderer]
+    structlog.configure(processors=processors, wrapper_class=quiet)
 
     async def run() -> None:
         await work()
