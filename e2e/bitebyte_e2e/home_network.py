@@ -103,6 +103,8 @@ class Machine:
                 stdin=subprocess.DEVNULL,
                 stdout=out,
                 stderr=subprocess.STDOUT,
+                # Linux divides CPU time between sessions, and machines must not share one.
+                start_new_session=True,
             )
         self._typed.append(RunningCommand(process, output))
         return self._typed[-1]
