@@ -13,7 +13,7 @@ from bitebyte.raft.types import ConfState
 from bitebyte_simulation.churn import leave_joint, transfer
 from bitebyte_simulation.events import event_of
 from bitebyte_simulation.faults import begin as begin_fault
-from bitebyte_simulation.plan import HERE, TICK_S, Fault, Plan
+from bitebyte_simulation.plan import HERE, Fault, Plan
 from bitebyte_simulation.trace import Transition
 from bitebyte_simulation.trace_text import TraceText
 from bitebyte_simulation.transition_observer import Record
@@ -209,8 +209,9 @@ class BaseRun(abc.ABC):
 
     @property
     def _bound_s(self) -> float:
-        election_ticks = self.plan.raft.get("election_ticks", 12)
-        return SETTLE_ELECTIONS_MAX * 2 * election_ticks * TICK_S
+        plan = self.plan
+        election_ticks = plan.raft.get("election_ticks", plan.node_options.election_ticks)
+        return SETTLE_ELECTIONS_MAX * 2 * election_ticks * plan.tick_s
 
     def _wait(self, condition: Callable[[], bool], bound_s: float, what: str) -> None:
         world = self.world

@@ -34,7 +34,6 @@ from bitebyte.repository.types import AppliedEntry, FlushBatch, SnapshotMeta
 from bitebyte_simulation.buggify import forget_compacted_terms
 from bitebyte_simulation.configurations import conf_state_after
 from bitebyte_simulation.disk_session import DiskSession
-from bitebyte_simulation.plan import TICK_S
 
 DELAYS_S_MAX = (0.002, 0.002, 0.03, 0.15, 0.5)
 """Each process picks a maximum delay per kind of work, from negligible to an election timeout."""
@@ -71,6 +70,7 @@ class CoreDriver:
         session: DiskSession,
         surroundings: DriverEnvironment,
         *,
+        tick_s: float,
         kept_entries: int,
         random: Random,
         meter: NodeMeter,
@@ -79,6 +79,7 @@ class CoreDriver:
         self._raw = raw
         self._session = session
         self._surroundings = surroundings
+        self._tick_s = tick_s
         self._kept_entries = kept_entries
         self._random = random
         self._apply_s_max, self._flush_s_max, self._fetch_s_max, self._stream_s_max = (
@@ -102,7 +103,7 @@ class CoreDriver:
         """Keeps snapshot installation from overlapping a flush or a compaction."""
         self._is_flush_due = self._is_turn_due = False
         self._tasks: set[asyncio.Task[None]] = set()
-        self._loop.call_later(random.random() * TICK_S, self._tick)
+        self._loop.call_later(random.random() * tick_s, self._tick)
 
     def step(self, *messages: PeerMessage | LocalMessage) -> None:
         for message in messages:
@@ -116,7 +117,7 @@ class CoreDriver:
         """Schedules the next `Ready`, sometimes late enough for more input to arrive first."""
         if not self._is_turn_due:
             self._is_turn_due = True
-            self._later(self._random.choice((0, 0, TICK_S)), self._turn)
+            self._later(self._random.choice((0, 0, self._tick_s)), self._turn)
 
     def send_snapshot_unasked(self, peer_id: int) -> None:
         """Sends an unsolicited snapshot if leading, as when an abandoned transfer arrives late."""
@@ -125,7 +126,7 @@ class CoreDriver:
             self._spawn(self._stream, SnapshotRequest(peer_id=peer_id, index_min=1, term=raw.term))
 
     def _tick(self) -> None:
-        self._loop.call_later(TICK_S, self._tick)
+        self._loop.call_later(self._tick_s, self._tick)
         raw = self._raw
         raw.tick()
         if raw.has_untold:

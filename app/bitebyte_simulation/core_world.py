@@ -35,6 +35,7 @@ class CoreWorld(World):
             raw,
             life.session,
             _Surroundings(self, member, life),
+            tick_s=self.plan.tick_s,
             kept_entries=self.plan.bounds.get(KEPT_ENTRIES, KEPT_ENTRIES_DEFAULT),
             random=self.random(f"driver {member.id}.{member.starts}"),
             meter=NodeMeter(*self._meters),

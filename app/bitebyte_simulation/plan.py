@@ -4,7 +4,11 @@ A plan fully determines its run. A failing plan is printed, shrunk and saved as 
 (`scenario_file.py`), which `--replay` reads back.
 """
 
+from typing import Annotated
+
 import msgspec
+
+from bitebyte.node.types import NodeOptions
 
 LEADER = 0
 """A fault target: the leader when the fault begins, or member 1 if there is no leader."""
@@ -16,7 +20,10 @@ WORLDS = ("wide", "small", "core")
 """`wide` has five nodes, a bar and a few faults of any kind. `small` has fewer nodes, very short
 logs and many faults. `core` is like `small`, but runs only Raft cores (see `core_driver.py`)."""
 
+NODE_DEFAULTS = NodeOptions()
+
 TICK_S = 0.05
+"""The tick of most plans. It is shorter than a node's, so that more elections fit into a run."""
 
 TAB_OPERATION_WEIGHTS = {"pay": 8, "split": 1, "merge": 1, "refund": 2, "close": 1, "edit": 6}
 """The relative frequencies of tab operations. A plan that contains any of them enables tabs."""
@@ -90,6 +97,7 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     voter_count: int
     world: str = "wide"
     """One of `WORLDS`."""
+    tick_s: Annotated[float, msgspec.Meta(gt=0, le=NODE_DEFAULTS.tick_s)] = TICK_S
     raft: dict[str, int] = {}
     """Overrides for `RaftConfig` fields."""
     bounds: dict[str, int] = {}
@@ -107,3 +115,17 @@ class Plan(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     """If set, the founders support only this command level until their first restart."""
     stock_servings: int = 8
     """The initial stock of each ingredient."""
+
+    @property
+    def node_options(self) -> NodeOptions:
+        """A node's default options, with the same timeouts counted in this plan's ticks.
+
+        `raft` and `bounds` override them.
+        """
+        scale = NODE_DEFAULTS.tick_s / self.tick_s
+        return NodeOptions(
+            tick_s=self.tick_s,
+            election_ticks=round(scale * NODE_DEFAULTS.election_ticks),
+            heartbeat_ticks=round(scale * NODE_DEFAULTS.heartbeat_ticks),
+            housekeeping_ticks=round(scale * NODE_DEFAULTS.housekeeping_ticks),
+        )

@@ -6,6 +6,7 @@ import msgspec
 
 from bitebyte_simulation.plan import (
     LEADER,
+    NODE_DEFAULTS,
     TAB_OPERATION_WEIGHTS,
     DiskOptions,
     Fault,
@@ -17,6 +18,9 @@ from bitebyte_simulation.small_plans import small_plan
 
 MIXED_TURN_SEEDS = 6
 """In `mixed`, every sixth seed is `small`: one such run takes as long as five `core` runs."""
+
+DEFAULTS_TURN_SEEDS = 4
+"""In `wide`, every fourth seed runs nodes on their default tick, timeouts and limits."""
 
 
 class RunOptions(msgspec.Struct, frozen=True, kw_only=True):
@@ -45,7 +49,7 @@ def expand(seed: int, options: RunOptions) -> Plan:
     if mode == "both":
         mode = random.choice(["safety", "liveness"])
     client_count = random.choice([2, 3, 4])
-    return Plan(
+    plan = Plan(
         seed=seed,
         mode=mode,
         voter_count=options.voter_count,
@@ -60,6 +64,9 @@ def expand(seed: int, options: RunOptions) -> Plan:
         operations=_operations(random, options, client_count),
         stock_servings=random.choice([3, 8, 20]),
     )
+    if seed % DEFAULTS_TURN_SEEDS:
+        return plan
+    return msgspec.structs.replace(plan, tick_s=NODE_DEFAULTS.tick_s, raft={}, bounds={})
 
 
 def _raft(random: Random) -> dict[str, int]:

@@ -17,7 +17,6 @@ from bitebyte.node.members.membership import MembershipView
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.node import Node
 from bitebyte.node.replication.loop import NodeLoop
-from bitebyte.node.types import NodeOptions
 from bitebyte.raft.config import RaftConfig
 from bitebyte.raft.messages import PeerMessage, StorageAppend
 from bitebyte.raft.rawnode import RawNode
@@ -45,7 +44,7 @@ from bitebyte_simulation.invariants import Invariants, Process, describe
 from bitebyte_simulation.loop import Scheduler, SimulatedLoop
 from bitebyte_simulation.network import Network, SimulatedLinks
 from bitebyte_simulation.oracle import Oracle
-from bitebyte_simulation.plan import TICK_S, DiskOptions, Plan
+from bitebyte_simulation.plan import NODE_DEFAULTS, DiskOptions, Plan
 from bitebyte_simulation.snapshot_store import SnapshotArchive
 from bitebyte_simulation.snapshot_stream import SnapshotStream
 from bitebyte_simulation.trace import Durable, Sent, Stopped, Transition
@@ -55,14 +54,12 @@ from bitebyte_simulation.verdict import Verdict
 from bitebyte_simulation.watched_core import ValidatedRawNode, WatchedRawNode
 
 CLUSTER_ID = 1
-KEPT_ENTRIES_DEFAULT = 10_000
+KEPT_ENTRIES_DEFAULT = NODE_DEFAULTS.kept_entries_max
 PROGRAM_VERSION = "simulated"
 RESTART_S_MAX = 1.0
 """The maximum delay before a process that exited on an error is restarted."""
 ASKED_CHANGE_S_MAX = 10.0
 """After this long, a requested membership change is assumed to be either in a log or lost."""
-_OPTIONS = NodeOptions(tick_s=TICK_S, election_ticks=12, heartbeat_ticks=2, housekeeping_ticks=10)
-"""A node's default timeouts, in the simulator's shorter ticks."""
 
 
 class Driver(Protocol):
@@ -250,7 +247,8 @@ class World:
     def _build_raw(self, member: Member) -> tuple[WatchedRawNode, Process]:
         stored = member.disk.load()
         node_class = WatchedRawNode if self._record is None else ValidatedRawNode
-        options = msgspec.structs.asdict(_OPTIONS.raft_config(member.id)) | self.plan.raft
+        defaults = self.plan.node_options.raft_config(member.id)
+        options = msgspec.structs.asdict(defaults) | self.plan.raft
         raw = node_class(
             msgspec.convert(options, RaftConfig, strict=False),  # Plans store True as 1.
             hard_state=stored.hard_state,
@@ -272,15 +270,15 @@ class World:
 
     def _build_node(self, member: Member, life: Incarnation, raw: RawNode) -> None:
         disk = member.disk
-        bounds = self.plan.bounds
+        bounds, defaults = self.plan.bounds, self.plan.node_options
         loop = NodeLoop(
             identity=Identity(CLUSTER_ID, member.id, f"member-{member.id}"),
-            options=NodeOptions(
-                tick_s=TICK_S,
+            options=msgspec.structs.replace(
+                defaults,
                 election_ticks=raw.core.config.election_ticks,
                 heartbeat_ticks=raw.core.config.heartbeat_ticks,
                 kept_entries_max=bounds.get(KEPT_ENTRIES, KEPT_ENTRIES_DEFAULT),
-                housekeeping_ticks=bounds.get(UPKEEP_TICKS, _OPTIONS.housekeeping_ticks),
+                housekeeping_ticks=bounds.get(UPKEEP_TICKS, defaults.housekeeping_ticks),
                 level_known=self.level_known(member.id),
             ),
             raw=raw,

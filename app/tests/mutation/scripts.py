@@ -32,7 +32,7 @@ def _scripted(
         mode="safety",
         faults=tuple(sorted(faults, key=lambda fault: fault.at_s)),
         operations=operations,
-        raft={"election_ticks": 12, "heartbeat_ticks": 2, **raft},
+        raft=raft,
         bounds={},
         network=NetworkOptions(delay_s_min=HOP_S, delay_s_max=HOP_S),
         disk=DiskOptions(write_s_max=0.002),

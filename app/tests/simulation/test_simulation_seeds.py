@@ -9,8 +9,11 @@ from collections.abc import Callable
 import pytest
 
 from bitebyte.domain.orders import placement as ordering
+from bitebyte.node.types import NodeOptions
 from bitebyte.raft.log import RaftLog
+from bitebyte_simulation.plan_generation import RunOptions, expand
 from bitebyte_simulation.run import run_seed
+from bitebyte_simulation.world import World
 
 DETERMINISM_SEEDS = range(6)
 _PRINT_DIGESTS = """
@@ -47,6 +50,16 @@ def test_a_seed_is_a_real_run() -> None:
     assert sum(outcome.elections for outcome in outcomes) > 15
     assert sum(outcome.crashes for outcome in outcomes) > 10
     assert {outcome.plan.mode for outcome in outcomes} == {"safety", "liveness"}
+
+
+def test_some_seeds_run_nodes_on_their_default_settings() -> None:
+    world = World(expand(4, RunOptions()))
+    world.run(until_s=0.01)
+    life = world.members[1].life
+    world.close()
+    assert life.node.options == NodeOptions()
+    assert life.process.raw.core.config == NodeOptions().raft_config(1)
+    assert world.plan.bounds == {}
 
 
 def _vote_for_short_logs(monkeypatch: pytest.MonkeyPatch) -> None:
