@@ -30,9 +30,10 @@ def test_only_a_port_that_needs_it_brings_a_capability() -> None:
 def test_systemd_is_told_if_it_asks(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("NOTIFY_SOCKET", raising=False)
     notify("READY=1")
+    monkeypatch.chdir(tmp_path)  # a socket's path is limited to about 100 bytes
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as listening:
-        listening.bind(str(tmp_path / "notify"))
-        monkeypatch.setenv("NOTIFY_SOCKET", str(tmp_path / "notify"))
+        listening.bind("notify")
+        monkeypatch.setenv("NOTIFY_SOCKET", "notify")
         notify("READY=1")
         assert listening.recv(100) == b"READY=1"
 

@@ -37,7 +37,7 @@ def test_one_seed_prints_the_same_trace_each_time(capsys: pytest.CaptureFixture[
 def test_a_failing_seed_says_how_to_replay_it_and_leaves_a_smaller_scenario(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr(ordering, "apply_once", lambda view, command, run: run(view, command))
+    monkeypatch.setattr(ordering, "apply_once", lambda view, command, run, _: run(view, command))
     scenario_file = tmp_path / "failing.txt"
     options = ["--seeds", "20", "--shrink-to", str(scenario_file), "--shrink-runs", "60"]
     assert main(options) == 1
