@@ -18,6 +18,9 @@ T = TypeVar("T")
 STEPS_AT_ONCE_MAX = 10_000
 """The maximum number of callbacks at one simulated instant. The highest in 60 seeds was 157."""
 
+THREAD_WORK_S = 0.02
+"""How long work in a thread takes: long enough for messages, writes and faults to come between."""
+
 
 class SimulatedHandle(asyncio.TimerHandle):
     __slots__ = ("arguments", "callback", "is_cancelled", "when_s")
@@ -205,6 +208,17 @@ class SimulatedLoop(asyncio.AbstractEventLoop):
         context: contextvars.Context | None = None,
     ) -> asyncio.Task[T]:
         return asyncio.Task(coro, loop=self, name=name or self.name)
+
+    def run_in_executor(
+        self, executor: object, func: Callable[..., T], *args: Any
+    ) -> asyncio.Future[T]:
+        """Runs `func` in one later step. A real thread would make the run nondeterministic."""
+
+        async def work() -> T:
+            await asyncio.sleep(THREAD_WORK_S)
+            return func(*args)
+
+        return self.create_task(work())
 
     def call_exception_handler(self, context: dict[str, Any]) -> None:
         if not self.is_dead:
