@@ -6,7 +6,7 @@ Only public data is compressed, because the compressed length can leak a secret 
 import gzip
 import re
 from collections import OrderedDict
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from functools import lru_cache
 from typing import Final, Literal, TypeVar
 
@@ -55,24 +55,32 @@ def compress_public(request: Request, answer: Answer) -> Answer:
 
 
 class ResponseBodyCache:
-    """An LRU cache of encoded JSON bodies. Keys are content-hash ETags, so no entry goes stale."""
+    """An LRU cache of encoded JSON bodies. ETags are content hashes, so no hit is stale."""
 
     def __init__(self, bytes_max: int = BODIES_BYTES_MAX) -> None:
-        self._bodies = OrderedDict[tuple[str, bool], bytes]()
+        self._bodies = OrderedDict[tuple[Hashable, bool], tuple[str, bytes]]()
         self._bytes_left = bytes_max
 
-    def body(self, etag: str, content: Callable[[], object], *, is_gzip: bool) -> bytes:
-        """Returns the encoded body. `content` is called only on a cache miss."""
-        key = (etag, is_gzip)
-        body = self._bodies.get(key)
-        if body is not None:
+    def body(
+        self, etag: str, content: Callable[[], object], *, is_gzip: bool, resource: Hashable = None
+    ) -> bytes:
+        """Returns the encoded body. `content` is called only on a cache miss.
+
+        The body replaces the previous version of `resource`, if one is given. Nearly every order
+        changes a menu, so outdated versions would otherwise fill the cache.
+        """
+        key = (etag if resource is None else resource, is_gzip)
+        cached_etag, old_body = self._bodies.get(key, (None, b""))
+        if cached_etag == etag:
             self._bodies.move_to_end(key)
-            return body
+            return old_body
         body = msgspec.json.encode(content())
         if is_gzip:
             body = _compress(body)
-        self._bodies[key] = body
-        self._bytes_left -= len(body)
+        self._bodies[key] = (etag, body)
+        self._bodies.move_to_end(key)
+        self._bytes_left += len(old_body) - len(body)
         while self._bytes_left < 0:
-            self._bytes_left += len(self._bodies.popitem(last=False)[1])
+            _, (_, evicted) = self._bodies.popitem(last=False)
+            self._bytes_left += len(evicted)
         return body

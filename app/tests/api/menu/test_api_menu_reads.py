@@ -50,3 +50,30 @@ async def test_bodies_are_kept_within_their_bound_those_last_asked_for() -> None
     for tag in "abacab":
         assert bodies.body(tag, making(tag), is_gzip=False) == f'"{tag}"'.encode()
     assert made == list("abcb")
+
+
+async def test_a_new_version_of_a_body_frees_the_room_of_the_old_one() -> None:
+    bodies = ResponseBodyCache(bytes_max=2 * len(b'"a"'))
+    bodies.body("x", lambda: "x", is_gzip=False, resource="quiet bar")
+    for tag in "abcd":
+        body = bodies.body(tag, lambda tag=tag: tag, is_gzip=False, resource="busy bar")
+        assert body == f'"{tag}"'.encode()
+    assert bodies.body("x", lambda: "encoded again", is_gzip=False, resource="quiet bar") == b'"x"'
+
+
+async def test_orders_leave_no_outdated_menus_in_memory(
+    scene: BarScene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    bar = await open_bar(scene.merchant, gin_ml=180)
+    body, counts = ResponseBodyCache.body, list[int]()
+
+    def counting(cache: ResponseBodyCache, *arguments: Any, **options: Any) -> bytes:
+        encoded = body(cache, *arguments, **options)
+        counts.append(len(cache._bodies))
+        return encoded
+
+    monkeypatch.setattr(ResponseBodyCache, "body", counting)
+    for _ in range(3):
+        await order(scene.customer, bar.slug, bar.martini)
+        await scene.customer.get(f"/bars/{bar.slug}/menu?consistency=linearizable")
+    assert counts == 3 * counts[:1]

@@ -140,7 +140,12 @@ async def get_menu(
     is_gzip = takes_gzip(request)
     if is_gzip:
         headers["Content-Encoding"] = "gzip"
-    body = state.bodies.body(menu.etag, lambda: menu_answer(menu), is_gzip=is_gzip)
+    # Guests with different price rules read different menus at the same time.
+    whole_menu = (menu.bar.id, *(rule.name for rule in menu.prices.rules))
+    resource = whole_menu if q is None and section is None else None
+    body = state.bodies.body(
+        menu.etag, lambda: menu_answer(menu), is_gzip=is_gzip, resource=resource
+    )
     return Response(body, headers=headers, media_type=JsonAnswer.media_type)
 
 
