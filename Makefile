@@ -182,7 +182,7 @@ nemesis: .venv/.installed ## Inject random faults into real nodes (root; SECONDS
 .PHONY: soak
 soak: .venv/.installed ## Look for leaks under steady load (HOURS=24 SPEED=1)
 	@$(BIN)/python -m bitebyte_soak $(call typed,HOURS,--hours) $(call typed,SPEED,--speed) \
-		$(call typed,CACHE,--cache)
+		$(call typed,CACHE,--cache) $(call typed,TIMING,--timing)
 
 ##@ Measure
 

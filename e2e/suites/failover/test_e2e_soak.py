@@ -1,4 +1,4 @@
-"""`make soak`, for one hour of a bar. Only counts are judged in so short a run, and no time."""
+"""`make soak`, for long enough to judge memory and every other trend except times."""
 
 import re
 import subprocess
@@ -12,12 +12,12 @@ from bitebyte_e2e.walkthrough import REPOSITORY
 PAGE = REPOSITORY / "docs" / "internals" / "soak.md"
 MAKE_FAILED = 2
 
-pytestmark = pytest.mark.timeout(900)
+pytestmark = pytest.mark.timeout(3600)
 
 
-def test_an_hour_of_a_busy_bar_grows_only_what_is_expected() -> None:
+def test_a_busy_bar_grows_only_what_is_expected() -> None:
     done = subprocess.run(
-        [*of_page(PAGE, "make soak HOURS=72 SPEED=120").split(), "HOURS=1"],
+        of_page(PAGE, "make soak HOURS=30 SPEED=600 CACHE=500 TIMING=off").split(),
         cwd=REPOSITORY,
         env=child_environment(),
         check=False,
@@ -25,13 +25,15 @@ def test_an_hour_of_a_busy_bar_grows_only_what_is_expected() -> None:
         text=True,
     )
     assert done.returncode == 0, done.stdout + done.stderr
-    assert "300 orders, each once in every database" in done.stdout
-    assert re.search(r"^grows +rows:orders +0 +300 +1.00 +7,200$", done.stdout, re.MULTILINE)
-    assert re.search(r"^not judged memory_bytes:node-1 ", done.stdout, re.MULTILINE)
+    assert "9,000 orders, each once in every database" in done.stdout
+    assert re.search(r"^grows +rows:orders +0 +9,000 +1.00 +7,200$", done.stdout, re.MULTILINE)
+    assert len(re.findall(r"^flat +memory_bytes:", done.stdout, re.MULTILINE)) == 3, done.stdout
 
 
-def test_a_small_cache_is_passed_on() -> None:
-    command = of_page(PAGE, "make soak HOURS=96 SPEED=600 CACHE=500")
+def test_the_sizes_of_the_long_forms_are_passed_on() -> None:
+    command = of_page(PAGE, "make soak HOURS=72 SPEED=120")
+    assert "--hours 72 --speed 120" in type_line(f"{command} --dry-run")
+    command = of_page(PAGE, "make soak HOURS=96 SPEED=120 CACHE=500")
     assert "--cache 500" in type_line(f"{command} --dry-run")
 
 

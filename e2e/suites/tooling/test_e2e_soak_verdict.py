@@ -12,10 +12,10 @@ ORDERS = 21_600
 ENTRIES_PER_ORDER = 5.7
 
 
-def healthy(orders, chance):
+def healthy(orders, chance, cached_max):
     entries = ENTRIES_PER_ORDER * orders
     is_hashing = chance.random() < 0.1
-    cached = min(5 * orders, 12_000 + orders)
+    cached = min(5 * orders, 12_000 + orders, cached_max)
     warmed_up = 30 * MIB * min(1, orders / 2_500)
     return {
         "memory_bytes:node-1": 80 * MIB + warmed_up + 500 * cached + 19 * MIB * is_hashing,
@@ -34,11 +34,11 @@ def healthy(orders, chance):
     }
 
 
-def findings(*, orders=ORDERS, leaks=None):
+def findings(*, orders=ORDERS, leaks=None, cached_max=145_000):
     """`leaks`: what each order adds to a series, beyond what is healthy."""
     chance, samples = random.Random(1), []
     for served in range(0, orders + 1, 300):
-        values = healthy(served, chance)
+        values = healthy(served, chance, cached_max)
         for name, each in (leaks or {}).items():
             values[name] = values.get(name, 0) + each * served
         samples.append(Sample(served, values))
@@ -77,6 +77,14 @@ def test_a_healthy_bar_is_flat_but_for_its_books_and_a_cache():
 )
 def test_a_leak_fails_its_series_and_no_other(name, each):
     assert named(findings(leaks={name: each}), Outcome.FAILS) == {name}
+
+
+@pytest.mark.parametrize(("hours", "leak_bytes"), [(30, 600), (96, 150)])
+def test_a_full_row_cache_excuses_no_growth_of_memory(hours, leak_bytes):
+    run = {"orders": 300 * hours, "cached_max": 7_000}
+    assert findings(**run)["memory_bytes:node-1"].outcome == Outcome.FLAT
+    leaking = findings(**run, leaks={"memory_bytes:node-1": leak_bytes})
+    assert leaking["memory_bytes:node-1"].outcome == Outcome.FAILS
 
 
 def test_what_has_not_been_trimmed_yet_is_not_called_flat():

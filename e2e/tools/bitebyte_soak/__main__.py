@@ -12,12 +12,13 @@ import tempfile
 import time
 from collections import Counter
 from collections.abc import Iterator
+from dataclasses import replace
 from pathlib import Path
 
 from bitebyte_cluster.commands import ClusterError
 from bitebyte_e2e.options import positive
 from bitebyte_e2e.released_program import REPOSITORY
-from bitebyte_soak.expectations import expected, expected_with_small_cache
+from bitebyte_soak.expectations import expected, is_timing
 from bitebyte_soak.run import Run, soak
 from bitebyte_soak.steady_bar import ORDERS_PER_HOUR
 from bitebyte_soak.verdict import Finding, Grows, Outcome, judge
@@ -38,9 +39,12 @@ def _is_still_table(finding: Finding) -> bool:
     return finding.outcome == Outcome.FLAT and isinstance(finding.expectation, Grows)
 
 
-def _tell(run: Run, hours: int, cache: int | None) -> str:
-    """The word for all of it."""
-    findings = judge(run.samples, expected if cache is None else expected_with_small_cache)
+def _tell(run: Run, hours: int, *, is_timed: bool) -> str:
+    """Prints the findings, and returns the overall result."""
+    findings = [
+        one if is_timed or not is_timing(one.name) else replace(one, outcome=Outcome.NOT_JUDGED)
+        for one in judge(run.samples, expected)
+    ]
     print(f"{'':<47} {'from':>13} {'to':>13} {'an order':>10} {'a day':>13}")
     for outcome in reversed(Outcome):
         for finding in findings:
@@ -66,11 +70,13 @@ def _causes(problem: BaseException) -> Iterator[BaseException]:
         yield problem
 
 
-def _play(folder: Path, results: Path, hours: int, speed: int, cache: int | None) -> str:
+def _play(folder: Path, results: Path, options: argparse.Namespace) -> str:
     try:
         journal = results / "samples.jsonl"
-        run = soak(folder, journal, hours=hours, speed=speed, cached_rows_max=cache)
-        return _tell(run, hours, cache)
+        run = soak(
+            folder, journal, hours=options.hours, speed=options.speed, cached_rows_max=options.cache
+        )
+        return _tell(run, options.hours, is_timed=options.timing == "on")
     except* AssertionError as problems:
         print(f"STUCK: {next(_causes(problems))}")
     finally:
@@ -84,6 +90,12 @@ def main() -> int:
     parser.add_argument("--hours", type=positive, default=24, help="that pass in the bar")
     parser.add_argument("--speed", type=positive, default=1, help="of its guests and wall clocks")
     parser.add_argument("--cache", type=positive, help="rows of each kind that a node caches")
+    parser.add_argument(
+        "--timing",
+        choices=("on", "off"),
+        default="on",
+        help="judge response times and CPU time; turn it off if the machine is saturated",
+    )
     options, began_s = parser.parse_args(), time.monotonic()
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # or the nodes would be left running
     results = REPOSITORY / "build" / "soak" / f"{options.hours}h-{options.speed}x"
@@ -92,7 +104,7 @@ def main() -> int:
     try:
         with tempfile.TemporaryDirectory(prefix="bitebyte-soak-") as folder:
             Path(folder).chmod(0o755)  # PostgreSQL may run as another account
-            word = _play(Path(folder), results, options.hours, options.speed, options.cache)
+            word = _play(Path(folder), results, options)
     except (ClusterError, KeyboardInterrupt) as problem:
         print(f"soak: {str(problem) or 'interrupted'}", file=sys.stderr)
         return 2

@@ -1,7 +1,6 @@
 """What each series may do under the load of `steady_bar`. A table that is not named here may not
 grow: whoever adds one that does says here by how much, and in docs/internals/soak.md."""
 
-from dataclasses import replace
 from typing import Final
 
 from bitebyte_soak.steady_bar import GUESTS_PER_HOUR, ORDERS_PER_HOUR, ROUNDS
@@ -19,6 +18,7 @@ _KEPT: Final = {
     "tab_rounds": (1, 1100),
     "tab_summaries": (_PER_GUEST, 300),
     "receipts": (_PER_GUEST, 500),
+    "sales_entries": (1.7, 450),
     "till_keys": (_PER_GUEST + 0.001, 250),
     "till_reports": (0.001, 10),
     "accounts": (_PER_GUEST, 100),
@@ -54,14 +54,15 @@ _TABLE_SLACK_BYTES: Final = 4 * _MIB
 _CACHED_ROW_BYTES_MAX: Final = 1024
 
 _BY_KIND: Final[dict[str, Expectation]] = {
-    "cached_rows": Bounded(125_000),  # 20,000 of five kinds that guests bring, fewer of the others
+    "cached_rows": Bounded(145_000),  # 20,000 of six kinds that guests bring, fewer of the others
     "descriptors": Flat(slack=15),
     "threads": Flat(slack=2),
     "output_bytes": Grows(100, slack=_MIB),
-    "database_memory_bytes": Flat(slack=8 * _MIB),
+    "database_flusher_bytes": Bounded(80 * _MIB),  # 100 prepared statements of about 0.6 MB
+    "database_memory_bytes": Flat(slack=2 * _MIB),
     "database_shared_bytes": Bounded(160 * _MIB),
-    "database_descriptors": Flat(slack=100),
-    "database_processes": Flat(slack=2),
+    "database_descriptors": Flat(slack=50),
+    "database_processes": Bounded(22),  # 17 with full pools; autovacuum and one-off connections
     "cpu_ms": Flat(slack=0, share=0.5),
     "cpu_percent": Flat(slack=0, share=0.15),
     "latency_p50_ms": Flat(slack=10, share=1),
@@ -84,13 +85,9 @@ def expected(name: str) -> Expectation:
             return _BY_KIND[kind]
 
 
-def expected_with_small_cache(name: str) -> Expectation:
-    """The row cache is full within hours and excuses no growth. Keys and events take two days to
-    reach their bounds; from half a day later, memory must be flat."""
-    expectation = expected(name)
-    if isinstance(expectation, Flat) and name.partition(":")[0].endswith("memory_bytes"):
-        return replace(expectation, besides=None, warm_up_orders=60 * ORDERS_PER_HOUR)
-    return expectation
+def is_timing(name: str) -> bool:
+    """Returns whether the series depends on how busy the machine is."""
+    return name.partition(":")[0].endswith("_ms")
 
 
 def _of_table(table: str) -> tuple[Expectation, Expectation]:

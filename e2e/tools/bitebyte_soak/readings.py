@@ -5,10 +5,13 @@ A series is named `kind:of what`, and its kind ends with its unit.
 
 import asyncio
 import contextlib
+import os
 import re
+import signal
 import time
 from collections import Counter
 from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Final
 
@@ -18,19 +21,29 @@ from bench import cpu
 
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.database import dsn_of
-from bitebyte_e2e.node_process import NodeProcess
+from bitebyte_e2e.node_process import NodeProcess, NodeSpec
 from bitebyte_soak.devices import PATIENCE_S
 from bitebyte_soak.verdict import Sample
 
 _TABLES: Final = """
 SELECT relname, relid::regclass::text, pg_total_relation_size(relid) FROM pg_stat_user_tables
 """
+_FLUSH_PID: Final = "SELECT pid FROM pg_stat_activity WHERE application_name = 'bitebyte flush'"
 _ESTABLISHED: Final = "01"
 _FLUSHED: Final = "SELECT applied_index, log_time_ms FROM applied_state"
+_NODE_HOOK: Final = Path(__file__).with_name("node_hook")
+
+
+def with_sampling_hook(spec: NodeSpec) -> NodeSpec:
+    """Returns the node with the signal handler that `Sampler` needs."""
+    path = os.pathsep.join(filter(None, (str(_NODE_HOOK), os.environ.get("PYTHONPATH"))))
+    # It goes first, because the fast clock affects only the program that directly follows it.
+    return replace(spec, launcher=("env", f"PYTHONPATH={path}", *spec.launcher))
 
 
 class Sampler:
-    """Takes samples of a cluster, one after the other. Blocks: for a thread beside the load."""
+    """Samples a cluster whose nodes were started `with_sampling_hook`. It blocks, so run it in a
+    thread beside the load."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
@@ -47,6 +60,7 @@ class Sampler:
             assert node.is_running, f"{node.spec.name} ended ({node.exit_code}); {node.log_tail()}"
         readings = self._costs(orders, times_ms)
         for node in self._cluster.nodes.values():
+            os.kill(node.pid, signal.SIGUSR1)
             readings |= _of_processes(node)
             values |= asyncio.run(_of_database(node))
         self._orders = orders
@@ -71,11 +85,15 @@ class Sampler:
 
 
 def _of_processes(node: NodeProcess) -> dict[str, float]:
-    name, own, database = node.spec.name, _usage(node.pid), Counter[str]()
+    name, own, processes = node.spec.name, _usage(node.pid), dict[int, Counter[str]]()
     connections = _connections_to(node.spec.http_port)
     for pid in cpu.descendants(node.pid):
         with contextlib.suppress(OSError):  # it has ended meanwhile
-            database += _usage(pid)
+            processes[pid] = _usage(pid)
+    database = sum(processes.values(), Counter[str]())
+    # Sums would follow the size of the connection pools, so the largest process counts.
+    descriptors = max(one["descriptors"] for one in processes.values())
+    flusher = processes.pop(asyncio.run(_flush_pid(node)))
     metrics = httpx.get(node.spec.metrics_url, timeout=PATIENCE_S).text
     (cached,) = re.findall(
         r"^bitebyte_raft_rows_in_memory(?:\{.*\})? (\S+)$", metrics, re.MULTILINE
@@ -86,11 +104,21 @@ def _of_processes(node: NodeProcess) -> dict[str, float]:
         f"descriptors:{name}": own["descriptors"] - connections,
         f"threads:{name}": own["threads"],
         f"output_bytes:{name}": node.log_path.stat().st_size,
-        f"database_memory_bytes:{name}": database["Pss_Anon"],
+        f"database_flusher_bytes:{name}": flusher["Pss_Anon"],
+        f"database_memory_bytes:{name}": max(one["Pss_Anon"] for one in processes.values()),
         f"database_shared_bytes:{name}": database["Pss_Shmem"],
-        f"database_descriptors:{name}": database["descriptors"],
+        f"database_descriptors:{name}": descriptors,
         f"database_processes:{name}": database["threads"],
     }
+
+
+async def _flush_pid(node: NodeProcess) -> int:
+    connection = await asyncpg.connect(dsn_of(node.spec.data_dir))
+    try:
+        ((pid,),) = await connection.fetch(_FLUSH_PID)
+        return pid
+    finally:
+        await connection.close()
 
 
 def _connections_to(port: int) -> int:

@@ -18,12 +18,12 @@ from bitebyte_e2e.database import dsn_of
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_soak.devices import PATIENCE_S
 from bitebyte_soak.fast_clock import FastClock
-from bitebyte_soak.readings import Sampler, flushed
+from bitebyte_soak.readings import Sampler, flushed, with_sampling_hook
 from bitebyte_soak.steady_bar import ORDERS_PER_HOUR, SteadyBar, set_up
 from bitebyte_soak.verdict import Sample
 
 _SAMPLES_MAX: Final = 72
-_SAMPLE_EVERY_ORDERS_MIN: Final = 100
+_SAMPLE_EVERY_ORDERS_MIN: Final = 200
 _LOOK_EVERY_S: Final = 0.5
 _TIME_BEHIND_S_MAX: Final = 1800
 """A node goes by what the others last said the time is, which at speed is some guests ago."""
@@ -49,7 +49,10 @@ def soak(
     clock = FastClock(folder) if speed > 1 else None
     arguments = ("--cached-rows-max", str(cached_rows_max)) if cached_rows_max else ()
     cluster = Cluster(
-        folder, seed=1, arguments=arguments, place=clock.place if clock else lambda spec: spec
+        folder,
+        seed=1,
+        arguments=arguments,
+        place=lambda spec: with_sampling_hook(clock.place(spec) if clock else spec),
     )
     with contextlib.closing(cluster):
         cluster.bootstrap(timeout_s=PATIENCE_S)
@@ -106,7 +109,9 @@ class _Soak:
             await self._sample(bar)
 
     async def _sample(self, bar: SteadyBar) -> None:
-        sample = await asyncio.to_thread(self._sampler.take, bar.books.orders, bar.take_times_ms())
+        async with bar.signing_in:
+            orders, times_ms = bar.books.orders, bar.take_times_ms()
+            sample = await asyncio.to_thread(self._sampler.take, orders, times_ms)
         self._samples.append(sample)
         with self._journal.open("a") as journal:
             print(json.dumps(asdict(sample)), file=journal)

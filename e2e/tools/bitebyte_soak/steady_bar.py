@@ -87,6 +87,8 @@ class SteadyBar:
         self.books = OrderTotals(premises.bar)
         self.repeats = 0
         """Requests and streams that had to be begun again."""
+        self.signing_in = asyncio.Lock()
+        """Held during a sign-in, whose password hash adds 19 MiB to a node's memory."""
         self._is_closing = False
 
     def close(self) -> None:
@@ -114,6 +116,9 @@ class SteadyBar:
                 set_time(number * GUEST_EVERY_S)
                 if number % (_SHIFT_HOURS * GUESTS_PER_HOUR) == 0:
                     await self._begin_shift(number // (_SHIFT_HOURS * GUESTS_PER_HOUR))
+                if number % GUESTS_PER_HOUR == 0:
+                    # Serving staff takes 2 MB, so every node must have done it in the warm-up.
+                    self._staff.url = self._urls[number // GUESTS_PER_HOUR % len(self._urls)]
                     for board in boards:
                         board.cancel()
                     boards.append(group.create_task(self._show_board(replace(self._staff))))
@@ -126,16 +131,18 @@ class SteadyBar:
             boards[0].cancel()
 
     async def _begin_shift(self, shift: int) -> None:
-        """At the next node; the till is counted and the sales are looked at."""
+        """Signs in again, counts the till and reads the sales report."""
         staff = self._staff
-        staff.url = self._urls[shift % len(self._urls)]
-        credentials = {"email": self._bar.merchant_email, "password": PASSWORD}
-        staff.token = (await staff.ask("POST /session", credentials))["token"]
+        staff.token = (await self._sign_in(staff, self._bar.merchant_email))["token"]
         if shift:
             till = await staff.ask(f"GET {_PATH}/till")
             counted = {"number": till["number"], "counted_minor": till["expected_minor"]}
             await staff.ask(f"POST {_PATH}/till/reports", counted, headers=new_key())
             await staff.ask(f"GET {_PATH}/reports/sales")
+
+    async def _sign_in(self, device: Device, email: str) -> Json:
+        async with self.signing_in:
+            return await device.ask("POST /session", {"email": email, "password": PASSWORD})
 
     async def _show_board(self, board: Device) -> None:
         async def hear(kind: str) -> None:
@@ -177,7 +184,7 @@ class SteadyBar:
         """The guest's session."""
         if number % _REGULAR_EVERY == 0:
             email = f"guest-{number // _REGULAR_EVERY % _REGULARS}@{_SLUG}.example"
-            return await phone.ask("POST /session", {"email": email, "password": PASSWORD})
+            return await self._sign_in(phone, email)
         table = self._tables[number % _TABLES]
         seat = {"code": table["code"], "display_name": f"Guest {number}"}
         return await phone.ask(f"POST {_PATH}/tables/{table['id']}/guests", seat)

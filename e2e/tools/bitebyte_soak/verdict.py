@@ -11,7 +11,9 @@ from statistics import median
 from typing import Final
 
 WARM_UP_ORDERS: Final = 3_000
-"""By then the log and the events that a node holds in memory are as long as they get."""
+"""The slowest of a node's buffers to fill is the Raft log cache: 4 MiB, at 1.8 kB per order, after
+2,400 orders. Memory that rises later is a leak, or belongs in the table in docs/internals/soak.md
+with its bound. Do not lengthen the warm-up to hide it."""
 TREND_ORDERS_MIN: Final = 3_000
 """After the warm-up. In fewer a leak is not told from noise."""
 
@@ -37,7 +39,6 @@ class Flat:
     share: float = 0.0
     besides: tuple[str, float] | None = None
     """A cache that may still be filling: its series, and what one more of that may add."""
-    warm_up_orders: int = WARM_UP_ORDERS
 
 
 @dataclass(frozen=True)
@@ -98,7 +99,7 @@ def judge(samples: Sequence[Sample], expected: Callable[[str], Expectation]) -> 
 
 
 def _flat(name: str, samples: Sequence[Sample], flat: Flat) -> Finding:
-    warm = [sample for sample in samples if sample.orders >= flat.warm_up_orders]
+    warm = [sample for sample in samples if sample.orders >= WARM_UP_ORDERS]
     is_judged = bool(warm) and warm[-1].orders - warm[0].orders >= TREND_ORDERS_MIN
     window = warm if is_judged else samples
     third = max(1, len(window) // 3)
