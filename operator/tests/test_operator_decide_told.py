@@ -177,3 +177,10 @@ def test_a_new_spec_is_not_called_ready_before_anybody_can_tell_which_pods_are_o
         assert reasons(decision)["Progressing"] == ("True", "Applying")
     drifted = look(differ=[("Service", "night-owl-read")])
     assert reasons(decided(bar(), drifted))["Ready"] == ("True", "AllReady")
+
+
+def test_outdated_pods_are_not_ready_while_another_step_delays_the_rollout() -> None:
+    seen = look(pods(3, new=False), differ=[("Service", "night-owl-read")])
+    decision = decided(bar(), seen)
+    assert decision.rule == "keep_objects_as_wanted"
+    assert reasons(decision)["Ready"] == ("False", "Upgrading")

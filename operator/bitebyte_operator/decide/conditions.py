@@ -202,6 +202,10 @@ def _ready(
         return ConditionState("False", degraded.reason, degraded.message)
     if progressing.reason not in ("Settled", "Paused"):
         return ConditionState("False", progressing.reason, progressing.message)
+    if progressing.reason == "Settled" and situation.outdated_pods:
+        # A step that belongs to no operation, such as updating a Service, precedes the rollout.
+        outdated = ", ".join(pod.name for pod in situation.outdated_pods)
+        return ConditionState("False", "Upgrading", f"Not updated yet: {outdated}.")
     wanted = situation.replicas_wanted
     names = [situation.desired.pod_name(ordinal) for ordinal in range(wanted)]
     waiting = [
