@@ -42,9 +42,14 @@ jobs:
       tools: false
 
   soak:
+    strategy:
+      fail-fast: false
+      matrix:
+        # A small row cache is full within hours, so it cannot hide a leak.
+        size: [HOURS=72 SPEED=120, HOURS=96 SPEED=120 CACHE=500]
     uses: ./.github/workflows/make.yml
     with:
-      arguments: soak HOURS=72 SPEED=120
+      arguments: soak ${{ matrix.size }}
       tools: false
 
   operator-killed:
