@@ -41,6 +41,12 @@ jobs:
       arguments: simulate FIRST=${{ github.run_number }}000000 SEEDS=1000000 SECONDS=3600
       tools: false
 
+  simulation-long:
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: test-full PARTS=simulation BITEBYTE_SIMULATION_SCALE=10
+      tools: false
+
   soak:
     strategy:
       fail-fast: false
@@ -66,3 +72,13 @@ jobs:
     uses: ./.github/workflows/make.yml
     with:
       arguments: e2e-full PARTS=random_edits BITEBYTE_K8S_EDITS=100
+
+  nemesis:
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: nemesis SECONDS=3600
+
+  power-cuts:
+    uses: ./.github/workflows/make.yml
+    with:
+      arguments: nemesis ONLY=power-cut-all SECONDS=3600
