@@ -234,7 +234,7 @@ spec:
                       maxLength: 32
                       pattern: ^[1-9][0-9]*([KMGTPE]i|[kMGTPE])?$
                       description: >-
-                        Volume size, such as 10Gi. An order takes up to 6 KiB, including the log and
+                        Volume size, such as 10Gi. An order takes about 6 KiB, including the log and
                         indexes. Increasing it expands the volumes online if their StorageClass
                         allows expansion.
                     growUpTo:
