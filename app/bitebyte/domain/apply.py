@@ -1,5 +1,7 @@
 """The entry point of the state machine: applies one committed command."""
 
+from collections.abc import Iterator
+from contextlib import suppress
 from typing import Any, Final
 
 from bitebyte.domain.accounts.installation import installation_of
@@ -65,11 +67,15 @@ def needs(view: View, command: AnyCommand) -> frozenset[Key]:
     rounds, or eight if a tab's summary shows that the whole tab is needed.
     """
     cluster = frozenset(() if view.is_loaded(CLUSTER_KEY) else (CLUSTER_KEY,))
-    try:
-        for hop in HANDLERS[type(command)].reads(view, command):
-            missing = frozenset(key for key in hop if not view.is_loaded(key))
-            if missing:
-                return missing | cluster
-    except _MISSING_ROW:
-        pass  # Left to `apply`, because a member with every row in memory never gets here.
+    for hop in reads(view, command):
+        missing = frozenset(key for key in hop if not view.is_loaded(key))
+        if missing:
+            return missing | cluster
     return cluster
+
+
+def reads(view: View, command: AnyCommand) -> Iterator[list[Key]]:
+    """Yields the command's `ReadSet`. Advance it only while all keys so far are loaded."""
+    # A dangling reference is left to `apply`, so that it fails alike whatever a member has cached.
+    with suppress(*_MISSING_ROW):
+        yield from HANDLERS[type(command)].reads(view, command)

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 import uvloop
 from msgspec.structs import replace
-from plain_order_scene import GIMLET, ROWS, Member, order
+from plain_order_scene import ANNA, GIMLET, ROWS, Member, id_of, order
 
 from bitebyte.domain.apply import apply
 from bitebyte.domain.commands import AnyCommand
@@ -16,6 +16,7 @@ from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View
 from bitebyte.domain.memory import MemoryState
 from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.domain.orders.transitions import TransitionOrder
 from bitebyte.node.apply import applier, bulk_commands
 
 LONG = (OrderLineInput(GIMLET.id, 1),) * ORDER_LINES_MAX
@@ -26,7 +27,9 @@ def test_the_loop_turns_while_a_long_order_is_applied(
     monkeypatch: pytest.MonkeyPatch, *, has_filter: bool
 ) -> None:
     log = [order(1), order(2, lines=LONG), order(3), order(2, lines=LONG), order(4, lines=LONG)]
-    turns = list[bool]()
+    cancel = {"order_id": log[1].id, "to": "cancelled", "expected_version": 1}
+    log.append(TransitionOrder(id=id_of(9), at_ms=0, actor_id=ANNA.id, **cancel))
+    turns, in_thread = list[bool](), set[int]()
 
     async def run() -> Member:
         loop = asyncio.get_running_loop()
@@ -35,6 +38,7 @@ def test_the_loop_turns_while_a_long_order_is_applied(
             turned = threading.Event()
             loop.call_soon_threadsafe(turned.set)
             turns.append(turned.wait(30))
+            in_thread.add(index)
             return apply(view, command, index)
 
         monkeypatch.setattr(bulk_commands, "apply", apply_after_a_turn)
@@ -49,9 +53,9 @@ def test_the_loop_turns_while_a_long_order_is_applied(
     for command in log:
         at_ms = max(at_ms, command.at_ms)
         plain.execute(replace(command, at_ms=at_ms))
-    assert len(turns) >= 3
+    assert in_thread == {2, 4, 5, 6}
     assert all(turns)
-    assert member.accepted_indexes == [1, 2, 3, 5], "the repeat is recognised"
+    assert member.accepted_indexes == [1, 2, 3, 5, 6], "the repeat is recognised"
     assert (member.applier.state_hash, member.stored) == (plain.state_hash, plain.rows)
 
 

@@ -28,7 +28,13 @@ from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Accepted, Applied, Result
 from bitebyte.domain.kernel.view import NotLoaded
-from bitebyte.node.apply.bulk_commands import Outcome, apply_in_thread, is_bulk
+from bitebyte.node.apply.bulk_commands import (
+    Outcome,
+    Prepared,
+    apply_in_thread,
+    is_bulk,
+    reads_large_rows,
+)
 from bitebyte.node.apply.configuration import apply_conf_change
 from bitebyte.node.apply.halts import reason_of
 from bitebyte.node.apply.hash_history import HASH_HISTORY_ENTRIES, HashHistory
@@ -354,16 +360,20 @@ class Applier:
             return
         self._resume()
 
-    def _outcome_of(self, command: AnyCommand, index: int) -> tuple[Applied[Any], bytes]:
-        """Applies the command and returns its effect, with the state hash if already computed.
+    def _take_prepared(self, command: AnyCommand, index: int) -> Prepared | None:
+        """Returns the effect that the thread has computed, or None to apply the command here.
         Raises NotLoaded, with no keys if the command must go through `_prepare` first."""
-        if not is_bulk(command) and type(command) is not ResetLogTime:
-            return apply(self.rows, command, index), b""
         prepared, self._prepared = self._prepared, None
-        if prepared is None or prepared[0] != index:
+        if prepared is not None and prepared[0] == index:
+            return prepared[1]()
+        if (
+            is_bulk(command)
+            or reads_large_rows(self.rows, command)
+            or type(command) is ResetLogTime
+        ):
             self._to_prepare = (index, command)
             raise NotLoaded(())
-        return prepared[1]()
+        return None
 
     async def _prepare(self, index: int, command: AnyCommand) -> None:
         # Flush first, so that bulk commands do not accumulate in one flush.
@@ -412,7 +422,7 @@ class Applier:
             verdict = self._voids.verdict_on(entry)
             if verdict == "undecided":
                 return False
-        origin, sequence, bulk_hash = 0, 0, b""
+        origin, sequence, bulk = 0, 0, None
         applied, conf_state, at_ms, command = NO_EFFECT, self.conf_state, self.log_time_ms, None
         try:
             if verdict == "voided":
@@ -422,14 +432,14 @@ class Applier:
                 command = at_log_time(command, at_ms)
                 if type(command) is VoidEntry:
                     self._check_voided(command)
-                applied, bulk_hash = self._outcome_of(command, entry.index)
+                bulk = self._take_prepared(command, entry.index)
+                applied = bulk.applied if bulk else apply(self.rows, command, entry.index)
                 at_ms = command.at_ms
             elif entry.kind == EntryKind.CONF_CHANGE:
                 changed = apply_conf_change(self.rows, conf_state, entry.data)
                 conf_state, origin, sequence, applied = changed
-            self.state_hash = bulk_hash or next_state_hash(
-                self.state_hash, entry.index, applied, self.rows
-            )
+            if bulk is None:
+                self.state_hash = next_state_hash(self.state_hash, entry.index, applied, self.rows)
         except NotLoaded:
             raise
         except _ENDS_THE_MEMBER:
@@ -437,9 +447,11 @@ class Applier:
         except Exception as error:  # noqa: BLE001  a bug, which all members probably share
             self._halt_at(entry, "apply", error)
             return False
-        self.rows.put_changes(applied.changes)
-        if bulk_hash:
-            self._bulk_index = entry.index
+        if bulk is None:
+            self.rows.put_changes(applied.changes)
+        else:
+            self.rows.merge_changes(bulk.changed)
+            self.state_hash, self._bulk_index = bulk.state_hash, entry.index
         self._decoded.pop(entry.index, None)
         self._is_at_checkpoint = type(command) is Checkpoint
         self.conf_state, self.log_time_ms, self.applied_index = conf_state, at_ms, entry.index

@@ -7,11 +7,11 @@ No other entry is applied meanwhile, but heartbeats, probes and reads continue.
 import asyncio
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from bitebyte.domain.apply import apply
+from bitebyte.domain.apply import apply, reads
 from bitebyte.domain.billing.manual_charges import CorrectTab
-from bitebyte.domain.billing.tab import TabLineKind
+from bitebyte.domain.billing.tab import Tab, TabLineKind
 from bitebyte.domain.billing.tab_commands import SplitTab
 from bitebyte.domain.cluster.log_time import RedateRows
 from bitebyte.domain.codec import next_state_hash
@@ -23,6 +23,7 @@ from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.legacy.commands import PlaceChosenOrder
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CommitRecipes
 from bitebyte.domain.orders.edits import EditOrder
+from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.domain.orders.stocktake_commands import CountStock
 from bitebyte.domain.renames import EditWithRenames
@@ -39,8 +40,20 @@ REJECTED_ON_LOOP_MAX: Final = 1
 
 DELIVERY_LINES_ON_LOOP_MAX: Final = 50
 
-Outcome = Callable[[], tuple[Applied[Any], bytes]]
-"""Returns the result of `apply` and the new state hash, or re-raises the exception from `apply`."""
+ROWS_AND_TAB_LINES_ON_LOOP_MAX: Final = 2_000
+
+
+class Prepared(NamedTuple):
+    """The effect of a bulk command, ready to be stored."""
+
+    applied: Applied[Any]
+    state_hash: bytes
+    changed: IdentityMap
+    """Holds `applied.changes`, because indexing a menu file's rows would block the loop too."""
+
+
+Outcome = Callable[[], Prepared]
+"""Returns the command's effect, or re-raises the exception from `apply`."""
 
 _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     PlaceOrder: lambda order: len(order.lines) > ORDER_LINES_ON_LOOP_MAX,
@@ -65,9 +78,31 @@ _thread: Final = ThreadPoolExecutor(1, thread_name_prefix="apply")
 
 
 def is_bulk(command: AnyCommand) -> bool:
-    """Returns whether the command should be applied in a thread. The result is the same."""
+    """Returns whether the command itself is large enough to be applied in a thread."""
     check = _IS_BULK.get(type(command))
     return check is not None and check(command)
+
+
+def reads_large_rows(rows: IdentityMap, command: AnyCommand) -> bool:
+    """Returns whether the cached rows that the command reads are large or many enough for it to be
+    applied in a thread. Members may disagree, because the result is the same either way."""
+    if type(command) is PlaceOrder:
+        return False  # It reads no other order and only a tab's summary, and must stay cheap.
+    size = order_lines = 0
+    for hop in reads(rows, command):
+        size += len(hop)
+        if size > ROWS_AND_TAB_LINES_ON_LOOP_MAX:
+            return True
+        for row in map(rows.peek, hop):
+            if type(row) is Tab:
+                size += len(row.lines)
+            elif type(row) is Order:
+                order_lines += len(row.lines)
+        if size > ROWS_AND_TAB_LINES_ON_LOOP_MAX or order_lines > ORDER_LINES_ON_LOOP_MAX:
+            return True
+        if not all(map(rows.is_loaded, hop)):
+            break
+    return False
 
 
 async def apply_in_thread(
@@ -76,9 +111,10 @@ async def apply_in_thread(
     """Runs `apply` in a thread, starting from `state_hash`. No row may change meanwhile."""
     view = rows.copy()
 
-    def work() -> tuple[Applied[Any], bytes]:
-        applied = apply(view, command, index)
-        return applied, next_state_hash(state_hash, index, applied, view)
+    def work() -> Prepared:
+        applied, changed = apply(view, command, index), IdentityMap()
+        changed.put_changes(applied.changes)
+        return Prepared(applied, next_state_hash(state_hash, index, applied, view), changed)
 
     while True:
         done = asyncio.get_running_loop().run_in_executor(_thread, work)

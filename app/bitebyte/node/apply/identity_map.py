@@ -148,6 +148,15 @@ class IdentityMap:
             if key.kind == IDEMPOTENCY and self._seen_keys is not None:
                 self._seen_keys.add(key.parts)
 
+    def merge_changes(self, other: "IdentityMap") -> None:
+        """Takes over the changes that were put into an otherwise empty map."""
+        for kind, rows in other._rows.items():
+            self._rows[kind].update(rows)
+        self._dirty.update(other._dirty)
+        if self._seen_keys is not None:
+            for parts in other._rows.get(IDEMPOTENCY, ()):
+                self._seen_keys.add(parts)
+
     def copy(self) -> "IdentityMap":
         """Returns a shallow copy for use in another thread, without the `seen_keys` filter."""
         twin = IdentityMap()
