@@ -9,6 +9,7 @@ from bitebyte.domain.menu.product import Product, ProductStatus
 from bitebyte.domain.menu.section_renames import Rename, section_renames
 from bitebyte.domain.renames import Edit, EditWithRenames
 from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import ReadIntent
 
 R = TypeVar("R")
@@ -22,9 +23,12 @@ async def with_section_renames(
         return edit
     await backend.settle_flushed(ReadIntent())
     products = await backend.queries.products(bar_id, statuses=tuple(ProductStatus))
-    renames = section_renames(
-        products, {one.id: section_of(one) or one.section for one in products}
-    )
+
+    def find_renames() -> tuple[Rename, ...]:
+        moves = {one.id: section_of(one) or one.section for one in products}
+        return section_renames(products, moves)
+
+    renames = await computed(find_renames, lines=len(products))
     return (
         EditWithRenames(bar_id=bar_id, edit=cast("Edit", edit), sections=renames)
         if renames

@@ -47,6 +47,7 @@ from bitebyte.service.inventory.stock_defaults import default_threshold
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.kernel.renames import with_section_renames
 
@@ -130,27 +131,30 @@ class MenuImports:
         kept = await self._backend.queries.ingredients_all(bar.id)
         described = await with_details(self._backend, kept)
         details = [one.details for one in described if one.details is not None]
-        matcher = NameMatcher(described, await self._backend.queries.aliases(bar.id))
-        today = menu_of_today(products, kept)
-        options = ReadOptions(
-            sizes,
-            {fold(ingredient.name): ingredient.unit for ingredient in kept},
-            measures_by_name(kept, details),
-            _recipes(today),
-            leaves_out_faulty,
-            today,
-            encoding,
-            usual_code_page(bar.currency, bar.timezone),
-            _packs_to_repeat(kept, details),
-            stated,
-            frozenset(map(fold, confirmed)),
-            _choices_by_name(await self._backend.queries.choices(bar.id), products, kept),
-            matcher.names(),
-        )
-        parsed, command = await self._thread.run(
-            caller, lambda: _read(content, bar, options, kept if wants_thresholds else None)
-        )
-        matches = await self._thread.run(caller, lambda: matcher.match(parsed.names))
+        aliases = await self._backend.queries.aliases(bar.id)
+        choices = await self._backend.queries.choices(bar.id)
+
+        def read() -> tuple[ParsedMenu, CreateMenuImport, tuple[NameMatch, ...]]:
+            matcher, today = NameMatcher(described, aliases), menu_of_today(products, kept)
+            options = ReadOptions(
+                sizes,
+                {fold(ingredient.name): ingredient.unit for ingredient in kept},
+                measures_by_name(kept, details),
+                _recipes(today),
+                leaves_out_faulty,
+                today,
+                encoding,
+                usual_code_page(bar.currency, bar.timezone),
+                _packs_to_repeat(kept, details),
+                stated,
+                frozenset(map(fold, confirmed)),
+                _choices_by_name(choices, products, kept),
+                matcher.names(),
+            )
+            parsed, command = _read(content, bar, options, kept if wants_thresholds else None)
+            return parsed, command, matcher.match(parsed.names)
+
+        parsed, command, matches = await self._thread.run(caller, read)
         created = await self._backend.propose(caller, command)
         outcome = msgspec.structs.replace(
             await self._outcome(caller, created.value, bar),
@@ -184,7 +188,10 @@ class MenuImports:
         `bar_not_found`, `import_not_found`, `import_has_errors` or `unit_mismatch`."""
         before = await self.one(caller, bar_ref, import_id, intent)
         upload = before.value.menu_import
-        sections = {fold(one.name): one.section for one in upload.products}
+        sections = await computed(
+            lambda: {fold(one.name): one.section for one in upload.products},
+            lines=len(upload.products),
+        )
         command = await with_section_renames(
             self._backend,
             upload.bar_id,

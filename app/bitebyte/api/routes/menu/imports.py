@@ -12,7 +12,7 @@ from bitebyte.api.http.strict_route import UploadRoute
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.schemas.column_mappings import StatedMapping
 from bitebyte.api.schemas.fields import Id
-from bitebyte.api.schemas.menu.imports import ImportAnswer, import_answer
+from bitebyte.api.schemas.menu.imports import ImportAnswer, shown_import
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.files.measures.parser import parse_stated_sizes
 from bitebyte.files.text.code_pages import CodePage
@@ -165,7 +165,7 @@ async def upload_menu(
         confirmed=tuple(confirm),
         wants_thresholds=default_thresholds,
     )
-    return uploaded.to(import_answer)
+    return await shown_import(uploaded)
 
 
 @router.on("GET /bars/{bar}/menu-imports/{import_id}", "Get a menu import", "The import")
@@ -174,7 +174,7 @@ async def get_menu_import(
 ) -> At[ImportAnswer]:
     """The import's contents and whether it was committed."""
     found = await services.menu_imports.one(caller, bar, import_id, intent)
-    return found.to(import_answer)
+    return await shown_import(found)
 
 
 @router.on(
@@ -188,7 +188,7 @@ async def commit_menu_import(
 ) -> At[ImportAnswer]:
     """Atomic and idempotent. 409 `import_has_errors`."""
     committed = await services.menu_imports.commit(caller, bar, import_id, intent)
-    return committed.to(import_answer)
+    return await shown_import(committed)
 
 
 @router.on(

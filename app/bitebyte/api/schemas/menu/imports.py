@@ -14,6 +14,8 @@ from bitebyte.domain.menu.menu_import import ImportRowError
 from bitebyte.files.measures.parser import describe_quantity, suggested_size
 from bitebyte.files.menus.import_preview import ProductChange
 from bitebyte.files.menus.recipe_lines import LineReading
+from bitebyte.service.kernel.offload import computed
+from bitebyte.service.kernel.reads import At
 from bitebyte.service.menu.menu_imports import ImportOutcome
 
 
@@ -144,6 +146,12 @@ class ImportAnswer(TypedDict):
     matches: list[NameMatchAnswer]
     sold_out: list[SoldOutAnswer]
     created_at: str
+
+
+async def shown_import(found: At[ImportOutcome]) -> At[ImportAnswer]:
+    """Returns `import_answer`, computed off the event loop if the file is long."""
+    lines = len(found.value.lines) + len(found.value.menu_import.errors)
+    return await computed(lambda: found.to(import_answer), lines=lines)
 
 
 def import_answer(outcome: ImportOutcome) -> ImportAnswer:
