@@ -68,7 +68,9 @@ _ESCAPED: Final = re.compile(
     f"|{SURROGATE_OR_PRIVATE}|{FORMAT}|{UNASSIGNED}"
 )
 _WORD: Final = re.compile(f"[^{WHITESPACE}]+")
-_NEWER: Final = re.compile(f"((?:{_one_of_many(tables.UNASSIGNED, tables.ADDED)})+)")
+_ONE_NEWER: Final = re.compile(_one_of_many(tables.UNASSIGNED, tables.ADDED))
+"""`re` skips ahead quickly only if a pattern begins with a character class, as this one does."""
+_NEWER: Final = re.compile(f"((?:{_ONE_NEWER.pattern})+)")
 
 _FOLDED: Final = {code: folded for code, folded in _rows(tables.CASE_FOLDING)}  # noqa: C416  rows are lists
 _CLASSES: Final = {chr(code): number for code, number in _rows(tables.COMBINING_CLASSES)}
@@ -117,7 +119,7 @@ def nfc(text: str) -> str:
 
 
 def _has_newer(text: str) -> bool:
-    return not text.isascii() and _NEWER.search(text) is not None
+    return not text.isascii() and _ONE_NEWER.search(text) is not None
 
 
 def _around_newer(convert: Callable[[str], str], text: str) -> str:
