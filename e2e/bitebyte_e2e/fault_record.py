@@ -52,20 +52,24 @@ class FaultRecord:
     ) -> None:
         """Looks for a while, then enters `cause`, which begins the fault; leaving it ends it.
 
-        It lasts until `is_seen`, which is asked with the record as it is by then; or until
-        SEEN_S_MAX are over: whoever reads the record says what is missing.
+        It lasts as long as `record` does.
         """
         wait_until(self.is_quiet, what="alerts have ended", timeout_s=QUIET_S_MAX)
         pause(RATE_WINDOW_S)  # what is averaged still shows what was before
         before = look(CALM_S)
         start_s = time.time()
         with cause:
-            until_s = time.time() + SEEN_S_MAX
-            pause(FAULT_S)
-            self.faults[fault] = (before, Span(start_s, time.time()))
-            while not is_seen() and time.time() < until_s:
-                pause(LOOK_EVERY_S)
-                self.faults[fault] = (before, Span(start_s, time.time()))
+            self.record(fault, before, start_s, is_seen)
+
+    def record(self, fault: Fault, calm: Span, start_s: float, is_seen: Callable[[], bool]) -> None:
+        """Extends the fault's span until `is_seen`, which reads the record so far. After SEEN_S_MAX
+        it returns anyway, so that the caller can report what is missing."""
+        until_s = time.time() + SEEN_S_MAX
+        pause(FAULT_S)
+        self.faults[fault] = (calm, Span(start_s, time.time()))
+        while not is_seen() and time.time() < until_s:
+            pause(LOOK_EVERY_S)
+            self.faults[fault] = (calm, Span(start_s, time.time()))
 
     def is_quiet(self) -> bool:
         """Whether no alert fires, but those that look back for long."""

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.fault_record import CALM_S, FAULT_S, FaultRecord, look
+from bitebyte_e2e.fault_record import CALM_S, FaultRecord, look
 from bitebyte_e2e.monitored_faults import CAUSES, Scene, following, open_doors, ordering
 from bitebyte_e2e.panel_checks import shows
 from bitebyte_e2e.prometheus import RATE_WINDOW_S, Prometheus, Target, running_prometheus
@@ -58,7 +58,7 @@ class MonitoredCluster(FaultRecord):
                 timeout_s=60,
             )
             self.wait_counted()
-            self.faults[Fault.ORDERS] = (before, look(FAULT_S))
+            self.record(Fault.ORDERS, before, time.time(), lambda: self._is_seen(Fault.ORDERS))
 
             def cause(fault: Fault) -> None:
                 # Until ready nodes are seen there is no calm time to compare with.
