@@ -869,8 +869,9 @@ groups:
 - name: bitebyte-backups
   rules:
   - alert: BackupMissing
-    expr: last_over_time((time() - max by (namespace, barcluster) (bitebyte_backup_last_verified_timestamp_seconds{job="bitebyte"}))[12m:15s])
-      > 36 * 3600
+    expr: last_over_time(((time() - max by (namespace, barcluster) (bitebyte_backup_last_verified_timestamp_seconds{job="bitebyte"}))
+      unless on (namespace, barcluster) max by (namespace, barcluster) (bitebyte_raft_is_leader{job="bitebyte"})
+      == 0)[12m:15s]) > 36 * 3600
     for: 2h
     labels:
       severity: ticket
@@ -890,8 +891,9 @@ groups:
         . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
       runbook_url: docs/runbooks/BackupMissing.md
   - alert: BackupLogBehind
-    expr: last_over_time((time() - max by (namespace, barcluster) (bitebyte_backup_log_archived_timestamp_seconds{job="bitebyte"}))[12m:15s])
-      > 300
+    expr: last_over_time(((time() - max by (namespace, barcluster) (bitebyte_backup_log_archived_timestamp_seconds{job="bitebyte"}))
+      unless on (namespace, barcluster) max by (namespace, barcluster) (bitebyte_raft_is_leader{job="bitebyte"})
+      == 0)[12m:15s]) > 300
     for: 5m
     labels:
       severity: ticket

@@ -5,6 +5,7 @@ from rehearsal import Rehearsal, gone, level
 HOUR = 60
 MADE = 'bitebyte_backup_last_verified_timestamp_seconds{instance="%s"}'
 COPIED = 'bitebyte_backup_log_archived_timestamp_seconds{instance="%s"}'
+LEADS = 'bitebyte_raft_is_leader{instance="%s"}'
 
 BACKUPS = (
     Rehearsal(
@@ -36,6 +37,26 @@ BACKUPS = (
         quiet_at=(9, 14),
         fires_at=(15, 29),
         over_at=(30,),
+    ),
+    Rehearsal(
+        alert="BackupLogBehind",
+        about="quorum is lost, and the surviving follower has never used the store",
+        series={
+            COPIED % "node-1": f"0+60x9 {gone(30)}",
+            LEADS % "node-1": f"{level((1, 10))} {gone(30)}",
+            COPIED % "node-2": level((0, 40)),
+            LEADS % "node-2": level((0, 40)),
+        },
+        quiet_at=(15, 16, 20, 39),
+    ),
+    Rehearsal(
+        alert="BackupLogBehind",
+        about="the store does not work, and an election interrupts the wait",
+        series={
+            COPIED % "node-1": level((0, 20)),
+            LEADS % "node-1": level((1, 8), (0, 1), (1, 11)),
+        },
+        fires_at=(11, 19),
     ),
     Rehearsal(
         alert="BackupLogBehind",

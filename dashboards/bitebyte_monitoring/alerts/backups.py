@@ -9,8 +9,14 @@ _OWN: Final = f'job="{NODES}"'
 
 
 def _age(timestamp: str) -> str:
-    """Members report 0 until they have used the store, which makes this the age of the epoch."""
-    return held(f"time() - max by ({CLUSTER}) ({timestamp}{{{_OWN}}})")
+    """Members report 0 until they have used the store, which makes this the age of the epoch.
+
+    Only the leader uses the store, so the followers' zeros are ignored while there is none.
+    """
+    return held(
+        f"(time() - max by ({CLUSTER}) ({timestamp}{{{_OWN}}})) unless on ({CLUSTER})"
+        f" max by ({CLUSTER}) (bitebyte_raft_is_leader{{{_OWN}}}) == 0"
+    )
 
 
 def _known_or_never(known: str, never: str) -> str:
