@@ -88,6 +88,13 @@ def reads_large_rows(rows: IdentityMap, command: AnyCommand) -> bool:
     applied in a thread. Members may disagree, because the result is the same either way."""
     if type(command) is PlaceOrder:
         return False  # It reads no other order and only a tab's summary, and must stay cheap.
+    try:
+        return _reads_large_rows(rows, command)
+    except Exception:  # noqa: BLE001  only `apply` may decide that an entry fails
+        return False
+
+
+def _reads_large_rows(rows: IdentityMap, command: AnyCommand) -> bool:
     size = order_lines = 0
     for hop in reads(rows, command):
         size += len(hop)
