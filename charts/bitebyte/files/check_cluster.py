@@ -41,6 +41,9 @@ def check(leader_url: str, read_url: str, member_url: str, voters_min: int) -> l
         raise CheckFailed(f"{leader_url} leads to {leader['node']['name']}, not to the leader")
     if leader.get("read_only"):  # Release 2 does not report this.
         raise CheckFailed("the cluster takes no orders because its volumes are full")
+    for member in leader["members"]:
+        if entry := member.get("halted_at"):  # Release 3 does not report this.
+            raise CheckFailed(f"{member['name']} has halted at log entry {entry}")
     voters = sorted(member["name"] for member in leader["members"] if member["voter"])
     if len(voters) < voters_min:
         raise CheckFailed(f"expected {voters_min} voting members, found {len(voters)}")
