@@ -7,6 +7,8 @@ No other entry is applied meanwhile, but heartbeats, probes and reads continue.
 import asyncio
 from collections.abc import Callable, Mapping
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from functools import partial
 from typing import Any, Final, NamedTuple
 
 from bitebyte.domain.apply import apply, reads
@@ -18,6 +20,7 @@ from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
+from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.legacy.commands import PlaceChosenOrder
@@ -118,23 +121,31 @@ async def apply_in_thread(
     """Runs `apply` in a thread, starting from `state_hash`. No row may change meanwhile."""
     view = rows.copy()
 
-    def work() -> Prepared:
-        applied, changed = apply(view, command, index), IdentityMap()
-        changed.put_changes(applied.changes)
-        return Prepared(applied, next_state_hash(state_hash, index, applied, view), changed)
+    def work() -> Prepared | frozenset[Key]:
+        try:
+            applied, changed = apply(view, command, index), IdentityMap()
+            changed.put_changes(applied.changes)
+            return Prepared(applied, next_state_hash(state_hash, index, applied, view), changed)
+        except NotLoaded as missing:
+            # Raising it would form a cycle that keeps the copy alive until a garbage collection.
+            return missing.keys
 
     while True:
         done = asyncio.get_running_loop().run_in_executor(_thread, work)
-        try:
-            await done
-        except NotLoaded as missing:
-            # The copy has no Bloom filter, so it cannot tell that an idempotency key is new. Until
-            # it can, `needs` reports only that key, and other rows would be loaded one by one.
-            keys = (key for key in missing.keys if key.kind == IDEMPOTENCY)
-            if loaded := rows.loaded_among(keys):
-                found = {key: row for key, row in loaded.items() if row is not None}
-                view.end_load(view.begin_load(frozenset(loaded)), found)
-                continue
-        except Exception:  # noqa: BLE001  re-raised when the outcome is called
-            pass
-        return done.result
+        missing = frozenset[Key]()
+        with suppress(Exception):  # re-raised when the outcome is called
+            if isinstance(outcome := await done, frozenset):
+                missing = outcome
+        # The copy has no Bloom filter, so it cannot tell that an idempotency key is new. Until it
+        # can, `needs` reports only that key, and other rows would be loaded one by one.
+        loaded = rows.loaded_among(key for key in missing if key.kind == IDEMPOTENCY)
+        if not loaded:
+            return partial(_outcome_of, done)
+        found = {key: row for key, row in loaded.items() if row is not None}
+        view.end_load(view.begin_load(frozenset(loaded)), found)
+
+
+def _outcome_of(done: asyncio.Future[Prepared | frozenset[Key]]) -> Prepared:
+    if isinstance(outcome := done.result(), frozenset):
+        raise NotLoaded(outcome)
+    return outcome
