@@ -280,9 +280,10 @@ class StateStore:
 
 
 def split_orders(batch: FlushBatch) -> tuple[list[FlushBatch], FlushBatch]:
-    """Splits a bulk flush with many orders into small batches of orders, and the remainder."""
+    """Splits a bulk flush into small batches of orders, and the remainder. That has the orders'
+    idempotency records, which are as large again."""
     orders = [row for row in batch.rows if isinstance(row, Order)] if batch.is_bulk else []
-    if len(orders) <= BULK_ORDERS_AT_ONCE_MAX:
+    if not orders:
         return [], batch
     pieces = [
         replace(batch, rows=tuple(orders[at : at + BULK_ORDERS_AT_ONCE_MAX]))
