@@ -130,14 +130,15 @@ def open_bar(
     products: tuple[ProductPlan, ...] = PRODUCTS,
     timezone: str = "Europe/Berlin",
     email: str = "",
+    password: str = PASSWORD,
 ) -> Bar:
     """Signs `merchant` in as `email`, or as a new merchant, and sets the bar up and stocks it."""
     if not email:
         email = f"owner@{slug}.example"
         merchant.register(
-            email=email, password=PASSWORD, display_name=f"Owner of {slug}", role="merchant"
+            email=email, password=password, display_name=f"Owner of {slug}", role="merchant"
         )
-    merchant.sign_in(email=email, password=PASSWORD)
+    merchant.sign_in(email=email, password=password)
     bar = merchant.create_bar(name=slug.title(), slug=slug, currency="EUR", timezone=timezone)
     ids: dict[str, str] = {}
     initial: dict[str, int] = {}

@@ -6,7 +6,7 @@ import time
 from dataclasses import dataclass
 
 from bitebyte_e2e import checks
-from bitebyte_e2e.bar import open_bar, register_customers, zone_at_noon
+from bitebyte_e2e.bar import PASSWORD, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.history import History
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -42,17 +42,26 @@ class Guests:
     """A bar of its own with customers at it. `with` lets them order; `judge` must follow."""
 
     def __init__(
-        self, cluster: BarCluster, slug: str, *, urls: dict[str, str] | None = None, seed: int = 1
+        self,
+        cluster: BarCluster,
+        slug: str,
+        *,
+        urls: dict[str, str] | None = None,
+        seed: int = 1,
+        email: str = "",
+        password: str = PASSWORD,
     ) -> None:
         """Opens the bar through the leader Service. `urls` is where customers go, by name: that
-        Service if it is not told."""
+        Service if it is not told. Without an `email`, a new merchant opens the bar."""
         self._cluster = cluster
         self._chance = random.Random(seed)
         self.url = cluster.service_url()
         with step(f"a bar opens at {cluster.name}, and {CUSTOMERS} customers sign in"):
             self.wait_served()
             with Client(self.url) as client:
-                self.bar = open_bar(client, slug=slug, timezone=zone_at_noon())
+                self.bar = open_bar(
+                    client, slug=slug, timezone=zone_at_noon(), email=email, password=password
+                )
                 self.merchant_token = str(client.token)
                 tokens = register_customers(client, slug=slug, count=CUSTOMERS)
         places = urls or {"leader Service": self.url}

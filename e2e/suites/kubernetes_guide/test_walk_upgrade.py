@@ -1,10 +1,10 @@
-"""Release 2, installed as its README says, is upgraded under load as the upgrade guide says."""
+"""A release, installed as its README says, is upgraded under load as the upgrade guide says."""
 
 import json
 import shutil
 import time
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 import yaml
@@ -13,28 +13,47 @@ from bitebyte_cluster import images
 from bitebyte_cluster.commands import run, succeeds
 from bitebyte_cluster.machines import Machines
 from bitebyte_deploy.images import COMPONENTS, repository
+from bitebyte_e2e.bar import PASSWORD
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.walkthrough import REPOSITORY, commands
 
-COMMIT = "6a0c3e1e"
-RELEASED_TAG = "0.1.0"
-"""The tag that release 2's charts request."""
 UPGRADES = REPOSITORY / "docs" / "operating" / "upgrades.md"
+PRINT_PASSWORD = (
+    "kubectl --namespace bar get secret night-owl-administrator"
+    " --output go-template='{{.data.password | base64decode}}'"
+)
 
 
-@pytest.fixture(scope="module")
-def release_2(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    """Its checkout, from the git history. Its images are built once and stay in buildah."""
-    folder = tmp_path_factory.mktemp("release-2")
-    run("git", "-C", REPOSITORY, "archive", f"--output={folder}/source.zip", COMMIT)
+class Release(NamedTuple):
+    commit: str
+    tag: str
+    """The image tag that its charts request."""
+    section: str
+    """The heading of the Helm commands in its README."""
+    administrator: str = ""
+    """The account that those commands create. Nobody else may then open a bar."""
+
+
+RELEASES = {
+    "release-3": Release("6f848107", "0.2.0", "With Helm", "you@example.com"),
+    "release-2": Release("6a0c3e1e", "0.1.0", "On Kubernetes"),
+}
+
+
+def check_out(release: Release, folder: Path) -> Path:
+    """Takes it from the git history. Its images are built once and stay in buildah."""
+    folder.mkdir()
+    run("git", "-C", REPOSITORY, "archive", f"--output={folder}/source.zip", release.commit)
     shutil.unpack_archive(folder / "source.zip", folder)
     # No browser takes part, so the current site saves building the old one.
     shutil.copytree(REPOSITORY / "web" / "dist", folder / "web" / "dist")
+    for chart in folder.glob("charts/*/Chart.yaml"):
+        chart.with_name("image-tag").write_text(release.tag)  # as `make images` does
     for component in COMPONENTS:
-        image = f"{repository(component)}:{COMMIT}"
+        image = f"{repository(component)}:{release.commit}"
         if not succeeds("buildah", "inspect", image):
             with step(f"{image} is built"):
                 run(
@@ -43,24 +62,38 @@ def release_2(tmp_path_factory: pytest.TempPathFactory) -> Path:
                     *(f"--target={component}", f"--tag={image}", folder),
                     timeout_s=1200,
                 )
-        run("buildah", "tag", image, f"{repository(component)}:{RELEASED_TAG}")
+        run("buildah", "tag", image, f"{repository(component)}:{release.tag}")
     return folder
 
 
+# Passing a parameter to `machines` gives each release a fresh Kubernetes cluster.
+@pytest.mark.parametrize(
+    ("release", "machines"),
+    [pytest.param(release, name, id=name) for name, release in RELEASES.items()],
+    indirect=["machines"],
+    scope="module",
+)
 @pytest.mark.timeout(3600)
 def test_the_documented_upgrade_rolls_out_new_images_and_crds_under_load(
-    release_2: Path, machines: Machines, loaded_tag: str, shell: UserShell, night_owl: BarCluster
+    release: Release,
+    machines: Machines,
+    loaded_tag: str,
+    shell: UserShell,
+    night_owl: BarCluster,
+    tmp_path: Path,
 ) -> None:
+    checkout = check_out(release, tmp_path / "release")
     for component in COMPONENTS:
-        images.load_image(machines, f"{repository(component)}:{RELEASED_TAG}")
-    follow(shell, release_2 / "README.md", release_2)
+        images.load_image(machines, f"{repository(component)}:{release.tag}")
+    follow(shell, checkout / "README.md", release.section, checkout)
     before, old_images = night_owl.wait_ready(), running_images(night_owl)
-    assert set(old_images) == {f"{repository(one)}:{RELEASED_TAG}" for one in COMPONENTS}
-    assert served_schemas(shell) == schemas_in(release_2) != schemas_in(REPOSITORY)
+    assert set(old_images) == {f"{repository(one)}:{release.tag}" for one in COMPONENTS}
+    assert served_schemas(shell) == schemas_in(checkout) != schemas_in(REPOSITORY)
 
-    with Guests(night_owl, "upgrade") as guests:
+    password = shell.run(PRINT_PASSWORD).strip() if release.administrator else PASSWORD
+    with Guests(night_owl, "upgrade", email=release.administrator, password=password) as guests:
         began_ns = time.monotonic_ns()
-        follow(shell, UPGRADES, REPOSITORY)
+        follow(shell, UPGRADES, "On Kubernetes", REPOSITORY)
         # No waiting here: when the guide's last command returns, the upgrade must be complete.
         after, new_images = night_owl.status, running_images(night_owl)
         felt = guests.since(began_ns)
@@ -78,9 +111,9 @@ def test_the_documented_upgrade_rolls_out_new_images_and_crds_under_load(
     assert felt.failures == 0
 
 
-def follow(shell: UserShell, page: Path, checkout: Path) -> None:
+def follow(shell: UserShell, page: Path, section: str, checkout: Path) -> None:
     for command in commands(page):
-        if command.section == "On Kubernetes":
+        if command.section == section:
             with step(command.text):
                 shell.run(command.text, folder=checkout)
 
