@@ -55,7 +55,8 @@ def _test_commands(part: Part) -> list[list[str]]:
     pytest = [sys.executable, "-m", "pytest", "-p", "bitebyte_tiers.plugin", f"--part={part.name}"]
     pytest += ["--quiet", "--tb=short", f"--junitxml={_report(part)}"]
     if part.workers:
-        pytest += [f"--numprocesses={part.workers}", "--dist=loadfile", "--no-loadscope-reorder"]
+        pytest += [f"--numprocesses={part.workers}", f"--dist={part.dist}"]
+        pytest += ["--no-loadscope-reorder"]
     return [pytest]
 
 

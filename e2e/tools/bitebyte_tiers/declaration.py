@@ -24,6 +24,7 @@ class Part(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     tests: tuple[str, ...] = ()
     command: str = ""
     workers: int = 0
+    dist: str = "loadfile"
     needs: tuple[str, ...] = ()
     environment: dict[str, str] = {}
     beside: str = ""
