@@ -34,6 +34,7 @@ class FaultRecord:
     """Each fault has its time, and a calm time before it."""
 
     prometheus: Prometheus
+    calm_s: float = CALM_S
     began_s: float = field(default_factory=time.time)
     faults: dict[Fault, tuple[Span, Span]] = field(default_factory=dict[Fault, tuple[Span, Span]])
     """The calm time, and its own."""
@@ -56,7 +57,7 @@ class FaultRecord:
         """
         wait_until(self.is_quiet, what="alerts have ended", timeout_s=QUIET_S_MAX)
         pause(RATE_WINDOW_S)  # what is averaged still shows what was before
-        before = look(CALM_S)
+        before = look(self.calm_s)
         start_s = time.time()
         with cause:
             self.record(fault, before, start_s, is_seen)

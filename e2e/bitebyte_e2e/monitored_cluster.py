@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.fault_record import CALM_S, FaultRecord, look
+from bitebyte_e2e.fault_record import FaultRecord, look
 from bitebyte_e2e.monitored_faults import CAUSES, Scene, following, open_doors, ordering
 from bitebyte_e2e.panel_checks import shows
 from bitebyte_e2e.prometheus import RATE_WINDOW_S, Prometheus, Target, running_prometheus
@@ -50,7 +50,7 @@ class MonitoredCluster(FaultRecord):
         self.scene = scene = Scene(self.cluster, open_doors(self.cluster))
         self._wait_seen()
         pause(RATE_WINDOW_S + 2)  # what is averaged still shows how the bar was set up
-        before = look(CALM_S)
+        before = look(self.calm_s)
         with ordering(scene, seed=seed, think_s_max=think_s_max) as guests, following(scene):
             wait_until(
                 lambda: guests.history.summary()["confirmed"] >= ORDERS_MIN,

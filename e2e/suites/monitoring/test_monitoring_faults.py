@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator
 
 import pytest
 
+from bitebyte.main import database_probe
 from bitebyte_e2e.monitored_cluster import (
     PANELS,
     MonitoredCluster,
@@ -18,6 +19,10 @@ from bitebyte_e2e.monitored_faults import CAUSES
 from bitebyte_e2e.panel_checks import broken_claims_about
 from bitebyte_monitoring.faults import Fault
 
+CALM_S = 2 * database_probe.INTERVAL_S + 1
+"""PostgreSQL's counters are sampled less often than this Prometheus's rate window is long. Their
+rates are therefore a sawtooth, all of which the calm period must see."""
+
 pytestmark = pytest.mark.timeout(600)
 """The first test also waits for the bar to open, each for the alerts of the one before to end."""
 
@@ -25,6 +30,7 @@ pytestmark = pytest.mark.timeout(600)
 @pytest.fixture(scope="module")
 def monitored(seed: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[MonitoredCluster]:
     with running_monitored_cluster(tmp_path_factory.mktemp("monitor"), seed=seed) as monitored:
+        monitored.calm_s = CALM_S
         yield monitored
 
 
