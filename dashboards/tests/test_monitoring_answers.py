@@ -327,12 +327,13 @@ GLANCES = (
         shows={},
     ),
     Glance(
-        about="a busy bar, and one that has just begun",
+        about="a busy bar whose second member was scraped earlier, and one that has just begun",
         panel=overview.LAG,
         series={
             f'bitebyte_raft_commit_index{{{HERE},instance="night-owl-0"}}': always(9000),
             f'bitebyte_raft_applied_index{{{HERE},instance="night-owl-0"}}': always(9000),
-            f'bitebyte_raft_applied_index{{{HERE},instance="night-owl-1"}}': always(8990),
+            f'bitebyte_raft_commit_index{{{HERE},instance="night-owl-1"}}': always(7000),
+            f'bitebyte_raft_applied_index{{{HERE},instance="night-owl-1"}}': always(6990),
             f'bitebyte_raft_commit_index{{{TEST},instance="night-owl-0"}}': always(7),
             f'bitebyte_raft_applied_index{{{TEST},instance="night-owl-0"}}': always(6),
         },
@@ -348,6 +349,7 @@ GLANCES = (
         series={
             'bitebyte_raft_commit_index{instance="node-1"}': always(20),
             'bitebyte_raft_applied_index{instance="node-1"}': always(20),
+            'bitebyte_raft_commit_index{instance="node-2"}': always(20),
             'bitebyte_raft_applied_index{instance="node-2"}': always(15),
         },
         shows={'instance="node-1"': 0, 'instance="node-2"': 5},

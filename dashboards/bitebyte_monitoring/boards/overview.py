@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from bitebyte_monitoring.expressions import CLUSTER, of_bar, of_members, per_bar, quantile, rate
+from bitebyte_monitoring.expressions import of_bar, of_members, per_bar, quantile, rate
 from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.objectives import ORDERS_ANSWERED, ORDERS_FAST, READS_ANSWERED
 from bitebyte_monitoring.panels import (
@@ -210,8 +210,9 @@ LAG: Final = Panel(
     bad="Committed entries that a member has not applied yet. At 1,000 it stops serving.",
     queries=(
         Query(
-            f"{per_bar(of_bar('bitebyte_raft_commit_index'))}"
-            f" - on ({CLUSTER}) group_right () {of_members('bitebyte_raft_applied_index')}",
+            # Both from one scrape: another member's index can be a scrape interval newer.
+            f"{of_members('bitebyte_raft_commit_index')}"
+            f" - {of_members('bitebyte_raft_applied_index')}",
             MEMBER_NAME,
         ),
     ),
