@@ -13,7 +13,6 @@ from bitebyte_e2e.panel_checks import shows
 from bitebyte_e2e.prometheus import RATE_WINDOW_S, Prometheus, Target, running_prometheus
 from bitebyte_e2e.runbook_shell import RunbookShell, backup_options
 from bitebyte_e2e.waiting import pause, wait_until
-from bitebyte_e2e.workload import THINK_PAUSE_S_MAX
 from bitebyte_monitoring.alerts import ALERTS, GROUPS
 from bitebyte_monitoring.boards import BOARDS
 from bitebyte_monitoring.expressions import NODES
@@ -22,6 +21,10 @@ from bitebyte_monitoring.rules import rules_document
 
 HASTENED_BY: Final = 12.0
 """A fault lasts seconds here and minutes in a bar: five minutes become 25 seconds."""
+
+THINK_S_MAX: Final = 0.4
+"""About ten orders a second. That is enough for every query to return data, and at full speed the
+orders alone would make the WAL rate vary more than a fault may."""
 
 ORDERS_MIN: Final = 20
 """Before anybody looks what orders change: a busy machine takes seconds for them."""
@@ -42,16 +45,14 @@ class MonitoredCluster(FaultRecord):
         """Set once the bar has been opened."""
 
     @contextlib.contextmanager
-    def opened(
-        self, *, seed: int, think_s_max: float = THINK_PAUSE_S_MAX
-    ) -> Generator[Callable[[Fault], None]]:
+    def opened(self, *, seed: int) -> Generator[Callable[[Fault], None]]:
         """The bar is open and guests order for the length of a `with`. What it gives causes a fault
         and ends it; afterwards the record tells of it."""
         self.scene = scene = Scene(self.cluster, open_doors(self.cluster))
         self._wait_seen()
         pause(RATE_WINDOW_S + 2)  # what is averaged still shows how the bar was set up
         before = look(self.calm_s)
-        with ordering(scene, seed=seed, think_s_max=think_s_max) as guests, following(scene):
+        with ordering(scene, seed=seed, think_s_max=THINK_S_MAX) as guests, following(scene):
             wait_until(
                 lambda: guests.history.summary()["confirmed"] >= ORDERS_MIN,
                 what="guests order",

@@ -27,8 +27,6 @@ COMMANDS = dict.fromkeys(
     for command in standalone_commands(page)
     if not command.startswith(ONLY_WHEN_TOLD)
 )
-THINK_S_MAX = 0.4
-"""About ten orders a second. That is enough for every query to return data."""
 
 by_title = pytest.mark.parametrize("panel", PANELS, ids=lambda panel: panel.title)
 
@@ -40,7 +38,7 @@ pytestmark = pytest.mark.timeout(600)
 def monitored(seed: int, tmp_path_factory: pytest.TempPathFactory) -> Iterator[MonitoredCluster]:
     """Injects two faults under load. The tests query what Prometheus recorded."""
     with running_monitored_cluster(tmp_path_factory.mktemp("monitor"), seed=seed) as monitored:
-        with monitored.opened(seed=seed, think_s_max=THINK_S_MAX) as cause:
+        with monitored.opened(seed=seed) as cause:
             cause(Fault.LEADER_KILLED)
             cause(Fault.SOLD_OUT)
         yield monitored
