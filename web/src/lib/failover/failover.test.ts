@@ -2,13 +2,15 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { endSession, rememberAccount } from "~/lib/account-store";
 import { currentMember, fetchFromMember } from "~/lib/member";
 import { startFailover } from "./failover";
+import { createSiteCacher } from "./site-files";
 
 const HOME = "";
 const SECOND = "http://10.0.0.2:8080";
 const THIRD = "http://10.0.0.3:8080";
+const SLOW_BODY_MS = 3_000;
 const ANN = { id: "ann", email: "ann@example.org", display_name: "Ann", role: "customer" } as const;
 
-type State = "ready" | "silent" | "refusing" | "without quorum" | "stranger";
+type State = "ready" | "slow" | "silent" | "dying" | "refusing" | "overloaded" | "without quorum" | "stranger";
 
 let states: Record<string, State>;
 let seen: { origin: string; path: string; headers: Headers; credentials: string | undefined }[];
@@ -19,6 +21,9 @@ function respond(path: string, state: State): Response {
   const headers = { "BiteByte-Cluster": state === "stranger" ? "8" : "7", "BiteByte-Index": "42" };
   if (path === "/readyz") return new Response("{}", { status: state === "without quorum" ? 503 : 200, headers });
   if (path === "/files.json") return Response.json({ guest: ["/assets/cart.js"], staff: ["/assets/board.js"] });
+  if (state === "slow")
+    return new Response(new ReadableStream({ start: (body) => void setTimeout(() => body.close(), SLOW_BODY_MS) }));
+  if (state === "overloaded") return new Response("{}", { status: 503, headers });
   if (path === "/api/v1/session") return Response.json({ token: "new", account: ANN }, { status: 201, headers });
   return Response.json({ token: "of-the-cookie" }, { headers });
 }
@@ -30,8 +35,12 @@ async function network(input: string, init: RequestInit = {}): Promise<Response>
   const state = states[origin] ?? "ready";
   seen.push({ origin, path, headers: new Headers(init.headers), credentials: init.credentials });
   if (state === "refusing") throw new TypeError("refused");
-  if (state !== "silent") return respond(path, state);
-  return new Promise((_, reject) => init.signal?.addEventListener("abort", () => reject(init.signal?.reason)));
+  const onAbort = (fail: (reason: unknown) => void) =>
+    init.signal?.addEventListener("abort", () => fail(init.signal?.reason));
+  if (state === "silent") return new Promise((_, reject) => onAbort(reject));
+  if (state !== "dying") return respond(path, state);
+  states[origin] = "silent"; // Between the headers and the body.
+  return new Response(new ReadableStream({ start: (body) => onAbort((reason) => body.error(reason)) }));
 }
 
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
@@ -89,11 +98,14 @@ it("sends nothing to a device of another cluster that has a member's address", a
   expect(seen.filter(({ headers }) => headers.has("Authorization"))).toEqual([]);
 });
 
-it("ends a request that waits for the dead member", async () => {
-  states = { [HOME]: "silent" };
-  const waiting = fetchFromMember("/api/v1/me").catch((error: unknown) => error);
+it.each(["silent", "dying"] as const)("ends a request that waits for a %s member", async (state) => {
+  states = { [HOME]: state };
+  const failed = vi.fn<(error: unknown) => void>();
+  void fetchFromMember("/api/v1/me")
+    .then((response) => response.json())
+    .catch(failed);
   await pass(5_000);
-  expect(await waiting).toBeInstanceOf(TypeError);
+  expect(String(failed.mock.lastCall)).toContain("moved to another member");
 });
 
 it("takes the session and its own writes along, without cookies", async () => {
@@ -121,6 +133,26 @@ it("returns with a session that was opened elsewhere, and puts it into the cooki
   expect(seen.find(({ path }) => path.endsWith("/handover"))?.headers.get("Authorization")).toBe("Bearer new");
 });
 
+it("does not return while a response is arriving", async () => {
+  states = { [HOME]: "refusing", [THIRD]: "refusing" };
+  await pass(5_000);
+  states = { [SECOND]: "slow" };
+  const waiting = fetchFromMember("/api/v1/me", { method: "PATCH", body: "{}" });
+  await pass(SLOW_BODY_MS - 1);
+  expect(origin()).toBe(SECOND);
+  await pass(1_100);
+  expect([(await waiting).ok, origin()]).toEqual([true, HOME]);
+});
+
 it("caches every page, since a guest may sign in as staff after a failover", () => {
   expect([last("/assets/cart.js")?.origin, last("/assets/board.js")?.origin]).toEqual([HOME, HOME]);
+});
+
+it("asks again for a file that an overloaded member refused", async () => {
+  const cacheSiteFiles = createSiteCacher();
+  states = { [HOME]: "overloaded" };
+  await cacheSiteFiles();
+  [states, seen] = [{}, []];
+  await cacheSiteFiles();
+  expect(seen.map(({ path }) => path)).toEqual(["/files.json", "/assets/cart.js", "/assets/board.js"]);
 });

@@ -4,8 +4,6 @@ import type { CarriedSession } from "./carried-session";
 
 export interface WatchedMember extends Member {
   probe: Probe;
-  /** Requests that wait for their response. */
-  pending: number;
 }
 
 /** The member that served the page. The browser sends it the cookies. */
@@ -24,33 +22,27 @@ export function homeMember(session: CarriedSession): WatchedMember {
 
 /** Another one. It gets the same requests, with the session as a bearer token. */
 export function otherMember(origin: string, clusterId: string, session: CarriedSession): WatchedMember {
-  const member: WatchedMember = {
+  return {
     origin,
     probe: probeOf(origin, clusterId),
     pending: 0,
     async fetch(input, init) {
-      member.pending += 1;
-      try {
-        const request = new Request(input, init);
-        const { method } = request;
-        const { pathname, search } = new URL(request.url);
-        const headers = new Headers(request.headers);
-        if (request.credentials !== "omit") session.addTo(headers, method);
-        const response = await fetch(origin + pathname + search, {
-          method,
-          headers,
-          ...(method === "GET" ? {} : { body: await request.arrayBuffer() }),
-          cache: "no-store", // What the browser has kept from that member lacks the CORS headers.
-          credentials: "omit",
-          redirect: "error",
-          signal: init?.signal ?? null,
-        });
-        await session.note(method, response, { setsCookies: false });
-        return response;
-      } finally {
-        member.pending -= 1;
-      }
+      const request = new Request(input, init);
+      const { method } = request;
+      const { pathname, search } = new URL(request.url);
+      const headers = new Headers(request.headers);
+      if (request.credentials !== "omit") session.addTo(headers, method);
+      const response = await fetch(origin + pathname + search, {
+        method,
+        headers,
+        ...(method === "GET" ? {} : { body: await request.arrayBuffer() }),
+        cache: "no-store", // What the browser has kept from that member lacks the CORS headers.
+        credentials: "omit",
+        redirect: "error",
+        signal: init?.signal ?? null,
+      });
+      await session.note(method, response, { setsCookies: false });
+      return response;
     },
   };
-  return member;
 }

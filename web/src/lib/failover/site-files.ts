@@ -17,7 +17,9 @@ export function createSiteCacher(): () => Promise<void> {
       const { guest, staff } = (await (await fetch(FILES_URL)).json()) as Record<"guest" | "staff", string[]>;
       for (const file of [...guest, ...staff]) {
         if (cached.has(file)) continue;
-        await (await fetch(file, { priority: "low" })).blob();
+        const response = await fetch(file, { priority: "low" });
+        await response.blob();
+        if (!response.ok) return;
         cached.add(file);
       }
       isComplete = true;
