@@ -7,6 +7,7 @@ from typing import Any, Final
 from urllib.parse import urlsplit
 
 from playwright.sync_api import Page
+from playwright.sync_api import TimeoutError as PlaywrightTimeoutError
 
 from bitebyte_e2e.browser import Person, Scheme
 from bitebyte_e2e.busy_bar import BusyBar
@@ -30,6 +31,14 @@ _IS_THERE = """() => {
     && (location.pathname === "/design" || main.querySelector('[class*="skeleton"]') === null);
 }"""
 """All has arrived that grey shapes stood for. The page of the components shows those, too."""
+
+_SHOWN = """() => ({
+  address: location.href,
+  hasLeftPreviousPage: document.querySelector("main[data-left]") === null,
+  statuses: [...document.querySelectorAll("[role=status]")]
+    .map((status) => status.ariaLabel ?? status.innerText),
+  text: document.body.innerText.slice(0, 400),
+})"""
 
 _AXE = """async (only) => {
   const isMoving = () => document.getAnimations().some(({ playState }) => playState === "running");
@@ -125,8 +134,22 @@ class Walk:
             is_below = path.startswith(f"{urlsplit(self.page.url).path}/")
             for step in ("/no/such/page", path) if is_below else (path,):
                 self.page.evaluate(_GO, step)
-                self.page.wait_for_function(_IS_THERE)
+                self._wait_loaded(step)
             yield path
+
+    def _wait_loaded(self, path: str) -> None:
+        try:
+            self.page.wait_for_function(_IS_THERE)
+        except PlaywrightTimeoutError as error:
+            waiting = {
+                request.url
+                for request in self.page.requests()
+                if request.existing_response is None and request.failure is None
+            }
+            raise AssertionError(
+                f"{path} did not load. The page shows {self.page.evaluate(_SHOWN)},"
+                f" has no response to {sorted(waiting)}, and logged {self._person.complaints[-5:]}"
+            ) from error
 
     def barriers(self, rules: Sequence[str] = ()) -> list[str]:
         """What axe-core finds by all of STANDARD, or by these `rules` alone."""
