@@ -42,6 +42,9 @@ Scheme = Literal["dark", "light"]
 
 _SMALL_TARGETS = """(minimum) => [...document.querySelectorAll("button, select, input, nav a")]
   .filter((control) => control.closest("[aria-hidden=true]") === null)
+  // For screen readers only, like the "Dismiss" that React Aria adds to a dialog.
+  .filter((control) => control.closest("label") !== null
+    || getComputedStyle(control.parentElement).clipPath !== "inset(50%)")
   .map((control) => [control, (control.closest("label") ?? control).getBoundingClientRect()])
   .filter(([control, box]) => control.checkVisibility() && box.width > 0
     && (box.width < minimum || box.height < minimum))

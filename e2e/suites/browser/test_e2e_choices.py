@@ -23,8 +23,7 @@ def look_at(person: Person, name: str) -> None:
         person.use_scheme(scheme)
         person.shoot(f"choices-{name}")
     assert not person.overflows_sideways()
-    # A dialog's "Dismiss" is out of sight, for screen readers.
-    assert [one for one in person.small_targets() if '"Dismiss"' not in one] == []
+    assert person.small_targets() == []
 
 
 def offer_choices(owner: Person) -> None:

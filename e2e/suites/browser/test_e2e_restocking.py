@@ -65,9 +65,7 @@ def check_layout(person: Person, name: str) -> None:
     for suffix, (width, height) in (("-tablet", TABLET), ("", PHONE)):
         person.page.set_viewport_size({"width": width, "height": height})
         person.shoot(name + suffix)
-        # A dialog's "Dismiss" is for screen readers only.
-        small = [one for one in person.small_targets() if "Dismiss" not in one]
-        assert (person.overflows_sideways(), small) == (False, [])
+        assert (person.overflows_sideways(), person.small_targets()) == (False, [])
     assert layout_faults(person.page, [Screen(NARROW, 200)]) == []
 
 

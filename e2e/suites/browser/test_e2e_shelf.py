@@ -89,8 +89,10 @@ def test_a_host_is_warned_and_corrects_the_estimate_with_single_taps(
         look(host, "5-levels")
         lemons = page.get_by_test_id("level").filter(has_text="6 lemons")
         lemons.get_by_role("button").tap()
+        four = page.get_by_role("dialog").get_by_role("button", name="4", exact=True)
+        four.wait_for()
         look(host, "6-dialog")
-        page.get_by_role("dialog").get_by_role("button", name="4", exact=True).tap()
+        four.tap()
         expect(page.get_by_text("4 lemons", exact=True)).to_be_visible()
 
         page.set_viewport_size(TABLET)
