@@ -37,6 +37,7 @@ NODE_TESTS = {
     "asyncpg, lz4, cramjam": ("repository/test_repository_runs.py",),
     "prometheus-client, opentelemetry, structlog": ("telemetry",),
     "aiosmtplib, apprise, requests, httpx, http-ece": ("service/notifications", "service/outbound"),
+    "msgspec": ("test_concurrent_decoding.py",),
     "ftfy": ("files/test_files_mojibake.py",),
     "python-calamine, xlsxwriter, psutil": ("api/menu/test_api_menu_workbooks.py",),
     "pillow": ("service/menu/test_service_image_processing.py",),
