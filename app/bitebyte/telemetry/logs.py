@@ -1,6 +1,7 @@
 """Configures structured logging, as JSON, as coloured console output or as brief messages."""
 
 import contextlib
+import faulthandler
 import logging
 import sys
 import threading
@@ -116,6 +117,8 @@ def configure_logging(*, log_format: Literal["brief", "console", "json"], member
     _take_over_libraries(stream, shared, renderers)
     sys.excepthook = _tell_crash
     threading.excepthook = _tell_thread_crash
+    if sys.__stderr__ is not None:
+        faulthandler.enable(sys.__stderr__)  # A crash in native code bypasses both hooks.
     return lines
 
 

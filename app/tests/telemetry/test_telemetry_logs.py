@@ -1,6 +1,7 @@
 """Whatever a process has to say, and whoever says it, is one line in one form."""
 
 import json
+import signal
 import subprocess
 import sys
 from pathlib import Path
@@ -144,3 +145,23 @@ def test_who_has_something_to_say_goes_on_when_it_cannot_be_written() -> None:
             program, stdout=subprocess.PIPE, stderr=full, text=True, timeout=60, check=False
         )
     assert ended.stdout.strip() == "4"
+
+
+def test_a_crash_in_native_code_leaves_a_traceback(tmp_path: Path) -> None:
+    crashing = """
+        import ctypes
+        from bitebyte.telemetry.logs import configure_logging
+
+        def read_null():
+            ctypes.string_at(0)
+
+        configure_logging(log_format="json", member="node-1")
+        read_null()
+    """
+    program = [sys.executable, "-c", dedent(crashing)]
+    ended = subprocess.run(
+        program, cwd=tmp_path, capture_output=True, text=True, timeout=60, check=False
+    )
+    assert ended.returncode == -signal.SIGSEGV
+    assert "Fatal Python error: Segmentation fault" in ended.stderr
+    assert "in read_null" in ended.stderr
