@@ -78,7 +78,7 @@ class Machine:
         self.home = home
         self.namespace = f"{house}-{name}"
         self.cable = f"bb-{name}"[:15]
-        self._typed: list[RunningCommand] = []
+        self.typed: list[RunningCommand] = []
 
     @property
     def url(self) -> str:
@@ -94,7 +94,7 @@ class Machine:
 
     def start(self, line: str, **variables: str) -> RunningCommand:
         """Types the line; the command goes on."""
-        output = self.home / f"typed-{len(self._typed)}.txt"
+        output = self.home / f"typed-{len(self.typed)}.txt"
         with output.open("wb") as out:
             process = subprocess.Popen(
                 self._inside("bash", "-c", f"exec {line}"),
@@ -106,8 +106,8 @@ class Machine:
                 # Linux divides CPU time between sessions, and machines must not share one.
                 start_new_session=True,
             )
-        self._typed.append(RunningCommand(process, output))
-        return self._typed[-1]
+        self.typed.append(RunningCommand(process, output))
+        return self.typed[-1]
 
     def type(self, line: str, *, exit_code: int = 0) -> str:
         """What the line says. It must end with that code."""
@@ -118,7 +118,7 @@ class Machine:
 
     def end(self) -> None:
         """Ends whatever was typed here."""
-        for typed in self._typed:
+        for typed in self.typed:
             if typed.process.poll() is None:
                 typed.process.kill()
             typed.process.wait()
@@ -172,6 +172,13 @@ class HomeNetwork:
             machine.end()
             _ip("netns", "del", machine.namespace)
 
+    def assert_no_crash(self) -> None:
+        """Fails if a command crashed. A test would otherwise show only the outage that follows."""
+        for machine in self.machines.values():
+            for typed in machine.typed:
+                _, crashed, stacks = typed.said.partition("Fatal Python error")
+                assert not crashed, f"{machine.name} crashed{stacks}"
+
     def move(self, machine: Machine, number: int) -> None:
         """The router gives it another address."""
         _ip("-n", machine.namespace, "addr", "flush", "dev", "eth0")
@@ -200,6 +207,7 @@ def running_home_network(folder: Path) -> Generator[HomeNetwork]:
         _ip("addr", "add", f"{NETWORK}.1/24", "dev", name)
         _ip("link", "set", name, "up")
         undoing.callback(made.end)
+        undoing.callback(made.assert_no_crash)
         yield made
 
 
