@@ -33,6 +33,8 @@ export async function fetchFromMember(input: RequestInfo | URL, init?: RequestIn
   member.pending += 1;
   try {
     const response = await member.fetch(input, { ...init, signal: attempt.signal });
+    // A download can be hundreds of megabytes, and the browser may keep a blob on disk.
+    if (response.headers.has("Content-Disposition")) return new Response(await response.blob(), response);
     const body = await response.arrayBuffer();
     return new Response(body.byteLength > 0 ? body : null, response); // A 204 may not have one.
   } finally {
