@@ -1,22 +1,26 @@
-"""Python programs that were written against release 3 keep working."""
+"""Python programs that were written against release 3 or a later one keep working."""
 
 import pytest
 
-from bitebyte_releases.programs import RELEASES
+from bitebyte_releases.programs import release_folders, release_id
 from bitebyte_releases.python_names import lost_names, released_sources
 
-pytestmark = pytest.mark.filterwarnings(r"ignore:bitebyte\S* is now :DeprecationWarning")
+FOLDERS = [folder for folder in release_folders() if int(folder.name) >= 3]
+pytestmark = [
+    pytest.mark.filterwarnings(r"ignore:bitebyte\S* is now :DeprecationWarning"),
+    pytest.mark.parametrize("folder", FOLDERS, ids=release_id),
+]
 
 
-def test_every_public_name_of_the_node_is_still_there():
-    sources = released_sources(RELEASES / "3")
+def test_every_public_name_of_the_node_is_still_there(folder):
+    sources = released_sources(folder)
     assert len(sources) > 600
     lost = [line for name, source in sources.items() for line in lost_names(name, source)]
     assert not lost, "Enter what has moved in app/bitebyte/moved.toml:\n" + "\n".join(lost)
 
 
-def test_every_public_name_of_the_operator_and_the_plugin_is_still_there():
-    sources = released_sources(RELEASES / "3", "operator.tar.xz")
+def test_every_public_name_of_the_operator_and_the_plugin_is_still_there(folder):
+    sources = released_sources(folder, "operator.tar.xz")
     assert {"bitebyte_operator.decide.rules", "bitebyte_kubectl.main"} <= sources.keys()
     lost = [line for name, source in sources.items() for line in lost_names(name, source)]
     assert not lost, "Enter these in operator/bitebyte_operator/moved.toml:\n" + "\n".join(lost)
