@@ -1,5 +1,6 @@
 """What every suite shares."""
 
+import contextlib
 import functools
 import gc
 import os
@@ -8,20 +9,27 @@ import ssl
 from typing import Any
 
 import httpx
+import httpx._config
 import httpx._transports.default
+import pytest
+from hypothesis import HealthCheck, settings
+
+from bitebyte_e2e.waiting import DEADLINE_S
 
 MEMORY_DISK = "/dev/shm"
 MEMORY_DISK_FREE_BYTES_MIN = 8 * 2**30
 """Databases of the largest suite take half of that at once."""
 
 
-def pytest_configure() -> None:
+@pytest.hookimpl(tryfirst=True)  # Before pytest-timeout reads its option.
+def pytest_configure(config: pytest.Config) -> None:
     """Temporary folders are in memory where there is room: the databases of the tests have fsync
     on, and a disk that others use too would decide how long they take. PYTEST_DEBUG_TEMPROOT,
     pytest's own setting, puts them elsewhere."""
     if "PYTEST_DEBUG_TEMPROOT" not in os.environ and _has_room(MEMORY_DISK):
         os.environ["PYTEST_DEBUG_TEMPROOT"] = MEMORY_DISK
     httpx._transports.default.create_ssl_context = _client_ssl_context
+    _replace_default_timeouts(config)
     # As in a node: with the default threshold, the collector takes a fifth of the time.
     gc.set_threshold(50_000, 20, 100)
 
@@ -31,6 +39,22 @@ def pytest_collection_finish() -> None:
     pauses the members that run in this process."""
     gc.collect()
     gc.freeze()
+
+
+def _replace_default_timeouts(config: pytest.Config) -> None:
+    """The libraries' defaults would fail a test because the machine is slow."""
+    if config.option.timeout is None:
+        # Longer than a single wait, whose failure says what it waited for.
+        config.option.timeout = 3 * DEADLINE_S
+    vars(httpx._config.DEFAULT_TIMEOUT_CONFIG).update(httpx.Timeout(DEADLINE_S).as_dict())
+    with contextlib.suppress(ImportError):  # The operator's tests also run without the node.
+        import asyncpg
+
+        asyncpg.connect.__kwdefaults__["timeout"] = DEADLINE_S
+    settings.register_profile(
+        "untimed", deadline=None, suppress_health_check=[HealthCheck.too_slow]
+    )
+    settings.load_profile("untimed")
 
 
 def _client_ssl_context(verify: Any, cert: Any, trust_env: bool) -> ssl.SSLContext:

@@ -6,6 +6,9 @@ import { WORKER_FILE, writeFileList } from "./src/worker/file-list.ts";
 
 const nodeAddress = process.env.BITEBYTE_NODE ?? "http://127.0.0.1:8080";
 
+// The deadline of every wait in the tests. It only catches hangs, like DEADLINE_S of the Python tests.
+const deadlineMs = 1000 * Number(process.env.BITEBYTE_TEST_DEADLINE_S || 300);
+
 const source = fileURLToPath(new URL("./src/", import.meta.url));
 
 export default defineConfig({
@@ -52,6 +55,12 @@ export default defineConfig({
   test: {
     environment: "happy-dom",
     isolate: false, // One browser-like world for all files: a third of the time.
+    provide: { deadlineMs },
+    // Longer than a single wait, whose failure says what it waited for.
+    testTimeout: 3 * deadlineMs,
+    hookTimeout: 3 * deadlineMs,
+    teardownTimeout: deadlineMs,
+    expect: { poll: { timeout: deadlineMs } },
     setupFiles: ["src/test-setup.ts"],
     include: ["src/**/*.test.{ts,tsx}"],
     server: { deps: { inline: [/@tanstack/] } },

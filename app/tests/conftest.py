@@ -8,13 +8,8 @@ from pathlib import Path
 import pytest
 import structlog
 from databases import create_database, drop_database
-from hypothesis import settings
 
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
-
-# How long an example takes says more about the machine's other work than about the code.
-settings.register_profile("untimed", deadline=None)
-settings.load_profile("untimed")
 
 # The default draws each frame's local variables with Rich, which takes seconds per exception.
 structlog.dev.ConsoleRenderer.get_active().exception_formatter = structlog.dev.plain_traceback

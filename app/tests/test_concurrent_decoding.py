@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 # msgspec evaluates the annotation of `Line` while it is still preparing `Order`. That is where a
 # thread switch crashed versions before 0.23.
 _PROGRAM = """
@@ -32,5 +34,5 @@ decode()
 
 def test_two_threads_decode_a_type_for_the_first_time() -> None:
     program = [sys.executable, "-c", _PROGRAM]
-    ended = subprocess.run(program, capture_output=True, text=True, timeout=60, check=False)
+    ended = subprocess.run(program, capture_output=True, text=True, timeout=DEADLINE_S, check=False)
     assert (ended.returncode, ended.stdout.split()) == (0, ["2", "2"]), ended.stderr

@@ -9,7 +9,7 @@ import httpx
 import pytest
 
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.files import REPOSITORY
 from bitebyte_monitoring.rules import Alert, Severity, team
@@ -58,7 +58,7 @@ def alertmanager(tmp_path: Path) -> Iterator[httpx.Client]:
             stdout=log,
             stderr=log,
         )
-    with httpx.Client(base_url=f"http://127.0.0.1:{web}", timeout=10) as client:
+    with httpx.Client(base_url=f"http://127.0.0.1:{web}") as client:
 
         def is_ready() -> bool:
             try:
@@ -67,11 +67,11 @@ def alertmanager(tmp_path: Path) -> Iterator[httpx.Client]:
                 return False
 
         try:
-            wait_until(is_ready, what="Alertmanager", timeout_s=30)
+            wait_until(is_ready, what="Alertmanager")
             yield client
         finally:
             process.terminate()
-            process.wait(10)
+            process.wait(DEADLINE_S)
 
 
 def test_a_lost_majority_is_one_message_and_not_five(alertmanager: httpx.Client) -> None:
@@ -98,5 +98,4 @@ def test_a_lost_majority_is_one_message_and_not_five(alertmanager: httpx.Client)
     wait_until(
         lambda: told() == {"RaftNoLeader night-owl", "MemberDown day"},
         what="the other alerts are kept back",
-        timeout_s=30,
     )

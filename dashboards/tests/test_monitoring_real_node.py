@@ -13,7 +13,6 @@ from prometheus_client.parser import text_string_to_metric_families
 from series_sources import AFTER_RESTART, DATABASE, MEMBER, PROCESS
 
 from bitebyte_e2e.backup_stores import s3_variables
-from bitebyte_e2e.cluster import START_TIMEOUT_S
 from bitebyte_e2e.database_template import make_data_dir
 from bitebyte_e2e.fake_s3 import running_fake_s3
 from bitebyte_e2e.node_process import NodeProcess, NodeSpec
@@ -70,7 +69,6 @@ def wait_for_series(node: NodeProcess, names: frozenset[str]) -> dict[str, float
     return wait_until(
         lambda: found if names <= (found := scrape(node)).keys() else None,
         what=", ".join(sorted(names)),
-        timeout_s=START_TIMEOUT_S / 2,
         interval_s=0.5,
     )
 
@@ -111,7 +109,6 @@ def test_a_backup_store_that_never_worked_alerts_across_a_restart_until_it_works
         wait_until(
             lambda: alerts().get("BackupLogBehind", {}).get("state") == "firing",
             what="BackupLogBehind",
-            timeout_s=START_TIMEOUT_S,
         )
         before = alerts()
         assert set(before) == {"BackupLogBehind", "BackupMissing"}
@@ -127,12 +124,11 @@ def test_a_backup_store_that_never_worked_alerts_across_a_restart_until_it_works
                 f"timestamp(up == 1) > {restarted_s}", start_s=restarted_s, end_s=time.time()
             ),
             what="a scrape of the new process",
-            timeout_s=START_TIMEOUT_S,
         )
         assert {name: one["activeAt"] for name, one in alerts().items()} == {
             name: one["activeAt"] for name, one in before.items()
         }
 
         store.access_key = "not-yet-valid"
-        wait_until(lambda: not alerts(), what="both alerts to resolve", timeout_s=START_TIMEOUT_S)
+        wait_until(lambda: not alerts(), what="both alerts to resolve")
         assert any(key.endswith("manifest") for key in store.objects)

@@ -23,10 +23,8 @@ from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.x509.oid import ExtendedKeyUsageOID, NameOID
 
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
-START_S_MAX = 300.0
-CALL_S_MAX = 10.0
 VALID_FOR = datetime.timedelta(days=2)
 
 _AUDIT_POLICY = """
@@ -81,7 +79,7 @@ class ApiServer:
             # Python 3.13 would reject these minimal certificates, which have no key identifiers.
             context.verify_flags &= ~ssl.VERIFY_X509_STRICT
             context.load_cert_chain(credentials.certificate_file, credentials.key_file)
-            known = httpx.Client(base_url=self.url, verify=context, timeout=CALL_S_MAX)
+            known = httpx.Client(base_url=self.url, verify=context, timeout=DEADLINE_S)
             self._clients[user] = known
         return known
 
@@ -171,7 +169,7 @@ class ApiServer:
         expire. Other kinds are still served from a cache."""
         asked = {"revision": resource_version}
         httpx.post(
-            f"{self._etcd_url}/v3/kv/compaction", json=asked, timeout=CALL_S_MAX
+            f"{self._etcd_url}/v3/kv/compaction", json=asked, timeout=DEADLINE_S
         ).raise_for_status()
 
     def close(self) -> None:
@@ -285,7 +283,6 @@ def running_api_server(folder: Path, programs: Mapping[str, Path]) -> Generator[
         wait_until(
             lambda: _is_ready(server, process),
             what=f"the API server is ready ({folder / 'kube-apiserver.log'})",
-            timeout_s=START_S_MAX,
         )
         yield server
 

@@ -64,13 +64,13 @@ def seaweed_s3(folder: Path) -> Generator[dict[str, str]]:
 
         def is_ready() -> bool:
             assert server.poll() is None, (folder / "weed.log").read_text()
-            with contextlib.suppress(httpx.TransportError), new_http_client(5) as http:
+            with contextlib.suppress(httpx.TransportError), new_http_client() as http:
                 bucket = f"http://127.0.0.1:{ports['filer.port']}/buckets/{BUCKET}/"
                 return http.get(f"{url}/healthz").is_success and http.post(bucket).is_success
             return False
 
         try:
-            wait_until(is_ready, what="SeaweedFS to serve", timeout_s=90)
+            wait_until(is_ready, what="SeaweedFS to serve")
             yield s3_variables(url, _ACCESS_KEY, _SECRET_KEY)
         finally:
             server.kill()

@@ -16,11 +16,13 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 PHONE = (390, 844)
 TABLET = (1024, 768)
 DESKTOP = (1280, 800)
-ACTION_TIMEOUT_MS = 20_000
-"""The timeout of every action and assertion on a page. It catches hangs and measures nothing."""
+DEADLINE_MS = 1000 * DEADLINE_S
+"""The timeout of every action and assertion on a page."""
 WITHOUT_SLOW_TIMERS = """for (const name of ["setInterval", "setTimeout"]) {
   const start = window[name].bind(window);
   window[name] = (run, ms, ...rest) => start(ms >= 10000 ? () => {} : run, ms, ...rest);
@@ -84,10 +86,10 @@ def running_chromium(*more_flags: str, is_full: bool = False) -> Generator[Brows
     flags = [*_FLAGS, *more_flags]
     if os.geteuid() == 0:
         flags.append("--no-sandbox")  # Chromium refuses its sandbox to root
-    expect.set_options(timeout=ACTION_TIMEOUT_MS)
+    expect.set_options(timeout=DEADLINE_MS)
     with sync_playwright() as playwright:
         browser = playwright.chromium.launch(
-            executable_path=chromium_path(is_full=is_full), args=flags
+            executable_path=chromium_path(is_full=is_full), args=flags, timeout=DEADLINE_MS
         )
         try:
             yield browser
@@ -117,7 +119,7 @@ class Person:
             ignore_https_errors=True,  # an ingress of a test has a certificate of its own making
             reduced_motion="reduce",
         )
-        self._context.set_default_timeout(ACTION_TIMEOUT_MS)
+        self._context.set_default_timeout(DEADLINE_MS)
         self._context.add_init_script(WITHOUT_SLOW_TIMERS)
         self._screenshots = screenshots
         self._prefix = f"{'phone' if size == PHONE else 'desktop'}-{scheme}"

@@ -7,11 +7,9 @@ from typing import Any
 
 from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
 from bitebyte_e2e.client import Client, Json
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 STEPS = ("accepted", "preparing", "ready", "completed")
-LEVEL_TIMEOUT_S = 30.0
-"""For three members to tell each other what they can, on a busy machine."""
 
 
 @dataclass(frozen=True)
@@ -66,7 +64,6 @@ def open_busy_bar(url: str, *, slug: str, webhook_url: str) -> BusyBar:
         wait_until(  # members that have just started do not know of each other yet what they can
             lambda: guest.request("PUT", favourite).status == 204,
             what="all members know favourites",
-            timeout_s=LEVEL_TIMEOUT_S,
         )
     known = {"bar": slug, "orderId": orders[0]["id"], "tableId": table["id"], "tabId": tab["id"]}
     known |= {"productId": bar.products["Negroni"], "ingredientId": bar.ingredients["Gin"]}
@@ -108,7 +105,7 @@ def _fill_back_office(url: str, owner: Client, bar: Bar, table: Json) -> None:
 def promote(admin_url: str, email: str) -> None:
     """Makes the account an administrator, as an operator would."""
     command = [sys.executable, "-m", "bitebyte", "account", "promote", email, "--admin", admin_url]
-    subprocess.run(command, check=True, timeout=2 * LEVEL_TIMEOUT_S)
+    subprocess.run(command, check=True, timeout=DEADLINE_S)
 
 
 def keep_tabs(owner: Client, slug: str, **settings: Any) -> None:
@@ -125,7 +122,6 @@ def keep_tabs(owner: Client, slug: str, **settings: Any) -> None:
     wait_until(
         lambda: owner.request("PUT", path, json=usual | settings).status == 200,
         what="all members know tabs",
-        timeout_s=LEVEL_TIMEOUT_S,
     )
 
 

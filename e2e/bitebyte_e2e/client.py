@@ -11,8 +11,8 @@ from typing import Any
 import httpx
 
 from bitebyte_e2e.http_client import new_http_client
+from bitebyte_e2e.waiting import DEADLINE_S
 
-REQUEST_TIMEOUT_S = 5.0
 PAGE_LIMIT = 200
 
 Json = dict[str, Any]
@@ -62,7 +62,7 @@ class Client:
         *,
         token: str | None = None,
         host: str | None = None,
-        timeout_s: float = REQUEST_TIMEOUT_S,
+        timeout_s: float = DEADLINE_S,
     ) -> None:
         self.base_url = base_url
         self.token = token

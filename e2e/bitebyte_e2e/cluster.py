@@ -13,13 +13,10 @@ from typing import Any
 import httpx
 
 from bitebyte_e2e.database_template import make_data_dir
-from bitebyte_e2e.http_client import new_http_client
+from bitebyte_e2e.http_client import PROBE_TIMEOUT_S, new_http_client
 from bitebyte_e2e.node_process import NodeProcess, NodeSpec
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import WaitExpired, pause, wait_until
-
-START_TIMEOUT_S = 60.0
-"""initdb, migrations and the first election, on a busy machine."""
+from bitebyte_e2e.waiting import DEADLINE_S, WaitExpired, pause, wait_until
 
 
 @dataclass(frozen=True)
@@ -114,7 +111,7 @@ class Cluster:
         """Where each node takes orders of its operators, by name."""
         return {spec.name: spec.admin_url for spec in self.specs}
 
-    def bootstrap(self, *, timeout_s: float = START_TIMEOUT_S) -> None:
+    def bootstrap(self, *, timeout_s: float = DEADLINE_S) -> None:
         """First start of all nodes, and waits until all are ready."""
         for node in self.nodes.values():
             node.start("--bootstrap")
@@ -184,11 +181,12 @@ class Cluster:
     def is_ready(self, name: str) -> bool:
         """Whether the node says that it serves."""
         try:
-            return self._http.get(f"{self.urls[name]}/readyz").status_code == 200
+            url = f"{self.urls[name]}/readyz"
+            return self._http.get(url, timeout=PROBE_TIMEOUT_S).status_code == 200
         except httpx.TransportError:
             return False
 
-    def wait_ready(self, *names: str, timeout_s: float = START_TIMEOUT_S) -> None:
+    def wait_ready(self, *names: str, timeout_s: float = DEADLINE_S) -> None:
         """Waits until these nodes (default: all) are ready. A node that ended is an error at
         once, with the end of its output."""
         wanted = names or tuple(self.nodes)
@@ -210,8 +208,11 @@ class Cluster:
     def view(self, name: str, *, at: int | None = None) -> dict[str, Any] | None:
         """`GET /cluster` of one node; None where it does not answer or does not know `at`."""
         params = {} if at is None else {"at": str(at)}
+        # Without `at`, callers poll all nodes, including frozen ones.
+        timeout_s = PROBE_TIMEOUT_S if at is None else DEADLINE_S
         try:
-            answer = self._http.get(f"{self.urls[name]}/api/v1/cluster", params=params)
+            url = f"{self.urls[name]}/api/v1/cluster"
+            answer = self._http.get(url, params=params, timeout=timeout_s)
         except httpx.TransportError:
             return None
         return answer.json() if answer.status_code == 200 else None
@@ -227,14 +228,14 @@ class Cluster:
                 found = Leader(spec.name, seen["term"])
         return found
 
-    def wait_leader(self, *, timeout_s: float = 15.0) -> Leader:
+    def wait_leader(self, *, timeout_s: float = DEADLINE_S) -> Leader:
         return wait_until(self.leader, what="a leader", timeout_s=timeout_s)
 
     def applied_index(self, name: str) -> int | None:
         seen = self.view(name)
         return None if seen is None else int(seen["state"]["index"])
 
-    def wait_settled(self, *, timeout_s: float = 20.0) -> int:
+    def wait_settled(self, *, timeout_s: float = DEADLINE_S) -> int:
         """Waits until all nodes have applied the same index and it stays; that index."""
 
         def common_index() -> int | None:

@@ -11,12 +11,10 @@ from typing import Final
 
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.runbook_shell import type_line
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 COMPOSE: Final = REPOSITORY / "images" / "compose"
-START_S_MAX: Final = 30.0
-STOP_S_MAX: Final = 30.0
 LIMIT: Final = 32_768
 """Of open files and of processes: plenty for a bar."""
 NEEDED: Final = {
@@ -59,18 +57,20 @@ def composer(folder: Path, **variables: str) -> Generator[Composer]:
             stderr=log,
         )
     try:
-        wait_until(socket.exists, what="Podman listens", timeout_s=START_S_MAX)
+        wait_until(socket.exists, what="Podman listens")
         yield Composer(own | {"PATH": f"{folder}:{os.environ['PATH']}"} | variables)
     finally:
         engine.terminate()
-        engine.wait(STOP_S_MAX)
+        engine.wait(DEADLINE_S)
 
 
 def _check_images() -> None:
     tag = os.environ.get("IMAGE_TAG", "dev")
     for name in ("app", "postgres"):
         image = f"localhost/bitebyte-{name}:{tag}"
-        found = subprocess.run(["podman", "image", "exists", image], check=False, timeout=60)
+        found = subprocess.run(
+            ["podman", "image", "exists", image], check=False, timeout=DEADLINE_S
+        )
         assert found.returncode == 0, f"{image} is not built: run `make images` first"
 
 

@@ -15,7 +15,7 @@ from urllib.parse import quote
 import asyncpg
 
 from bitebyte_e2e.checks import NodeState, Stock
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 _SOCKET_NAME = ".s.PGSQL.5432"
 
@@ -54,7 +54,7 @@ def staged_tables(data_dir: Path) -> int:
     """How many tables hold parts of snapshots that are not installed (yet)."""
 
     async def count() -> int:
-        connection = await asyncpg.connect(dsn_of(data_dir), timeout=5)
+        connection = await asyncpg.connect(dsn_of(data_dir), timeout=DEADLINE_S)
         try:
             found = await connection.fetchval(
                 "SELECT count(*) FROM pg_tables WHERE schemaname = 'bitebyte_staging'"
@@ -72,11 +72,11 @@ def read_rows(node: str, data_dir: Path, bar_id: str, *, at_least: int) -> Rows:
     def once() -> Rows | None:
         return asyncio.run(_read(node, dsn_of(data_dir), bar_id, at_least))
 
-    return wait_until(once, what=f"{node} has flushed {at_least}", timeout_s=10)
+    return wait_until(once, what=f"{node} has flushed {at_least}")
 
 
 async def _read(node: str, dsn: str, bar_id: str, at_least: int) -> Rows | None:
-    connection = await asyncpg.connect(dsn, timeout=5)
+    connection = await asyncpg.connect(dsn, timeout=DEADLINE_S)
     try:
         async with connection.transaction(isolation="repeatable_read", readonly=True):
             if await connection.fetchval("SELECT applied_index FROM applied_state") < at_least:

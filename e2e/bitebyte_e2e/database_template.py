@@ -14,10 +14,10 @@ from pathlib import Path
 
 from bitebyte.repository.database import Database
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
+from bitebyte_e2e.waiting import DEADLINE_S
 
 CLUSTER_NAME = "postgres"
 """Of the folder in a data directory that initdb makes."""
-MAKING_S_MAX = 120.0
 
 
 def make_data_dir(data_dir: Path, *, migrated: bool = False) -> None:
@@ -34,7 +34,7 @@ def _original(migrated: bool) -> Path:
     # In a thread: whoever asks may be on an event loop that is running.
     maker = threading.Thread(target=lambda: asyncio.run(_make(folder, migrated)))
     maker.start()
-    maker.join(MAKING_S_MAX)
+    maker.join(DEADLINE_S)
     assert (folder / CLUSTER_NAME / "PG_VERSION").exists(), "initdb has failed: see above"
     assert not maker.is_alive()
     return folder

@@ -8,12 +8,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
-
-OPEN_TIMEOUT_S = 120.0
-"""Three databases are made and the bar is loaded, on a busy machine."""
-STOP_TIMEOUT_S = 40.0
 
 
 @dataclass(frozen=True)
@@ -56,7 +52,7 @@ class DemoProcess:
             return "is open" in self.output and "Ctrl-C" in self.output
 
         try:
-            wait_until(is_open, what="the demo is open", timeout_s=OPEN_TIMEOUT_S)
+            wait_until(is_open, what="the demo is open")
         except AssertionError as problem:
             problem.add_note(self.output + "\n" + self.node_logs())
             raise
@@ -82,7 +78,7 @@ class DemoProcess:
     def interrupt(self) -> int:
         """Ctrl-C, and the exit code."""
         self._process.send_signal(signal.SIGINT)
-        return self._process.wait(STOP_TIMEOUT_S)
+        return self._process.wait(DEADLINE_S)
 
     def wait_exit(self, timeout_s: float) -> int:
         """For a demo that is expected to end by itself."""
@@ -93,7 +89,7 @@ class DemoProcess:
         if self._process.poll() is None:
             self._process.send_signal(signal.SIGTERM)
             try:
-                self._process.wait(STOP_TIMEOUT_S)
+                self._process.wait(DEADLINE_S)
             except subprocess.TimeoutExpired:
                 self._process.kill()
                 self._process.wait()

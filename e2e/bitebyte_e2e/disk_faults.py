@@ -12,7 +12,7 @@ import httpx
 
 from bitebyte.repository.postgres.launch import find_bin_dir
 from bitebyte_e2e.node_process import NodeProcess
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 MIB = 2**20
 
@@ -21,7 +21,7 @@ def sql(pg_data: Path, statement: str, database: str = "postgres") -> str:
     """What the server that runs in that folder answers."""
     socket_dir = (pg_data / "postmaster.pid").read_text().splitlines()[4]
     psql = [str(find_bin_dir() / "psql"), "-XAtq", "-h", socket_dir, "-U", "bitebyte", database]
-    return subprocess.check_output([*psql, "-c", statement], text=True, timeout=30).strip()
+    return subprocess.check_output([*psql, "-c", statement], text=True, timeout=DEADLINE_S).strip()
 
 
 def file_of(pg_data: Path, relation: str, database: str = "postgres") -> Path:
@@ -42,7 +42,8 @@ def identity(node: NodeProcess) -> dict[str, Any]:
     """Who the node says that it is; nothing while it has no member. It must be running."""
     assert node.is_running, node.log_tail()
     with contextlib.suppress(httpx.TransportError):
-        answer = httpx.get(f"{node.spec.admin_url}/admin/v1/identity", verify=False)  # plain HTTP
+        url = f"{node.spec.admin_url}/admin/v1/identity"
+        answer = httpx.get(url, timeout=DEADLINE_S, verify=False)  # plain HTTP
         if answer.is_success:
             return answer.json()
     return {}
@@ -53,7 +54,6 @@ def wait_for_outsider(node: NodeProcess) -> None:
     wait_until(
         lambda: identity(node).get("state") == "outsider",
         what=f"{node.spec.name} waits to be added",
-        timeout_s=90,
     )
 
 

@@ -15,13 +15,12 @@ from bitebyte.repository.postgres import quarantine as aside
 from bitebyte.repository.postgres import upgrade as postgres_upgrade
 from bitebyte.repository.postgres.launch import Launch, find_bin_dir
 from bitebyte_e2e.database import socket_dir_of
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 REPOSITORY: Final = Path(__file__).resolve().parents[2]
 IMAGE: Final = REPOSITORY / "images" / "postgres"
 PASSED_ON: Final = REPOSITORY / "build" / "postgresql"
 """Programs that were fetched once, in a folder for each version."""
-START_S_MAX: Final = 120.0
 ROWS: Final = ("pg_dump", "--data-only", "--dbname=bitebyte")
 
 
@@ -119,7 +118,7 @@ class DatabaseContainer:
     def start(self) -> None:
         """Starts it, and waits until the database answers."""
         self.begin()
-        wait_until(self._answers, what="the database answers", timeout_s=START_S_MAX)
+        wait_until(self._answers, what="the database answers")
 
     def _answers(self) -> bool:
         assert self._process is not None
@@ -131,7 +130,7 @@ class DatabaseContainer:
         """As the kernel does it when the machine dies."""
         assert self._process is not None
         self._process.kill()
-        self._process.wait(START_S_MAX)
+        self._process.wait(DEADLINE_S)
 
     def stop(self) -> None:
         """As the kubelet does it."""
@@ -140,7 +139,7 @@ class DatabaseContainer:
         assert self._process is not None
         children = Path(f"/proc/{self._process.pid}/task/{self._process.pid}/children")
         os.kill(int(children.read_text().split()[0]), signal.SIGINT)
-        self._process.wait(START_S_MAX)
+        self._process.wait(DEADLINE_S)
 
 
 class MemberDatabase:

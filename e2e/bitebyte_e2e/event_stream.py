@@ -9,8 +9,7 @@ from typing import Any
 
 import httpx
 
-_SILENCE_S_MAX = 15.0
-"""The server promises a sign of life every 10 s."""
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 @dataclass(frozen=True)
@@ -24,13 +23,16 @@ class StreamEvent:
 
 @contextmanager
 def open_events(
-    url: str, *, token: str, last_event_id: str | None = None
+    url: str,
+    *,
+    token: str,
+    last_event_id: str | None = None,
+    timeout: httpx.Timeout | float = DEADLINE_S,
 ) -> Generator[Iterator[StreamEvent]]:
     """The events of `url` as they come. Raises httpx errors; AssertionError if refused."""
     headers = {"Authorization": f"Bearer {token}", "Accept": "text/event-stream"}
     if last_event_id is not None:
         headers["Last-Event-ID"] = last_event_id
-    timeout = httpx.Timeout(5.0, read=_SILENCE_S_MAX)
     with httpx.stream("GET", url, headers=headers, timeout=timeout) as response:
         assert response.status_code == 200, response.read()
         assert response.headers["Content-Type"].startswith("text/event-stream")
@@ -55,7 +57,9 @@ def _parse(lines: Iterator[str], last_id: str) -> Iterator[StreamEvent]:
             last_id = value
 
 
-def wait_event(events: Iterator[StreamEvent], kind: str, *, timeout_s: float = 5.0) -> StreamEvent:
+def wait_event(
+    events: Iterator[StreamEvent], kind: str, *, timeout_s: float = DEADLINE_S
+) -> StreamEvent:
     """The next event of that kind; AssertionError if others came for `timeout_s`."""
     deadline = time.monotonic() + timeout_s
     for event in events:

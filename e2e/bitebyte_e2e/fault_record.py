@@ -17,8 +17,6 @@ SEEN_S_MAX: Final = 120.0
 """Until everything that shall tell of a fault has told. The slowest alert waits for 50 s."""
 LOOK_EVERY_S: Final = 1.0
 """As often as Prometheus finds out something new."""
-QUIET_S_MAX: Final = 200.0
-"""Until no alert fires. The longest look back is one of 150 s."""
 
 
 @dataclass(frozen=True)
@@ -55,7 +53,7 @@ class FaultRecord:
 
         It lasts as long as `record` does.
         """
-        wait_until(self.is_quiet, what="alerts have ended", timeout_s=QUIET_S_MAX)
+        wait_until(self.is_quiet, what="alerts have ended")
         pause(RATE_WINDOW_S)  # what is averaged still shows what was before
         before = look(self.calm_s)
         start_s = time.time()

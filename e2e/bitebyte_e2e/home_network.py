@@ -17,12 +17,10 @@ from typing import Final
 
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.http_client import is_ready
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 NETWORK: Final = "10.213.47"
 PROGRAMS: Final = Path(sys.executable).parent
-TYPING_S_MAX: Final = 120.0
-STOP_S_MAX: Final = 40.0
 _HOUSES: Final = itertools.count()
 _RESOLVE: Final = """python -c '
 import sys, zeroconf
@@ -46,7 +44,7 @@ class RunningCommand:
     def said(self) -> str:
         return self._output.read_text(errors="replace")
 
-    def wait_said(self, pattern: str, *, timeout_s: float = TYPING_S_MAX) -> str:
+    def wait_said(self, pattern: str, *, timeout_s: float = DEADLINE_S) -> str:
         """What the pattern finds (its first group, if it has one). Fails if the command ends
         without having said it."""
 
@@ -66,7 +64,7 @@ class RunningCommand:
         """Stops it, if it runs; the exit code."""
         if self.process.poll() is None:
             self.process.send_signal(number)
-        return self.process.wait(STOP_S_MAX)
+        return self.process.wait(DEADLINE_S)
 
 
 class Machine:
@@ -112,7 +110,7 @@ class Machine:
     def type(self, line: str, *, exit_code: int = 0) -> str:
         """What the line says. It must end with that code."""
         typed = self.start(line)
-        ended = typed.process.wait(TYPING_S_MAX)
+        ended = typed.process.wait(DEADLINE_S)
         assert ended == exit_code, f"{self.name}: {line}: exit {ended}\n{typed.said}"
         return typed.said
 

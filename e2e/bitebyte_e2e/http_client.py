@@ -7,10 +7,13 @@ import ssl
 
 import httpx
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 PROBE_TIMEOUT_S = 2.0
+"""Limits one attempt of a polling loop, whose node may be frozen or unplugged."""
 
 
-def new_http_client(timeout_s: float = PROBE_TIMEOUT_S) -> httpx.Client:
+def new_http_client(timeout_s: float = DEADLINE_S) -> httpx.Client:
     """An httpx client that trusts the default CAs, or those in $SSL_CERT_FILE."""
     return httpx.Client(timeout=timeout_s, verify=_tls_context(os.environ.get("SSL_CERT_FILE")))
 
@@ -18,7 +21,7 @@ def new_http_client(timeout_s: float = PROBE_TIMEOUT_S) -> httpx.Client:
 def readiness_status(url: str) -> int | None:
     """The status code of the node's `/readyz`, or None if it does not respond."""
     try:
-        with new_http_client() as client:
+        with new_http_client(PROBE_TIMEOUT_S) as client:
             return client.get(f"{url}/readyz").status_code
     except httpx.TransportError:
         return None

@@ -8,8 +8,6 @@ from bitebyte_e2e.bar import Bar
 from bitebyte_e2e.client import Client
 
 MIB = 1024 * 1024
-UPLOAD_TIMEOUT_S = 60.0
-"""The photograph is noise, which takes a node several seconds of CPU to compress."""
 
 
 def check_large_uploads(owner: Client, bar: Bar) -> None:

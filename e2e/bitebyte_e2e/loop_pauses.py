@@ -13,6 +13,7 @@ from urllib.parse import urlsplit
 
 ASK_EVERY_S = 0.005
 ASK_TIMEOUT_S = 10.0
+"""The longest pause that the benchmark can measure."""
 
 
 class Pauses:

@@ -13,7 +13,7 @@ from bitebyte_e2e import checks
 from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers, zone_at_noon
 from bitebyte_e2e.checks import NodeState, key_of
 from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import START_TIMEOUT_S, running_cluster
+from bitebyte_e2e.cluster import running_cluster
 from bitebyte_e2e.history import History, Operation
 from bitebyte_e2e.http_client import is_ready
 from bitebyte_e2e.node_process import NodeProcess, NodeSpec
@@ -79,7 +79,7 @@ def lose(
         )
         with workload:
             begin(cluster.nodes["node-1"].spec.data_dir)
-            wait_until(lambda: any(store.glob("*/log/*")), what="the log", timeout_s=60)
+            wait_until(lambda: any(store.glob("*/log/*")), what="the log")
             workload.run_for(EVENING_S)
             remembered = Moment.now()
             workload.run_for(EVENING_S)
@@ -108,7 +108,7 @@ def restored_member(data_dir: Path, told: str) -> Generator[str]:
         return is_ready(spec.url)
 
     try:
-        wait_until(is_open, what="the bar to open", timeout_s=START_TIMEOUT_S)
+        wait_until(is_open, what="the bar to open")
         yield spec.url
     finally:
         node.stop()

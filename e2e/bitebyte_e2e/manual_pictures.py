@@ -12,7 +12,7 @@ from PIL import Image
 from playwright.sync_api import Browser, Page, Request, expect
 
 from bitebyte.demo.bar_loader import BAR_SLUG, TIMEZONE
-from bitebyte_e2e.browser import DESKTOP, PHONE, TABLET, running_chromium
+from bitebyte_e2e.browser import DEADLINE_MS, DESKTOP, PHONE, TABLET, running_chromium
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.demo_process import DemoProcess
 from bitebyte_e2e.ports import free_port_block
@@ -107,6 +107,7 @@ def _take(browser: Browser, demo: DemoProcess, picture: Picture, ids: dict[str, 
         timezone_id=TIMEZONE,
         reduced_motion="reduce",
     ) as context:
+        context.set_default_timeout(DEADLINE_MS)
         page, account = context.new_page(), demo.account(picture.role)
         credentials = {"email": account.email, "password": account.password}
         session = page.request.post("/api/v1/session", data=credentials)
@@ -137,7 +138,7 @@ def _watch_requests(page: Page) -> Callable[[], None]:
 
     def settle() -> None:
         # Twice in a row, because rendering a response can start another request.
-        wait_until(lambda: is_idle() and is_idle(), what=f"{page.url} has loaded", timeout_s=30)
+        wait_until(lambda: is_idle() and is_idle(), what=f"{page.url} has loaded")
 
     return settle
 

@@ -8,16 +8,14 @@ from typing import Any
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.node_process import NodeProcess
-
-COMMAND_TIMEOUT_S = 90.0
-"""A learner has to catch up before it votes, on a busy machine."""
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 class CommandFailed(AssertionError):
     """The command ended with another code than 0; the text holds what it said."""
 
 
-def bitebyte(*arguments: str, timeout_s: float = COMMAND_TIMEOUT_S) -> Any:
+def bitebyte(*arguments: str, timeout_s: float = DEADLINE_S) -> Any:
     """Runs a command with `--json` and returns what it printed. Raises CommandFailed."""
     command = [sys.executable, "-m", "bitebyte", *arguments, "--json"]
     done = subprocess.run(
@@ -84,7 +82,7 @@ def level(cluster: Cluster) -> int:
     return _member(cluster, "list")["cluster_version"]
 
 
-def verify(cluster: Cluster, *, timeout_s: float = COMMAND_TIMEOUT_S) -> Any:
+def verify(cluster: Cluster, *, timeout_s: float = DEADLINE_S) -> Any:
     """Whether all members' databases hold the same; the answer of `bitebyte verify`."""
     admins = [part for url in cluster.admin_urls.values() for part in ("--admin", url)]
     return bitebyte("verify", *admins, f"--timeout={timeout_s}", timeout_s=timeout_s)

@@ -12,7 +12,6 @@ from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.workload import Workload
 
 TRANSFERS = 8
-PLANNED_WORK_TIMEOUT_S = 60.0
 
 
 def planned(work: Callable[[Cluster, Workload, random.Random], None]) -> Fault:
@@ -57,7 +56,6 @@ def grow_and_shrink(cluster: Cluster, _: Workload, chance: random.Random) -> Non
         wait_until(
             lambda node=joiner: cluster.answers_admin(node),
             what=f"{name} waits to be added",
-            timeout_s=PLANNED_WORK_TIMEOUT_S,
         )
         member_commands.add(cluster, joiner)
     assert member_commands.voters(cluster) == {f"node-{number}" for number in range(1, 6)}
@@ -77,7 +75,6 @@ def replace_dead_member(cluster: Cluster, workload: Workload, chance: random.Ran
     wait_until(
         lambda: cluster.answers_admin(joiner),
         what=f"{joiner.spec.name} waits to be added",
-        timeout_s=PLANNED_WORK_TIMEOUT_S,
     )
     member_commands.replace(cluster, victim, joiner)
     assert member_commands.voters(cluster) == set(cluster.nodes)
@@ -93,7 +90,7 @@ def lose_disk(cluster: Cluster, name: str) -> None:
         shutil.rmtree(folder, ignore_errors=True)
         return not folder.exists()
 
-    wait_until(is_gone, what=f"{folder} is gone", timeout_s=10)
+    wait_until(is_gone, what=f"{folder} is gone")
 
 
 def kill_some(cluster: Cluster, workload: Workload, chance: random.Random) -> Outage:
@@ -114,6 +111,5 @@ def kill_some(cluster: Cluster, workload: Workload, chance: random.Random) -> Ou
     first = wait_until(
         lambda: workload.history.first_confirmation_after(begin_ns),
         what="an order confirmed after the kill",
-        timeout_s=PLANNED_WORK_TIMEOUT_S,
     )
     return Outage((first.ended_ns - begin_ns) / 1e9, rejoin_s)

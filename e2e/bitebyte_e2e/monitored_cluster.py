@@ -56,7 +56,6 @@ class MonitoredCluster(FaultRecord):
             wait_until(
                 lambda: guests.history.summary()["confirmed"] >= ORDERS_MIN,
                 what="guests order",
-                timeout_s=60,
             )
             self.wait_counted()
             self.record(Fault.ORDERS, before, time.time(), lambda: self._is_seen(Fault.ORDERS))
@@ -75,7 +74,7 @@ class MonitoredCluster(FaultRecord):
         )
 
     def _wait_seen(self) -> None:
-        wait_until(self.prometheus.are_targets_up, what="all nodes are seen", timeout_s=60)
+        wait_until(self.prometheus.are_targets_up, what="all nodes are seen")
 
     def wait_counted(self) -> None:
         """Until Prometheus knows the stock of all nodes as it is now: they count it every few
@@ -87,7 +86,7 @@ class MonitoredCluster(FaultRecord):
             found = self.prometheus.query_range(OLDEST_COUNT, start_s=now_s, end_s=now_s)
             return any(series.values[-1] > since_s for series in found)
 
-        wait_until(is_counted, what="all nodes have counted their stock", timeout_s=60)
+        wait_until(is_counted, what="all nodes have counted their stock")
 
 
 def alerts_of(fault: Fault) -> set[str]:

@@ -23,7 +23,7 @@ from bitebyte_e2e.bar import (
     register_customers,
 )
 from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import START_TIMEOUT_S, Cluster
+from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.database import dsn_of
 from bitebyte_e2e.event_stream import open_events
 from bitebyte_e2e.waiting import pause
@@ -87,7 +87,7 @@ Cause = Callable[[Scene], AbstractContextManager[None]]
 def open_doors(cluster: Cluster) -> Guests:
     """A bar with enough of everything but one ingredient."""
     # The nodes are still deriving the backup key and making their first backup.
-    with Client(next(iter(cluster.urls.values())), timeout_s=START_TIMEOUT_S) as client:
+    with Client(next(iter(cluster.urls.values()))) as client:
         bar = open_bar(client, slug="long-evening", ingredients=STOCK, products=MENU)
         assert client.token is not None
         merchant_token = client.token

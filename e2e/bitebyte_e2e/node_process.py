@@ -8,9 +8,7 @@ from pathlib import Path
 from typing import IO
 
 from bitebyte_e2e.environment import child_environment
-
-STOP_TIMEOUT_S = 20.0
-"""A node that was told to stop hands over, finishes its requests and stops its database."""
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 @dataclass(frozen=True)
@@ -114,11 +112,11 @@ class NodeProcess:
             self._process.send_signal(signal.SIGCONT)
             self._process.terminate()
         try:
-            return self._process.wait(STOP_TIMEOUT_S)
+            return self._process.wait(DEADLINE_S)
         except subprocess.TimeoutExpired:
             self.kill()
             raise AssertionError(
-                f"{self.spec.name} did not stop within {STOP_TIMEOUT_S:g} s; {self.log_tail()}"
+                f"{self.spec.name} did not stop within {DEADLINE_S:g} s; {self.log_tail()}"
             ) from None
 
     def freeze(self) -> None:

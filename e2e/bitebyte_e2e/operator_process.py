@@ -12,10 +12,8 @@ import httpx
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.ports import free_ports
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.metrics.catalogue import RECONCILE_START
-
-STOP_S_MAX = 60.0
-START_S_MAX = 300.0
 
 
 class OperatorProcess:
@@ -45,7 +43,7 @@ class OperatorProcess:
         # Plain HTTP: loading the CA bundle for every poll would keep a core busy.
         url = f"http://127.0.0.1:{self.port}/metrics"
         try:
-            return httpx.get(url, timeout=2.0, verify=False).text.splitlines()
+            return httpx.get(url, timeout=DEADLINE_S, verify=False).text.splitlines()
         except httpx.TransportError:
             return []
 
@@ -65,7 +63,7 @@ class OperatorProcess:
         """Whether it holds the Lease."""
         return self.metric("bitebyte_operator_is_leader") == 1
 
-    def wait_until_leading(self, timeout_s: float = START_S_MAX) -> None:
+    def wait_until_leading(self, timeout_s: float = DEADLINE_S) -> None:
         """Raises WaitExpired, or AssertionError if the process ends."""
         poll_until(
             lambda: self.assert_runs() and self.is_leading,
@@ -86,7 +84,7 @@ class OperatorProcess:
     def stop(self) -> int:
         """As Kubernetes ends it. Returns the exit code."""
         self.process.send_signal(signal.SIGTERM)
-        return self.process.wait(STOP_S_MAX)
+        return self.process.wait(DEADLINE_S)
 
 
 @contextlib.contextmanager

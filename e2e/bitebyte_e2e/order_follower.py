@@ -9,6 +9,8 @@ from bitebyte_e2e.event_stream import open_events
 from bitebyte_e2e.waiting import pause
 
 _RETRY_S = 1.0
+_ATTEMPT = httpx.Timeout(5.0, read=15.0)
+"""When to reconnect, as the site does. A healthy node sends a heartbeat every 10 s."""
 
 
 class OrderFollower:
@@ -37,7 +39,9 @@ class OrderFollower:
     def _read(self) -> None:
         # Only the last event of a log entry has an id, so an unfinished entry is sent again.
         unfinished: list[str] = []
-        with open_events(self._url, token=self._token, last_event_id=self._last_id) as events:
+        with open_events(
+            self._url, token=self._token, last_event_id=self._last_id, timeout=_ATTEMPT
+        ) as events:
             self.connections += 1
             for event in events:
                 if self._stopping.is_set():

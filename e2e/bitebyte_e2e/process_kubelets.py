@@ -16,6 +16,7 @@ from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.database_template import make_data_dir
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.fake_kubelets import FakeKubelets, Manifest
+from bitebyte_e2e.http_client import PROBE_TIMEOUT_S
 
 SYNC_S = 1.0
 _OF_A_CLUSTER = ("DATABASE_DSN_FILE", "DATABASE_VOLUME", "LEADER_ENDPOINTSLICE", "POD_IP")
@@ -28,7 +29,7 @@ class ProcessKubelets(FakeKubelets):
         super().__init__(api, "default", name, network=network)
         self._root = folder
         self._synced_s = 0.0
-        self._http = httpx.Client(timeout=2.0)
+        self._http = httpx.Client(timeout=PROBE_TIMEOUT_S)
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         """By pod. One that ends is started again."""
         self.late: set[str] = set()

@@ -13,11 +13,8 @@ from typing import Any, Final
 import httpx
 
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
-START_S_MAX: Final = 30.0
-STOP_S_MAX: Final = 15.0
-QUERY_S_MAX: Final = 30.0
 SCRAPE_INTERVAL: Final = "1s"
 
 RATE_WINDOW_S: Final = 4
@@ -65,7 +62,7 @@ class Prometheus:
 
     def __init__(self, url: str) -> None:
         self.url = url
-        self._http = httpx.Client(base_url=url, timeout=QUERY_S_MAX)
+        self._http = httpx.Client(base_url=url, timeout=DEADLINE_S)
 
     def close(self) -> None:
         self._http.close()
@@ -177,9 +174,9 @@ def running_prometheus(
         )
     prometheus = Prometheus(f"http://127.0.0.1:{port}")
     try:
-        wait_until(prometheus.is_ready, what=f"Prometheus ({folder})", timeout_s=START_S_MAX)
+        wait_until(prometheus.is_ready, what=f"Prometheus ({folder})")
         yield prometheus
     finally:
         prometheus.close()
         process.terminate()
-        process.wait(STOP_S_MAX)
+        process.wait(DEADLINE_S)

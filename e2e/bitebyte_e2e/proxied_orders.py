@@ -12,6 +12,7 @@ from collections.abc import Callable
 import httpx
 
 from bitebyte_e2e.bar import Bar
+from bitebyte_e2e.waiting import DEADLINE_S
 
 GUESTS = 100
 ROUNDS = 5
@@ -64,7 +65,7 @@ def _guests(url: str, token: str, count: int) -> httpx.AsyncClient:
     return httpx.AsyncClient(
         base_url=url,
         headers={"Authorization": f"Bearer {token}"},
-        timeout=30,
+        timeout=DEADLINE_S,
         limits=httpx.Limits(max_connections=count, keepalive_expiry=60),
     )
 

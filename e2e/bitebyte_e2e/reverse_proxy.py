@@ -10,10 +10,7 @@ from pathlib import Path
 
 from bitebyte_e2e.http_client import is_ready
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import wait_until
-
-START_TIMEOUT_S = 20.0
-STOP_TIMEOUT_S = 10.0
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 _NGINX = """\
 daemon off;
@@ -139,8 +136,8 @@ def _running(folder: Path, url: str, *command: str | Path) -> Generator[str]:
         return is_ready(url)
 
     try:
-        wait_until(answers, what=f"{command[0]} at {url}", timeout_s=START_TIMEOUT_S)
+        wait_until(answers, what=f"{command[0]} at {url}")
         yield url
     finally:
         process.terminate()
-        process.wait(STOP_TIMEOUT_S)
+        process.wait(DEADLINE_S)

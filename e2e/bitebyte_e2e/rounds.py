@@ -18,9 +18,6 @@ from bitebyte_e2e.workload import Workload
 CUSTOMERS = 16
 CONFIRMED_MIN = 50
 """A round that confirmed fewer orders, before or after the fault, has shown nothing."""
-ROUND_TIMEOUT_S = 30.0
-"""For each of the things that a round waits for. Far above the aims: a round is about loss, the
-times are reported."""
 REPLAYS = 60
 """Orders repeated with their first key after each round, at a random node each."""
 
@@ -76,7 +73,6 @@ def _first_confirmation(history: History, after_ns: int) -> Operation:
     return wait_until(
         lambda: history.first_confirmation_after(after_ns),
         what="an order confirmed after the kill",
-        timeout_s=ROUND_TIMEOUT_S,
     )
 
 
@@ -129,7 +125,6 @@ def _wait_confirmed(history: History, count: int) -> None:
     wait_until(
         lambda: history.confirmed_count() >= count,
         what=f"{count} confirmed orders",
-        timeout_s=ROUND_TIMEOUT_S,
     )
 
 

@@ -8,10 +8,10 @@ from typing import Final
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.database import socket_dir_of
 from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_e2e.walkthrough import REPOSITORY, blocks, commands, without_comment
 
 RUNBOOKS: Final = REPOSITORY / "docs" / "runbooks"
-TYPING_S_MAX: Final = 150.0
 _STANDALONE_FORMS: Final = {
     r"kubectl bar (explain|status|members) .*": "bitebyte member list",
     r"kubectl bar transfer .*": 'bitebyte member transfer "$MEMBER"',
@@ -77,7 +77,7 @@ def type_line(line: str, *, exit_code: int = 0, folder: Path = REPOSITORY, **var
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         text=True,
-        timeout=TYPING_S_MAX,
+        timeout=DEADLINE_S,
     )
     assert done.returncode == exit_code, f"{line}: exit {done.returncode}\n{done.stdout}"
     return done.stdout

@@ -8,11 +8,7 @@ from pathlib import Path
 import httpx
 
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import wait_until
-
-OPEN_TIMEOUT_S = 120.0
-"""A database is made, on a busy machine."""
-STOP_TIMEOUT_S = 40.0
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 
 class ServedBar:
@@ -47,7 +43,7 @@ class ServedBar:
                 start_new_session=stdin != subprocess.DEVNULL,
                 env={"PATH": os.environ["PATH"], "BITEBYTE_PASSWORD": password},
             )
-        wait_until(self._is_open, what="the bar is open", timeout_s=OPEN_TIMEOUT_S)
+        wait_until(self._is_open, what="the bar is open")
 
     def _is_open(self) -> bool:
         assert self._process is not None
@@ -59,4 +55,4 @@ class ServedBar:
         assert self._process is not None
         if self._process.poll() is None:
             self._process.send_signal(number)
-        return self._process.wait(STOP_TIMEOUT_S)
+        return self._process.wait(DEADLINE_S)

@@ -1,11 +1,20 @@
 """Waiting for a condition, always with a deadline and a name."""
 
+import os
 import threading
 import time
 from collections.abc import Callable
 from typing import TypeVar
 
 T = TypeVar("T")
+
+DEADLINE_S = float(os.environ.get("BITEBYTE_TEST_DEADLINE_S") or 300)
+"""The deadline of every client and every wait in the tests. It only catches hangs, so it outlasts
+the product's own timeouts. Lower it with the variable to see a failure sooner."""
+
+NEVER_S = 10 * DEADLINE_S
+"""A duration for a product timer that must not fire. Code that wrongly waits for that timer then
+hangs, which proves "at once" without measuring time."""
 
 _POLL_PAUSE_S = 0.05
 """Short against an election timeout (0.6 s), long enough to leave the CPU to the nodes."""
@@ -19,7 +28,7 @@ def wait_until(
     condition: Callable[[], T | None],
     *,
     what: str,
-    timeout_s: float,
+    timeout_s: float = DEADLINE_S,
     interval_s: float = _POLL_PAUSE_S,
 ) -> T:
     """Polls until `condition` returns something truthy, and returns that.

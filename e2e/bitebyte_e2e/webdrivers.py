@@ -22,8 +22,9 @@ from selenium.webdriver.remote.webdriver import WebDriver
 from selenium.webdriver.remote.webelement import WebElement
 from selenium.webdriver.support.wait import WebDriverWait
 
-from bitebyte_e2e.browser import ACTION_TIMEOUT_MS, WITHOUT_SLOW_TIMERS
+from bitebyte_e2e.browser import WITHOUT_SLOW_TIMERS
 from bitebyte_e2e.ports import free_ports
+from bitebyte_e2e.waiting import DEADLINE_S
 
 _CANCEL_EARLIER_TIMERS = """const [done] = arguments;
 const last = setTimeout(() => {
@@ -64,6 +65,7 @@ def running_firefox(home: Path) -> Generator[WebDriver]:
         options.set_preference(f"network.proxy.{scheme}_port", closed)
     service = webdriver.FirefoxService(_program("geckodriver"), port, env=_environment(home))
     with webdriver.Firefox(options, service) as driver:
+        driver.set_script_timeout(DEADLINE_S)
         yield driver
 
 
@@ -88,9 +90,12 @@ def running_webkit(home: Path) -> Generator[WebDriver]:
         service = webdriver.WebKitGTKService(_program("WebKitWebDriver"), port, env=environment)
         service.start()  # Not through `webdriver.WebKitGTK`, which calls a deprecated API.
         try:
-            connection = RemoteConnection(client_config=ClientConfig(service.service_url))
+            connection = RemoteConnection(
+                client_config=ClientConfig(service.service_url, timeout=int(DEADLINE_S))
+            )
             with webdriver.Remote(connection, options=webdriver.WebKitGTKOptions()) as driver:
                 driver.file_detector = UselessFileDetector()  # It reads our files where they are.
+                driver.set_script_timeout(DEADLINE_S)
                 yield driver
         finally:
             service.stop()
@@ -144,5 +149,5 @@ class Device:
             act(element)
             return True
 
-        wait = WebDriverWait(self.driver, ACTION_TIMEOUT_MS / 1000, 0.1, _REDRAWN)
+        wait = WebDriverWait(self.driver, DEADLINE_S, 0.1, _REDRAWN)
         wait.until(done, f"no {xpath}")

@@ -8,9 +8,7 @@ from dataclasses import dataclass, field
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from bitebyte_e2e.client import Json
-
-HOLD_S_MAX = 30.0
-"""A test that has failed does not keep a thread."""
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 @dataclass
@@ -44,7 +42,7 @@ def receiving(*, unanswered: int) -> Generator[Receiver]:
             receiver.events.append(json.loads(body))
             if len(receiver.events) == receiver.unanswered:
                 receiver.holds.set()
-                receiver.lets_go.wait(HOLD_S_MAX)
+                receiver.lets_go.wait(DEADLINE_S)
                 return
             self.send_response(204)
             self.end_headers()

@@ -15,10 +15,12 @@ from dataclasses import dataclass
 import httpx
 
 from bitebyte_e2e.bar import Bar
-from bitebyte_e2e.client import REQUEST_TIMEOUT_S, Client, Json
+from bitebyte_e2e.client import Client, Json
 from bitebyte_e2e.history import History, Operation, attempt_of
 from bitebyte_e2e.waiting import pause
 
+ATTEMPT_TIMEOUT_S = 5.0
+"""How long a customer waits for one node, which may be frozen, before trying another."""
 DEFINITE_TIMEOUT_S = 30.0
 """How long a customer tries to learn the outcome of one order."""
 _RETRY_PAUSE_S_MAX = 0.2
@@ -65,7 +67,7 @@ class Workload:
         seed: int,
         host: str | None = None,
         think_s_max: float = THINK_PAUSE_S_MAX,
-        request_timeout_s: float = REQUEST_TIMEOUT_S,
+        request_timeout_s: float = ATTEMPT_TIMEOUT_S,
     ) -> None:
         self.history = History()
         self.transitions: list[ConfirmedTransition] = []

@@ -12,6 +12,7 @@ from small_api_server import Refused, kube_of, small_api_server
 from structlog.testing import capture_logs
 from test_operator_schema import DEFINITION, fields_of, properties_of
 
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.backups.progress import next_status, whom_to_ask
 from bitebyte_operator.backups.runner import BackupRunner
 from bitebyte_operator.backups.schedules import after_refusal, is_at_rest, plan
@@ -32,6 +33,9 @@ WHO = Metadata(
     name="s", namespace="bars", uid="1", resource_version="1", generation=1, creation_timestamp=NOW
 )
 BAR = BackupSource(store="s3://a/b", members=("owl-1", "owl-2", "owl-0"))
+
+POLL_S = 0.01
+"""The pause between two checks of a condition."""
 
 
 def lived(
@@ -167,13 +171,17 @@ def test_missing_definitions_are_told_and_end_nothing() -> None:
         raise Refused(404, "NotFound", f"{method} {path}")
 
     async def scene() -> None:
-        async with small_api_server() as server, kube_of(server) as kube, asyncio.timeout(60):
+        async with (
+            small_api_server() as server,
+            kube_of(server) as kube,
+            asyncio.timeout(DEADLINE_S),
+        ):
             server.before = refuse
             runner = BackupRunner(kube, EventPoster(kube, instance="", now_s=float), lambda: NOW)
             with capture_logs() as lines:
                 running = asyncio.create_task(runner.run(()))
                 while [line["event"] for line in lines] != ["backups.not_served"] * 2:
-                    await asyncio.wait([running], timeout=0.01)
+                    await asyncio.wait([running], timeout=POLL_S)
             assert running.cancel()
             assert ("GET", "apis/bitebyte.io/v1alpha1/barbackups") in server.calls
 

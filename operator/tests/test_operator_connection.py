@@ -12,6 +12,7 @@ import pytest
 import yaml
 
 from bitebyte_e2e.api_server import Authority
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.connection import (
     Connection,
     ConnectionLoader,
@@ -23,7 +24,6 @@ from bitebyte_operator.connection.login import AHEAD_S, FILES_S_MAX
 
 VERSION = "client.authentication.k8s.io/v1"
 SECRET = "not-for-the-log"
-WAIT_S_MAX = 10.0
 
 
 def kubeconfig(file: Path, user: dict[str, Any], **cluster: Any) -> Path:
@@ -151,7 +151,7 @@ class Cloud:
         return (await self.login.current()).token
 
     async def until_asked(self, times: int) -> None:
-        async with asyncio.timeout(WAIT_S_MAX):
+        async with asyncio.timeout(DEADLINE_S):
             while self.asked < times:
                 await asyncio.sleep(0)
 

@@ -11,6 +11,7 @@ from small_api_server import Refused, SmallApiServer, small_api_server
 from structlog.testing import capture_logs
 from test_operator_metrics import series_of
 
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.controller import Context, Controller
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
@@ -31,7 +32,6 @@ BAR = {
     },
 }
 OUTCOMES = "bitebyte_operator_reconciles_total"
-WAIT_S_MAX = 20.0
 
 
 class Scene:
@@ -62,7 +62,7 @@ class Scene:
         note_call(f"{verb} {resource}", outcome, duration_s)
 
     async def work_until(self, condition: Callable[[], object]) -> None:
-        async with asyncio.timeout(WAIT_S_MAX):
+        async with asyncio.timeout(DEADLINE_S):
             while not condition():
                 self.controller.wake(*KEY, generation=1)
                 await asyncio.sleep(0.01)

@@ -6,6 +6,7 @@ import contextlib
 import aiohttp
 import pytest
 
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator import health
 from bitebyte_operator.metrics import Metrics
 
@@ -51,7 +52,7 @@ def test_silent_and_excess_connections_are_closed(
     monkeypatch.setattr(health, "REQUEST_S_MAX", lifetime_s)
 
     async def connect() -> None:
-        async with asyncio.timeout(20), serving() as port:
+        async with asyncio.timeout(DEADLINE_S), serving() as port:
             streams = [await asyncio.open_connection("127.0.0.1", port) for _ in range(count)]
             assert await streams[-1][0].read() == b""
             for _, writer in streams:

@@ -6,11 +6,11 @@ from collections.abc import Awaitable, Callable
 import pytest
 from small_api_server import Refused, SmallApiServer, kube_of, small_api_server
 
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.lease import DURATION_S, RENEW_DEADLINE_S, Lease, LeaseLost
 
 SOON_S = 0.005
-WAIT_S_MAX = 10.0
 
 
 class Clock:
@@ -50,7 +50,7 @@ class Scene:
     async def looks(self, times: int) -> None:
         """Waits for so many more looks at the Lease."""
         until = len(self.server.calls) + times
-        async with asyncio.timeout(WAIT_S_MAX):
+        async with asyncio.timeout(DEADLINE_S):
             while len(self.server.calls) < until:
                 await asyncio.sleep(SOON_S)
 

@@ -5,6 +5,8 @@ import subprocess
 import sys
 from textwrap import dedent
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 PROGRAM = """
     import logging
     import structlog
@@ -28,7 +30,7 @@ def test_every_line_names_the_barcluster_and_the_pass_also_those_of_libraries() 
         [sys.executable, "-c", dedent(PROGRAM)],
         capture_output=True,
         text=True,
-        timeout=60,
+        timeout=DEADLINE_S,
         check=False,
     )
     assert "hunter2" not in ended.stderr

@@ -5,6 +5,7 @@ import time
 
 import pytest
 
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.scheduling import (
     CONCURRENCY_LIMITS,
     ROUTINE_PER_S_MAX,
@@ -14,11 +15,15 @@ from bitebyte_operator.scheduling import (
 )
 
 FOR_EVER_S = 3600.0
-WAIT_S_MAX = 20.0
+
+BLOCKED_S = 0.4
+"""How long a test watches a reconciliation that must not start."""
+QUEUEING_S = 0.05
+"""Lets blocked reconciliations join their queue."""
 
 
 async def seated(pacer: ReconcileScheduler, lane: Lane, delay_s: float = 0.0) -> Lane:
-    async with asyncio.timeout(WAIT_S_MAX), pacer.turn(delay_s, lane) as found:
+    async with asyncio.timeout(DEADLINE_S), pacer.turn(delay_s, lane) as found:
         return found
 
 
@@ -43,7 +48,7 @@ def test_a_bar_that_is_woken_leaves_its_rest_or_its_queue(delay_s: float) -> Non
     async def scene() -> Lane:
         pacer = ReconcileScheduler(await full(Lane.DUE))
         turn = asyncio.create_task(seated(pacer, Lane.DUE, delay_s))
-        await asyncio.wait([turn], timeout=0.4)
+        await asyncio.wait([turn], timeout=BLOCKED_S)
         assert not turn.done()
         for lane in (Lane.CHANGED, Lane.ASKED, Lane.DUE):
             pacer.wake(lane)
@@ -67,7 +72,7 @@ def test_a_seat_that_is_offered_as_its_bar_is_woken_goes_to_the_next() -> None:
         lanes = await full(Lane.DUE)
         pacers = [ReconcileScheduler(lanes), ReconcileScheduler(lanes)]
         turns = [asyncio.create_task(seated(pacer, Lane.DUE)) for pacer in pacers]
-        await asyncio.wait(turns, timeout=0.05)
+        await asyncio.wait(turns, timeout=QUEUEING_S)
         pacers[0].wake(Lane.ASKED)
         lanes.leave(Lane.DUE)
         return await asyncio.gather(*turns)

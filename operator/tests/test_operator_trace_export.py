@@ -12,11 +12,15 @@ from peer_certificates import Authority
 from urllib3.util import create_urllib3_context
 
 from bitebyte_e2e.otlp_receiver import receiving
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator import trace_export
 from bitebyte_operator.settings import read_settings
 from bitebyte_operator.tracing import ReconcileTrace
 
 REQUIRED = {"BITEBYTE_OPERATOR_NAMESPACE": "bars"}
+
+SILENCE_S = 0.1
+"""How long a test reads from a connection that must stay open."""
 
 
 def export_one(endpoint: str) -> None:
@@ -27,7 +31,7 @@ def export_one(endpoint: str) -> None:
 def test_the_variables_choose_endpoint_service_name_and_sampler(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(trace_export, "CLOSE_MS_MAX", 30_000)
+    monkeypatch.setattr(trace_export, "CLOSE_MS_MAX", 1000 * DEADLINE_S)
     with receiving() as general, receiving() as specific:
         monkeypatch.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", general.url)
         monkeypatch.setenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT", f"{specific.url}/v1/traces")
@@ -46,7 +50,7 @@ def test_a_collector_with_a_home_made_ca_is_trusted_on_python_3_13(
 ) -> None:
     strict = partial(create_urllib3_context, verify_flags=ssl.VERIFY_X509_STRICT)
     monkeypatch.setattr(urllib3.connection, "create_urllib3_context", strict)
-    monkeypatch.setattr(trace_export, "CLOSE_MS_MAX", 30_000)
+    monkeypatch.setattr(trace_export, "CLOSE_MS_MAX", 1000 * DEADLINE_S)
     for name in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"):  # These override OTEL_* in requests.
         monkeypatch.delenv(name, raising=False)
     Authority(tmp_path, has_key_usage=False).issue("localhost")
@@ -76,7 +80,7 @@ def test_the_operator_exits_without_waiting_for_the_collector(
         export_one(f"http://127.0.0.1:{collector.getsockname()[1]}")
         connection, _ = collector.accept()
         with connection:
-            connection.settimeout(0.1)
+            connection.settimeout(SILENCE_S)
             # An exporter that had waited for its own timeout would have closed the connection.
             with connection.makefile("rb") as request, pytest.raises(TimeoutError):
                 request.read()

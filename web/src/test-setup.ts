@@ -1,7 +1,13 @@
 import { cleanup, configure } from "@testing-library/react";
 import { i18n } from "@lingui/core";
-import { afterEach } from "vitest";
+import { afterEach, inject } from "vitest";
 import { translateProblems } from "~/lib/problem";
+
+declare module "vitest" {
+  interface ProvidedContext {
+    deadlineMs: number;
+  }
+}
 
 // Tests read English, which is in the source itself.
 i18n.loadAndActivate({ locale: "en", messages: {} });
@@ -9,8 +15,7 @@ i18n.loadAndActivate({ locale: "en", messages: {} });
 // React warns of changes that a test did not wait for.
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
-// What is loaded when it is first needed may come late on a busy machine.
-configure({ asyncUtilTimeout: 10_000 });
+configure({ asyncUtilTimeout: inject("deadlineMs") });
 
 // Test files share their modules, and an earlier file may have installed a translator.
 translateProblems(() => undefined);

@@ -9,6 +9,8 @@ from urllib.parse import urlsplit
 
 from api_scene import BarScene
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 Response = tuple[int, dict[str, str], bytes]
 
 
@@ -32,7 +34,7 @@ class Wire:
                 await wire.writer.wait_closed()
 
     async def response(self) -> Response:
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             head = (await self.reader.readuntil(b"\r\n\r\n")).decode("latin-1").split("\r\n")
             headers = {
                 name.lower(): value.strip()

@@ -13,6 +13,7 @@ from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.clock import SystemClock
+from bitebyte_e2e.waiting import DEADLINE_S
 
 PARIS = ZoneInfo("Europe/Paris")
 
@@ -54,7 +55,7 @@ async def member_at_night(
     """A member that lives by that clock, and knows that no other is older."""
     folder = tmp_path_factory.mktemp("member")
     async with only_member(postgres_server, folder, clock=clock) as opened:
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             while opened.node.cluster.cluster_version < LEVEL_NEWEST:
                 await asyncio.sleep(0.05)
         yield opened

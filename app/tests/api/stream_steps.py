@@ -9,6 +9,8 @@ from typing import Any
 
 from api_scene import Http
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 
 @dataclass
 class Sent:
@@ -26,8 +28,8 @@ class Stream:
         self._lines = lines
 
     async def next(self) -> Sent:
-        """The next event; fails after ten seconds."""
-        async with asyncio.timeout(10):
+        """The next event."""
+        async with asyncio.timeout(DEADLINE_S):
             fields: dict[str, str] = {}
             async for line in self._lines:
                 if line == "" and "data" in fields:
@@ -48,7 +50,7 @@ class Stream:
 
     async def ends(self) -> None:
         """Waits for the end."""
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             async for _ in self._lines:
                 pass
 
@@ -77,7 +79,7 @@ class Page:
         self.last = dict[str, Any]()
 
     async def until(self, holds: Callable[[dict[str, Any]], object]) -> dict[str, Any]:
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             while not holds(self.items):
                 self.last = (await self.stream.next()).data.get("items", {})
                 merged = self.items | self.last

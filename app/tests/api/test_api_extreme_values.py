@@ -15,6 +15,7 @@ from extreme_bodies import Extremes
 from parsers import SEEDS
 
 from bitebyte.main import OpenMember
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -67,5 +68,5 @@ async def test_values_at_the_edges_are_taken_or_refused(
             assert answer.status_code != 500, (answer.text, name, query, body)
             taken += answer.is_success and body is not None
         # A busy machine may answer 503 above; a member that has ended stores nothing any more.
-        await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=60)
+        await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     assert taken >= 20, "so few bodies are taken that little is tried"

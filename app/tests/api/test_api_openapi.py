@@ -18,6 +18,7 @@ from bitebyte.api.http.errors import PROBLEMS
 from bitebyte.api.http.middleware import LIST_PARAMETERS
 from bitebyte.api.http.routing import LazyRoute
 from bitebyte.api.openapi import build_api, openapi_document
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -37,11 +38,11 @@ async def test_a_node_builds_it_for_the_first_who_asks_and_answers_others_meanwh
 
     def slowly() -> dict[str, Any]:
         begun.append(True)
-        assert may_end.wait(20)
+        assert may_end.wait(DEADLINE_S)
         return DOCUMENT
 
     monkeypatch.setattr(app, "openapi_document", slowly)
-    async with httpx.AsyncClient(base_url=base_url, timeout=30) as client:
+    async with httpx.AsyncClient(base_url=base_url) as client:
         asked = asyncio.gather(*(client.get("/api/v1/openapi.json") for _ in range(2)))
         await until(lambda: bool(begun), "it is being built")
         assert (await client.get("/livez")).status_code == 200

@@ -22,6 +22,7 @@ from bitebyte.service.orders.order_expiry import OrderExpiry
 from bitebyte.service.outbound.public_client import PublicClient
 from bitebyte.service.services import Services, build_services
 from bitebyte.telemetry.metrics import Metrics
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -66,7 +67,7 @@ async def test_a_session_lives_as_long_as_it_is_used_now_and_then(
     soon = _later(member, 3).sessions
     assert soon.authenticate_at_once(customer.token) is None, "this check writes nothing down"
     await soon.authenticate(customer.token)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while soon.authenticate_at_once(customer.token) is None:
             await asyncio.sleep(0.005)
     seen = member.node.row_in_memory(key)

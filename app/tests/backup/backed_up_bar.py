@@ -25,6 +25,7 @@ from bitebyte.main.restore_cleanup import clean_up_restore
 from bitebyte.repository.maintenance.backup_source import BackupSource
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres, server_of
 from bitebyte.repository.types import Identity
+from bitebyte_e2e.waiting import DEADLINE_S
 
 PASSWORD = "four horses in a barn"
 VERSION = "0.0.test"
@@ -73,7 +74,7 @@ async def play(folder: Path, receiver: Receiver, **settings: Any) -> Evening:
         store = await BackupStore.open(str(folder / "store"), PASSWORD, may_begin=True)
         first = await order("first")
         node = cluster.leader
-        await node.progress.wait_flushed(node.applied_index, timeout_s=10)
+        await node.progress.wait_flushed(node.applied_index, timeout_s=DEADLINE_S)
         async with server_of(folder / "machines" / "node-1") as dsn:
             source = BackupSource(dsn)
             name = await create_backup(source, store, now_ms=now_ms(), program_version=VERSION)
@@ -82,7 +83,7 @@ async def play(folder: Path, receiver: Receiver, **settings: Any) -> Evening:
             await until(lambda: now_ms() > noted_at_ms, "the next millisecond")
             last = await order("last")
             await receiver.until_count(3)
-            await node.progress.wait_flushed(node.applied_index, timeout_s=10)
+            await node.progress.wait_flushed(node.applied_index, timeout_s=DEADLINE_S)
     finally:
         await cluster.stop_all()
     # A running member could append a webhook checkpoint during the copy, making a second segment.
@@ -124,9 +125,7 @@ async def restored_bar(
         async with open_member(config, dsn=server.dsn, webhook_pace=FAST) as member:
             await until(lambda: member.node.is_caught_up, "the bar to open")
             transport = httpx.ASGITransport(member.app)
-            async with httpx.AsyncClient(
-                transport=transport, base_url="http://bar/api/v1", timeout=15
-            ) as door:
+            async with httpx.AsyncClient(transport=transport, base_url="http://bar/api/v1") as door:
                 yield restored, door
     finally:
         await server.stop()

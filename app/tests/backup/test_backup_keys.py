@@ -31,6 +31,7 @@ from bitebyte.repository.errors import RepositoryError
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys, parse_keys
 from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 pytestmark = pytest.mark.anyio
@@ -72,7 +73,7 @@ async def bootstrapped(folder: Path, dsn: str, **settings: Any) -> AsyncGenerato
     """Starts a node and bootstraps it as the operator does."""
     async with serving(**joining(folder, "owl-0", dsn, insecure_cookie=True, **settings)) as node:
         member_id = (await node.identity())["id"]
-        async with asyncio.timeout(120):
+        async with asyncio.timeout(DEADLINE_S):
             while (await node.order(CLUSTER_ID, member_id)).status_code == 503:
                 pass
         await node.until_ready()

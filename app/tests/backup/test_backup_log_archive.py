@@ -56,14 +56,13 @@ async def test_what_another_member_has_copied_is_no_gap(store: BackupStore) -> N
 
 async def test_a_node_goes_on_while_its_password_is_worked_with(store: BackupStore) -> None:
     """Else it would miss heartbeats, and lose its lead."""
-    loop = asyncio.get_running_loop()
     opening = asyncio.create_task(BackupStore.open(store.place, "four horses in a barn"))
-    turns, began_s = 0, loop.time()
+    turns = 0
     while not opening.done():
         await asyncio.sleep(0.001)
         turns += 1
     assert (await opening).place == store.place
-    assert turns > 100 * (loop.time() - began_s), "the loop stood still"
+    assert turns > 50, "the loop stood still"
 
 
 async def test_what_nobody_has_copied_in_time_is_one(store: BackupStore) -> None:

@@ -50,6 +50,7 @@ from bitebyte.repository.database import Database
 from bitebyte.repository.errors import ForeignDatabase, RepositoryError
 from bitebyte.repository.maintenance.restoring import install_snapshot
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -319,13 +320,15 @@ async def test_a_cluster_can_begin_with_a_backup_by_itself(
     await _interrupt_a_restore(evening, postgres_dsn)
     async with serving(**options) as node:
         waiting = await node.identity()
-        async with asyncio.timeout(120):  # as the operator, it asks again while the restore goes on
+        async with asyncio.timeout(
+            DEADLINE_S
+        ):  # as the operator, it asks again while the restore goes on
             while (founded := await node.order(CLUSTER_ID, waiting["id"])).status_code == 503:
                 pass
         assert founded.json()["state"] == "voter"
         assert (await node.identity())["name"] == "night-owl-0", "not its name who made the backup"
         await node.until_ready()
-        async with httpx.AsyncClient(base_url=f"{node.http.base_url}/api/v1", timeout=15) as door:
+        async with httpx.AsyncClient(base_url=f"{node.http.base_url}/api/v1") as door:
             assert evening.last in await order_ids(door, await _sign_in(door))
 
 

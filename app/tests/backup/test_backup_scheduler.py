@@ -19,6 +19,7 @@ from bitebyte.node.node import Node
 from bitebyte.repository.postgres.embedded import server_of
 from bitebyte.service.cluster.health_summary import backups_of
 from bitebyte.telemetry.metrics import Metrics
+from bitebyte_e2e.waiting import DEADLINE_S
 
 PASSWORD = "four horses in a barn"
 
@@ -89,7 +90,7 @@ async def _scenario(cluster: Cluster, plan: BackupPlan) -> None:
 
         await kept[maker].stop()
         await cluster.stop(maker)
-        applied = await cluster.leader.propose(register("ada@example.org"), timeout_s=10)
+        applied = await cluster.leader.propose(register("ada@example.org"), timeout_s=DEADLINE_S)
         await until(lambda: _copied_index(plan.place) >= applied.index, "another one to copy")
 
 
@@ -128,7 +129,7 @@ async def test_the_owner_is_told_of_a_lost_disk_and_of_damage_also_after_a_resta
         disk.rename(drawer)
         (tmp_path / "second").rename(disk)
         await until(lambda: kept.made == 2, "a backup on the second disk")
-        applied = await node.propose(register("ada@example.org"), timeout_s=10)
+        applied = await node.propose(register("ada@example.org"), timeout_s=DEADLINE_S)
         await until(lambda: _copied_index(plan.place) >= applied.index, "the log to be copied")
         max(disk.glob("*/log/0*")).unlink()
         await until(lambda: problem() == "damaged", "the gap to be found")

@@ -7,6 +7,7 @@ import pytest
 
 from bitebyte.repository.errors import RepositoryError
 from bitebyte.repository.maintenance.scratch import scratch_database
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -21,7 +22,7 @@ async def test_a_second_verification_waits_for_the_first(postgres_dsn: str) -> N
         async with scratch_database(postgres_dsn, **options) as dsn:
             return dsn
 
-    async with asyncio.timeout(120):
+    async with asyncio.timeout(DEADLINE_S):
         async with scratch_database(postgres_dsn) as first:
             second = asyncio.create_task(verify())
             connection = await asyncpg.connect(first)

@@ -4,6 +4,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 WITH_A_LATE_THREAD = """
 import asyncio, sys, time
 from bitebyte.backup.store import is_begun
@@ -20,4 +22,4 @@ Loop().run_until_complete(is_begun(sys.argv[1]))
 
 def test_a_thread_of_the_store_that_is_late_does_not_abort_the_program(tmp_path: Path) -> None:
     command = [sys.executable, "-c", WITH_A_LATE_THREAD, tmp_path]
-    assert subprocess.run(command, check=False, cwd=tmp_path, timeout=60).returncode == 0
+    assert subprocess.run(command, check=False, cwd=tmp_path, timeout=DEADLINE_S).returncode == 0

@@ -28,6 +28,7 @@ from bitebyte.domain.invariants import check
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.clock import SystemClock
+from bitebyte_e2e.waiting import DEADLINE_S
 
 HOUR_MS = 3600 * 1000
 YEAR_MS = 365 * 24 * HOUR_MS
@@ -105,7 +106,7 @@ def test_a_bar_comes_back_from_the_future(
         assert ms_of((await owner.get(f"/orders/{after['id']}"))["placed_at"]) <= placed_ms
         await sit_down(http, bar.id, await set_up_table(owner, bar.id))
 
-        await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=30)
+        await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
         rows = [row async for row in member.database.state.all_rows()]
         now_ms = SystemClock().now_ms()
         tomorrow = time.strftime("%F", time.gmtime(time.time() + 86_400))

@@ -25,8 +25,8 @@ from bitebyte.demo.sample_data import ROUNDS, TABLES, load_sample_data, table_pa
 from bitebyte.demo.stock_file import menu_csv, parse_stock, stock_csv
 from bitebyte.domain.kernel.units import parse_quantity
 from bitebyte.service.kernel.clock import SystemClock, time_text
+from bitebyte_e2e.waiting import DEADLINE_S
 
-READY_DEADLINE_S = 60.0
 STOCK = parse_stock(stock_csv())
 
 
@@ -63,14 +63,14 @@ def node_url(tmp_path: Path, clock: HistoryClock) -> Generator[str]:
             yield plan.url
         finally:
             node.terminate()
-            node.wait(30)
+            node.wait(DEADLINE_S)
 
 
 class InterruptedApi(PublicApi):
     """Stops answering after so many calls, as if the demo had been ended there."""
 
     def __init__(self, url: str, *, calls_max: int) -> None:
-        super().__init__([url], deadline_s=READY_DEADLINE_S, stopping=threading.Event())
+        super().__init__([url], deadline_s=DEADLINE_S, stopping=threading.Event())
         self._calls_left = calls_max
         self._counting = threading.Lock()
 
@@ -226,7 +226,7 @@ def test_a_load_that_was_interrupted_is_finished_and_repeated_without_doubling(
         interrupted = InterruptedApi(node_url, calls_max=calls_max)
         with pytest.raises(Unreachable, match="interrupted"):
             load_bar(interrupted, stock=STOCK)
-    api = PublicApi([node_url], deadline_s=READY_DEADLINE_S, stopping=threading.Event())
+    api = PublicApi([node_url], deadline_s=DEADLINE_S, stopping=threading.Event())
     for _ in range(2):
         load_bar(api, stock=STOCK)
         assert_bar_is_as_written(api)

@@ -9,6 +9,7 @@ from bitebyte.demo.cluster_file import draw_cluster
 from bitebyte.demo.messages import where_to_look
 from bitebyte.demo.monitoring import run_prometheus
 from bitebyte.demo.plan import DemoOptions, NodePlan, node_command, plan_nodes
+from bitebyte_e2e.waiting import DEADLINE_S
 
 OPTIONS = DemoOptions(data_dir=Path("data"), metrics_port=9180, rules_path=Path("/rules.yaml"))
 
@@ -37,7 +38,7 @@ def test_a_prometheus_that_ends_is_told_of_and_ends_nothing_else(tmp_path: Path)
 
     async def scene() -> None:
         stopping = asyncio.Event()
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(DEADLINE_S):
             await run_prometheus(
                 "false", options, plans(options), say=said.append, stopping=stopping
             )

@@ -33,7 +33,6 @@ def test_it_opens_although_a_node_was_removed_from_the_cluster(
         return (sys.executable, str(NODE), str(plan.http_port), *removed)
 
     monkeypatch.setattr(run, "node_command", command)
-    monkeypatch.setattr(run, "READY_DEADLINE_S", 30.0)
     write_cluster(tmp_path, read_or_draw_cluster(tmp_path).with_bar_loaded())
     first_port = free_port_block(9)
     options = DemoOptions(tmp_path, first_port, first_port + 3, first_port + 6)

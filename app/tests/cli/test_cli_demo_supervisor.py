@@ -11,8 +11,8 @@ from bitebyte.demo.errors import NodeRefused
 from bitebyte.demo.messages import ProcessState
 from bitebyte.demo.plan import NodePlan
 from bitebyte.demo.supervisor import NodeSupervisor
+from bitebyte_e2e.waiting import DEADLINE_S
 
-DEADLINE_S = 20.0
 STAYS = "import signal; print('up', flush=True); signal.pause()"
 STAYS_DEAF = (
     "import signal; signal.signal(signal.SIGTERM, signal.SIG_IGN); "

@@ -8,6 +8,7 @@ from admin_cluster import AdminCluster, running_admin_cluster
 from bitebyte.domain.accounts.account import RegisterAccount
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.ids import Uuid7Source
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -36,7 +37,7 @@ async def register(cluster: AdminCluster) -> None:
         role="customer",
         password_hash="argon2id",
     )
-    await cluster.members["node-1"].node.propose(command, timeout_s=10)
+    await cluster.members["node-1"].node.propose(command, timeout_s=DEADLINE_S)
 
 
 async def test_show_decodes_the_log_and_pages_through_it(cluster: AdminCluster) -> None:

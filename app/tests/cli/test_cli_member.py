@@ -7,6 +7,7 @@ from admin_cluster import AdminCluster, running_admin_cluster
 from member_waiting import until
 
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -65,7 +66,7 @@ async def test_a_voter_is_demoted_and_promoted_again(cluster: AdminCluster) -> N
     assert answer["member"]["state"] == "learner"
     again = await cluster.run_json("member", "demote", "2")
     assert again["member"]["state"] == "learner"
-    answer = await cluster.run_json("member", "promote", "node-2", "--timeout", "30")
+    answer = await cluster.run_json("member", "promote", "node-2", "--timeout", str(DEADLINE_S))
     assert answer["member"]["state"] == "voter"
 
 
@@ -95,14 +96,20 @@ async def test_a_new_node_is_added_votes_and_takes_the_place_of_another(
         await cluster.start(number, join=True, **cluster.own_server(number))
     old = ["node-1", "node-2", "node-3"]
     added = await cluster.run_json(
-        "member", "add", cluster.urls["node-4"], "--timeout", "60", asks=old
+        "member", "add", cluster.urls["node-4"], "--timeout", str(DEADLINE_S), asks=old
     )
     assert (added["outcome"], added["member"]["state"]) == ("done", "voter")
     again = await cluster.run_json("member", "add", cluster.urls["node-4"], asks=old)
     assert again["member"] == {**again["member"], "id": added["member_id"], "state": "voter"}
 
     replaced = await cluster.run_json(
-        "member", "replace", "node-4", cluster.urls["node-5"], "--timeout", "60", asks=old
+        "member",
+        "replace",
+        "node-4",
+        cluster.urls["node-5"],
+        "--timeout",
+        str(DEADLINE_S),
+        asks=old,
     )
     names = {member["name"]: member["state"] for member in replaced["members"]}
     assert names == dict.fromkeys([*old, "node-5"], "voter")

@@ -7,11 +7,14 @@ import pytest
 from cluster_double import Heard, serve
 
 from bitebyte.demo.api_client import PublicApi, Unreachable, call
+from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
 
 PROBLEM = {"code": "no_leader", "detail": "an election is under way", "status": 503}
 
 
-def api(*urls: str, deadline_s: float = 10.0, stopping: threading.Event | None = None) -> PublicApi:
+def api(
+    *urls: str, deadline_s: float = DEADLINE_S, stopping: threading.Event | None = None
+) -> PublicApi:
     return PublicApi(urls, deadline_s=deadline_s, stopping=stopping or threading.Event())
 
 
@@ -70,11 +73,11 @@ def test_a_demo_that_is_stopped_waits_for_no_election() -> None:
     stopping = threading.Event()
     stopping.set()
     with serve(PROBLEM, status=503) as url, pytest.raises(Unreachable, match="being stopped"):
-        api(url, deadline_s=60.0, stopping=stopping).request("GET", "/bars")
+        api(url, deadline_s=NEVER_S, stopping=stopping).request("GET", "/bars")
 
 
 def test_what_is_not_json_is_shown_as_it_is() -> None:
     with serve({"a": 1}, content_type="text/html") as url:
-        answer = call(url, "GET", "/", timeout_s=5.0)
+        answer = call(url, "GET", "/", timeout_s=DEADLINE_S)
     assert answer.body == '{"a": 1}'
     assert answer.field("a") is None

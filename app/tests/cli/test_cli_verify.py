@@ -9,6 +9,7 @@ from bitebyte.cli.verify import Checked, Verification, verdict_lines
 from bitebyte.domain.accounts.account import RegisterAccount
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.ids import Uuid7Source
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -26,7 +27,7 @@ async def cluster(
 
 
 async def test_verify_finds_equal_databases_equal(cluster: AdminCluster) -> None:
-    result = await cluster.run("verify", "--timeout", "30")
+    result = await cluster.run("verify", "--timeout", str(DEADLINE_S))
     assert result.exit_code == 0, result.output
     assert "equal: 3 members" in result.stdout
     assert result.stdout.count("row types checksummed") == 3
@@ -44,15 +45,15 @@ async def test_verify_names_the_member_whose_rows_differ_and_their_kind(
         password_hash="argon2id",
     )
     nodes = [member.node for member in cluster.members.values()]
-    proposed = await nodes[0].propose(command, timeout_s=10)
-    await nodes[1].progress.wait_flushed(proposed.index, timeout_s=10)
+    proposed = await nodes[0].propose(command, timeout_s=DEADLINE_S)
+    await nodes[1].progress.wait_flushed(proposed.index, timeout_s=DEADLINE_S)
     await cluster.change_rows("node-2", "UPDATE accounts SET display_name = 'Eve'")
 
-    result = await cluster.run("verify", "--timeout", "30")
+    result = await cluster.run("verify", "--timeout", str(DEADLINE_S))
     assert result.exit_code == 1, result.output
     assert "account differs: node-1, node-3 | node-2" in result.stdout.splitlines()
     assert "NOT equal at index" in result.stdout
-    answer = await cluster.run_json("verify", "--timeout", "30", exit_code=1)
+    answer = await cluster.run_json("verify", "--timeout", str(DEADLINE_S), exit_code=1)
     assert answer["is_equal"] is False
     assert answer["differences"] == [
         {"kind": "account", "groups": [["node-1", "node-3"], ["node-2"]]}

@@ -20,9 +20,9 @@ from bitebyte.home.invitation import (
     accepting,
     inviting,
 )
+from bitebyte_e2e.waiting import DEADLINE_S
 
 WELCOME = Welcome(cluster_id=7, name="kitchen", certificate=b"ca", key=b"key")
-PATIENCE_S = 20.0
 
 
 @pytest.fixture
@@ -37,13 +37,13 @@ def aside() -> Iterator[Callable[..., Future[object]]]:
         yield pool.submit
 
 
-def host(invitation: Invitation, patience_s: float = PATIENCE_S) -> int:
+def host(invitation: Invitation, patience_s: float = DEADLINE_S) -> int:
     """Lets the first newcomer in; the id that its node has."""
     until_s = time.monotonic() + patience_s
     with invitation.newcomer(until_s=until_s) as (newcomer, asks):
         assert asks.host_name == "kitchen.lan"
         newcomer.say(WELCOME)
-        ready = newcomer.hear(Ready, timeout_s=PATIENCE_S)
+        ready = newcomer.hear(Ready, timeout_s=DEADLINE_S)
         newcomer.say(Added())
         return ready.member_id
 
@@ -64,7 +64,7 @@ def test_whoever_has_the_code_comes_in_once(
         ):
             pass
         bar.say(Ready(11, "127.0.0.1:7080"))
-        bar.hear(Added, timeout_s=PATIENCE_S)
+        bar.hear(Added, timeout_s=DEADLINE_S)
     assert hosting.result() == 11
 
 
@@ -102,13 +102,13 @@ def test_strangers_at_the_port_keep_nobody_out(
         stranger.sendall(b"GET / HTTP/1.1\r\n\r\n")
     with accepting(invitation.code, ask) as (bar, _):
         bar.say(Ready(11, "127.0.0.1:7080"))
-        bar.hear(Added, timeout_s=PATIENCE_S)
+        bar.hear(Added, timeout_s=DEADLINE_S)
     assert hosting.result() == 11
 
 
 def test_a_refusal_says_why(invitation: Invitation, aside: Callable[..., Future[object]]) -> None:
     def refuse() -> None:
-        with invitation.newcomer(until_s=time.monotonic() + PATIENCE_S) as (newcomer, _):
+        with invitation.newcomer(until_s=time.monotonic() + DEADLINE_S) as (newcomer, _):
             newcomer.say(Refusal("an older program"))
 
     refusing = aside(refuse)

@@ -103,7 +103,7 @@ def test_ten_times_the_usual_input_takes_ten_times_the_calls(name: str) -> None:
     assert calls_of(lambda: read(tenfold)) <= 10.5 * calls_of(lambda: read(usual))
 
 
-@pytest.mark.timeout(30)
+@pytest.mark.usefixtures("cpu_budget")
 @pytest.mark.parametrize(
     ("name", "make"),
     [

@@ -34,7 +34,7 @@ def test_damaged_input_is_read_or_refused(name: str, seed: int) -> None:
         parser.outcome(damaged(parser.samples, chance))
 
 
-@pytest.mark.timeout(30)
+@pytest.mark.usefixtures("cpu_budget")
 @pytest.mark.parametrize("name", PARSERS)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_no_run_of_one_thing_makes_a_parser_hang(name: str, seed: int) -> None:

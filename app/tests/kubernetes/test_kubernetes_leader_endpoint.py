@@ -16,6 +16,7 @@ from bitebyte.kubernetes.endpoint_slice import (
     SliceName,
 )
 from bitebyte.kubernetes.leader_endpoint import LeaderEndpoint, keeping
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -71,7 +72,7 @@ async def kept(
 
 
 async def until(condition: Callable[[], object]) -> None:
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while not condition():
             await asyncio.sleep(0.005)
 
@@ -294,7 +295,7 @@ async def test_without_an_api_server_the_node_goes_on_and_one_line_says_so(
             member.change(leads_term=7)
             await until(lambda: any("not_written" in line["event"] for line in lines))
             ticks = 0
-            async with asyncio.timeout(5):
+            async with asyncio.timeout(DEADLINE_S):
                 while ticks < 100:
                     await asyncio.sleep(0.002)
                     ticks += 1

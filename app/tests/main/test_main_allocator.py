@@ -3,6 +3,8 @@
 import subprocess
 import sys
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 _PRELUDE = """
 import asyncio, pathlib, resource
 from bitebyte.main.allocator import keep_heap_trimmed, return_large_blocks
@@ -32,10 +34,12 @@ asyncio.run(main())
 
 
 def test_the_memory_of_a_password_hash_goes_back_to_the_system() -> None:
-    kept_mib = float(subprocess.check_output([sys.executable, "-c", _HASHING], timeout=120))
+    kept_mib = float(subprocess.check_output([sys.executable, "-c", _HASHING], timeout=DEADLINE_S))
     assert kept_mib < 10
 
 
 def test_free_pages_between_blocks_in_use_go_back_to_the_system() -> None:
-    kept_mib = float(subprocess.check_output([sys.executable, "-c", _FRAGMENTING], timeout=120))
+    kept_mib = float(
+        subprocess.check_output([sys.executable, "-c", _FRAGMENTING], timeout=DEADLINE_S)
+    )
     assert kept_mib < 10

@@ -21,6 +21,7 @@ from bitebyte.repository.errors import DamagedDatabase
 from bitebyte.transport.frames import StatusReport
 from bitebyte_e2e.database_template import make_data_dir
 from bitebyte_e2e.disk_faults import MIB, file_of, sql
+from bitebyte_e2e.waiting import DEADLINE_S
 
 THREE = ConfState(voters=(1, 2, 3))
 WELL = StatusReport(1, 1, 1, "")
@@ -71,7 +72,7 @@ async def test_the_only_member_serves_while_it_can_and_its_data_never_moves(
         assert not list(pg_data.parent.glob("*damaged*"))
 
     with capture_logs() as lines:
-        async with serving(**options) as node, asyncio.timeout(60):
+        async with serving(**options) as node, asyncio.timeout(DEADLINE_S):
             await found(node)
             while (await node.answer("GET", "/members")).json()["cluster_version"] == 1:
                 await asyncio.sleep(0.05)  # until it has nothing more to write
@@ -97,7 +98,7 @@ async def test_a_member_that_has_lost_rows_passes_its_state_to_no_member_and_no_
     pg_data, store, password = tmp_path / "node" / "postgres", tmp_path / "store", tmp_path / "key"
     make_data_dir(pg_data.parent)
     options = joining(tmp_path, "node-1", "", database_dsn_file=None, data_dir=pg_data.parent)
-    async with serving(**options) as node, asyncio.timeout(60):
+    async with serving(**options) as node, asyncio.timeout(DEADLINE_S):
         await found(node)
         assert (await node.http.post("/api/v1/accounts", json=ANN)).status_code == 201
         accounts = file_of(pg_data, "accounts")
@@ -115,7 +116,7 @@ async def test_a_member_that_has_lost_rows_passes_its_state_to_no_member_and_no_
         async with (
             serving(**options) as node,
             serving(**joining(tmp_path, "node-2", joiner_dsn)) as new,
-            asyncio.timeout(60),
+            asyncio.timeout(DEADLINE_S),
         ):
             assert "of accounts is gone" in (await until_said("node.damaged"))["reason"]
             again = await node.http.post("/api/v1/accounts", json=ANN)

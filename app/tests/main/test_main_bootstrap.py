@@ -11,7 +11,8 @@ from node_processes import CLUSTER_ID, command_line, joining, serving, start_pro
 from typer.testing import CliRunner
 
 from bitebyte.cli import app
-from bitebyte.main import process
+from bitebyte.main import listeners, process
+from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
 
 pytestmark = pytest.mark.anyio
 
@@ -82,33 +83,27 @@ async def test_while_it_takes_a_backup_in_it_lives_and_is_not_ready(
         await node.until_ready()
 
 
-SILENCE_S_MAX = 10.0
-"""It takes a second, and several on a busy machine; a liveness probe waits for a minute."""
-
-
-async def test_the_addresses_are_there_again_within_a_moment(
-    postgres_dsn: str, tmp_path: Path
+async def test_the_addresses_come_back_without_waiting_for_probes_to_end(
+    postgres_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(listeners, "HTTP_SHUTDOWN_S", NEVER_S)
     async with serving(**joining(tmp_path, "node-1", postgres_dsn)) as node:
         own_id = (await node.identity())["id"]
-        loop = asyncio.get_running_loop()
         is_done = False
 
-        async def longest_silence_s(client: httpx.AsyncClient) -> float:
-            longest_s, heard_s = 0.0, loop.time()
+        async def probe(client: httpx.AsyncClient) -> None:
             while not is_done:
                 # As a probe does it: a connection of its own for each request.
                 with contextlib.suppress(httpx.TransportError):
                     answer = await client.get("/livez", headers={"Connection": "close"})
                     assert answer.status_code == 200
-                    longest_s, heard_s = max(longest_s, loop.time() - heard_s), loop.time()
-            return max(longest_s, loop.time() - heard_s)
+            assert (await client.get("/livez")).status_code == 200
 
-        silences = [asyncio.create_task(longest_silence_s(c)) for c in (node.admin, node.http)]
+        probes = [asyncio.create_task(probe(c)) for c in (node.admin, node.http)]
         assert (await node.order(CLUSTER_ID, own_id)).status_code == 200
         await node.until_ready()
         is_done = True
-        assert max(await asyncio.gather(*silences)) < SILENCE_S_MAX
+        await asyncio.gather(*probes)
 
 
 @pytest.mark.parametrize(
@@ -179,7 +174,7 @@ async def test_killed_before_it_answered_it_has_founded_and_says_so(
     process = start_process(command_line(options), tmp_path / "killed.log", program)
     url = f"http://{options['admin_listen']}/admin/v1"
     try:
-        async with httpx.AsyncClient(base_url=url, timeout=15.0) as admin, asyncio.timeout(60):
+        async with httpx.AsyncClient(base_url=url) as admin, asyncio.timeout(DEADLINE_S):
             while True:
                 try:
                     own_id = (await admin.get("/identity")).raise_for_status().json()["id"]

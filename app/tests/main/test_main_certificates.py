@@ -15,10 +15,10 @@ from bitebyte.config import Address
 from bitebyte.transport import PeerTls
 from bitebyte.transport.tls import expiry_of
 from bitebyte_e2e.ports import free_ports
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
-WAIT_S = 60.0
 EXPIRY = "bitebyte_tls_certificate_expiry_timestamp_seconds"
 
 
@@ -34,7 +34,7 @@ async def until_shown(address: Address, files: PeerTls, client: ssl.SSLContext) 
     """Until whoever connects there is shown the certificate that lies in the file."""
     wanted = x509.load_pem_x509_certificate(files.certificate_file.read_bytes())
     shown = None
-    async with asyncio.timeout(WAIT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while shown != wanted:
             with contextlib.suppress(OSError):  # it does not listen yet
                 _, writer = await asyncio.open_connection(
@@ -49,7 +49,7 @@ async def until_shown(address: Address, files: PeerTls, client: ssl.SSLContext) 
 async def until_told(port: int, files: dict[str, PeerTls]) -> None:
     """Until the metrics say of each that it ends when its file says so."""
     wanted = {name: expiry_of(one.certificate_file) for name, one in files.items()}
-    async with asyncio.timeout(WAIT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while {
             one.labels["name"]: one.value for one in await samples(port) if one.name == EXPIRY
         } != wanted:

@@ -9,7 +9,7 @@ import asyncpg
 import pytest
 from api_scene import Http, device, open_bar, order, sign_up
 from member_waiting import until
-from node_processes import STOP_TIMEOUT_S, start_process
+from node_processes import start_process
 from test_main_database_refuses import postmaster_of
 
 from bitebyte.home.folder import database_dir, read_or_create_identity
@@ -19,6 +19,7 @@ from bitebyte.repository.errors import EmbeddedPostgresError, WriteFailed
 from bitebyte.repository.postgres.embedded import server_of
 from bitebyte_e2e.database_template import make_data_dir
 from bitebyte_e2e.ports import free_ports
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 @pytest.mark.anyio
@@ -51,7 +52,7 @@ async def test_serve_survives_a_kill_during_a_log_write_and_never_confirms_that_
             waiting = (
                 "SELECT pid FROM pg_locks WHERE NOT granted AND relation = 'raft_log'::regclass"
             )
-            async with asyncio.timeout(STOP_TIMEOUT_S):
+            async with asyncio.timeout(DEADLINE_S):
                 while (writer := await database.fetchval(waiting)) is None:
                     await asyncio.sleep(0.01)
             for pid in (writer, postmaster_of(database_dir(folder))):
@@ -65,7 +66,7 @@ async def test_serve_survives_a_kill_during_a_log_write_and_never_confirms_that_
             assert stored == {confirmed["id"], retried["id"]}
     finally:
         serve.terminate()
-        exit_code = serve.wait(STOP_TIMEOUT_S)
+        exit_code = serve.wait(DEADLINE_S)
     assert exit_code == 0
 
 

@@ -13,10 +13,9 @@ from structlog.testing import capture_logs
 from bitebyte.config import load_node_config
 from bitebyte.main import process
 from bitebyte.repository.errors import DatabaseUnavailable
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
-
-TIMEOUT_S = 20.0
 
 
 class LateServer:
@@ -39,7 +38,7 @@ def late(postgres_dsn: str) -> Iterator[LateServer]:
 
 
 async def until_it_waits(lines: list[dict[str, object]]) -> None:
-    async with asyncio.timeout(TIMEOUT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while not any(line["event"] == "node.waits_for_database" for line in lines):
             await asyncio.sleep(0.01)
 

@@ -12,11 +12,12 @@ from typing import Any
 import httpx
 import pytest
 from member_waiting import until
-from node_processes import CLUSTER_ID, STOP_TIMEOUT_S, ServedNode, joining, serving
+from node_processes import CLUSTER_ID, ServedNode, joining, serving
 from structlog.testing import capture_logs
 from test_main_database_late import LateServer
 
 from bitebyte.main import database_probe
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -39,7 +40,7 @@ async def found_cluster(node: ServedNode) -> dict[str, str]:
 
 
 async def until_unready_for(node: ServedNode, reasons: list[str]) -> None:
-    async with asyncio.timeout(STOP_TIMEOUT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while True:
             with contextlib.suppress(httpx.TransportError):
                 if (await node.http.get("/readyz")).json()["reasons"] == reasons:

@@ -6,13 +6,15 @@ from pathlib import Path
 
 import httpx
 import pytest
-from node_processes import STOP_TIMEOUT_S, ServedNode, joining, serving
+from node_processes import ServedNode, joining, serving
+
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
 
 async def why_not_ready(node: ServedNode) -> str:
-    async with asyncio.timeout(STOP_TIMEOUT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while True:
             with contextlib.suppress(httpx.TransportError):
                 return (await node.http.get("/readyz")).text
@@ -26,7 +28,7 @@ async def test_a_fence_stops_its_member_until_it_is_lifted(
     async with serving(**options) as node:
         before = await node.identity()
         fenced.write_text("node-10\nnode-1")
-        await asyncio.wait_for(node.stop.wait(), STOP_TIMEOUT_S)
+        await asyncio.wait_for(node.stop.wait(), DEADLINE_S)
     async with serving(**options) as node:
         assert "fenced" in await why_not_ready(node)
         assert (await node.http.get("/livez")).status_code == 200

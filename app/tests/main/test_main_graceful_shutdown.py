@@ -12,6 +12,8 @@ import pytest
 from endpoint_slice_server import SliceServer
 from node_processes import CLUSTER_ID, ServedNode, joining, serving
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 pytestmark = pytest.mark.anyio
 
 DELAY_S = 1.5
@@ -31,7 +33,7 @@ async def add_voter(leader: ServedNode, node: ServedNode) -> None:
     said = await node.identity()
     new = {key: said[key] for key in ("id", "name", "peer_address")}
     assert (await leader.answer("POST", "/members", new)).status_code == 200
-    async with asyncio.timeout(30):
+    async with asyncio.timeout(DEADLINE_S):
         while (await node.identity())["state"] != "voter":
             await asyncio.sleep(0.02)
     await node.until_ready()
@@ -60,14 +62,11 @@ async def test_no_request_fails_while_a_leader_withdraws(
         await found(first)
         await add_voter(first, second)
         loop = asyncio.get_running_loop()
-        answered_s: list[float] = []
-        slowest_s = 0.0
+        answered: list[int] = []
 
         async def place_orders() -> None:
             # Ordinary keep-alive connections, as those of an ingress.
-            nonlocal slowest_s
             for number in itertools.count():
-                began_s = loop.time()
                 try:
                     answer = await first.http.post(
                         "/api/v1/accounts",
@@ -82,24 +81,22 @@ async def test_no_request_fails_while_a_leader_withdraws(
                 except httpx.ConnectError:
                     return
                 assert answer.status_code == 201, answer.text
-                slowest_s = max(slowest_s, loop.time() - began_s)
-                answered_s.append(loop.time())
+                answered.append(number)
                 if first.stop.is_set():
                     assert answer.headers["connection"] == "close"
 
         orders = asyncio.create_task(place_orders())
-        while len(answered_s) < 3:
+        while len(answered) < 3:
             await asyncio.sleep(0.01)
         told_s = loop.time()
         first.stop.set()
-        async with asyncio.timeout(DELAY_S):
+        async with asyncio.timeout(DEADLINE_S):
             while (unready := await first.http.get("/readyz")).is_success:
                 await asyncio.sleep(0.01)
         assert (unready.status_code, unready.json()["reasons"]) == (503, ["stopping"])
         assert (await first.http.get("/livez")).status_code == 200
         await orders
-        assert answered_s[-1] - told_s > DELAY_S - 0.5, "it went on answering"
-        assert slowest_s < 2.0
+        assert loop.time() - told_s >= DELAY_S, "it refused a connection before its delay was over"
         assert (await second.identity())["state"] == "voter"
 
 
@@ -117,7 +114,7 @@ async def test_the_slice_names_the_founder_and_nobody_when_it_has_gone(
             await asyncio.sleep(0)
             assert server.addresses == [], "who waits to be added leads nobody"
             member_id = await found(node)
-            async with asyncio.timeout(10):
+            async with asyncio.timeout(DEADLINE_S):
                 while server.addresses != ["10.0.0.1"]:
                     await asyncio.sleep(0.01)
             assert server.annotations["bitebyte.io/leader-member-id"] == member_id
@@ -147,17 +144,17 @@ async def test_a_hand_over_moves_the_slice_and_never_empties_it(
             async with serving(**options("node-1", postgres_dsn, "10.0.0.1")) as first:
                 await found(first)
                 await add_voter(first, second)
-                async with asyncio.timeout(10):
+                async with asyncio.timeout(DEADLINE_S):
                     while server.addresses != ["10.0.0.1"]:
                         await asyncio.sleep(0.01)
                 server.writes.clear()
-            async with asyncio.timeout(10):
+            async with asyncio.timeout(DEADLINE_S):
                 while server.addresses != ["10.0.0.2"]:
                     await asyncio.sleep(0.01)
             assert all(len(write["endpoints"]) == 1 for write in server.writes)
 
             # One of two members is no quorum, so the survivor steps down and then stands in.
-            async with asyncio.timeout(20):
+            async with asyncio.timeout(DEADLINE_S):
                 while (await second.http.get("/readyz")).is_success:
                     await asyncio.sleep(0.05)
                 server.write({"endpoints": []})

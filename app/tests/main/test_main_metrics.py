@@ -16,15 +16,13 @@ from prometheus_client.samples import Sample
 from bitebyte.main import process
 from bitebyte.telemetry.definitions import OTHER
 from bitebyte_e2e.ports import free_ports
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
-WAIT_S = 60.0
-"""Migrations and the first look into the database, on a busy machine."""
-
 
 async def samples(port: int) -> list[Sample]:
-    async with httpx.AsyncClient(timeout=15) as client:
+    async with httpx.AsyncClient() as client:
         answer = await client.get(f"http://127.0.0.1:{port}/metrics")
     assert answer.status_code == 200
     families = text_string_to_metric_families(answer.text)
@@ -37,7 +35,7 @@ async def readings(port: int) -> dict[str, float]:
 
 
 async def until_reads(port: int, **wanted: float) -> None:
-    async with asyncio.timeout(WAIT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while True:
             with contextlib.suppress(httpx.TransportError):
                 if wanted.items() <= (await readings(port)).items():

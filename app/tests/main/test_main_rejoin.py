@@ -11,6 +11,7 @@ from structlog.testing import capture_logs
 from bitebyte.main.process import EXIT_REMOVED
 from bitebyte.repository.database import Database
 from bitebyte_e2e.slow_link import slow_link
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -36,7 +37,7 @@ async def remove(leader: ServedNode, member_id: str) -> None:
 
 
 async def until_state(node: ServedNode, state: str, *, not_id: str = "") -> dict[str, str]:
-    async with asyncio.timeout(30):
+    async with asyncio.timeout(DEADLINE_S):
         while True:
             said = await node.identity()
             if said["state"] == state and said["id"] != not_id:
@@ -92,7 +93,7 @@ async def test_who_is_removed_while_it_runs_joins_anew_after_a_restart_with_no_p
             unready = await second.http.get("/readyz")
             assert unready.json()["reasons"] == ["removed from the cluster"]
             # Its word is durable before anybody is told to stop it.
-            async with asyncio.timeout(30):
+            async with asyncio.timeout(DEADLINE_S):
                 connection = await asyncpg.connect(joiner_dsn)
                 while not await connection.fetchval("SELECT count(*) FROM member_retirement"):
                     await asyncio.sleep(0.02)
@@ -112,7 +113,7 @@ async def test_with_no_peer_to_ask_nothing_is_set_aside_on_a_guess(
         await remove(first, old_id)
     with capture_logs() as lines:
         async with serving(**options) as second:
-            async with asyncio.timeout(30):
+            async with asyncio.timeout(DEADLINE_S):
                 while not any(line["event"] == "peer.unreachable" for line in lines):
                     await asyncio.sleep(0.02)
             said = await second.identity()
@@ -167,7 +168,7 @@ async def test_who_was_removed_before_its_snapshot_arrived_joins_anew_too(
 
 async def until_noted(dsn: str) -> None:
     connection = await asyncpg.connect(dsn)
-    async with asyncio.timeout(30):
+    async with asyncio.timeout(DEADLINE_S):
         while not await connection.fetchval("SELECT count(*) FROM member_contact"):
             await asyncio.sleep(0.01)
     await connection.close()

@@ -8,15 +8,14 @@ from node_processes import CLUSTER_ID, ServedNode, joining, serving
 
 from bitebyte.main.process import EXIT_REMOVED
 from bitebyte_e2e.database_template import make_data_dir
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
-
-TIMEOUT_S = 20.0
 
 
 async def until_state(node: ServedNode, state: str) -> None:
     """Until the node itself knows that this is what it is."""
-    async with asyncio.timeout(TIMEOUT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while (await node.identity())["state"] != state:
             await asyncio.sleep(0.01)
 

@@ -17,10 +17,10 @@ from test_main_metrics import samples
 from bitebyte.main import acceptor
 from bitebyte.transport.tls import expiry_of
 from bitebyte_e2e.ports import free_ports
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
-WAIT_S = 30.0
 HOST = "localhost"
 ANN = {
     "email": "ann@example.org",
@@ -86,7 +86,7 @@ async def site(postgres_dsn: str, tmp_path: Path) -> AsyncGenerator[SecureSite]:
         async with httpx.AsyncClient(base_url=url, verify=trusting) as browser:
             own_id = (await node.identity())["id"]
             assert (await node.order(CLUSTER_ID, own_id)).status_code == 200
-            async with asyncio.timeout(WAIT_S):
+            async with asyncio.timeout(DEADLINE_S):
                 while not await is_ready(browser):
                     await asyncio.sleep(0.01)
             yield SecureSite(node, authority, browser, metrics_port)
@@ -125,7 +125,7 @@ async def test_a_renewed_certificate_is_shown_and_open_connections_go_on(site: S
     writer.write(b"GET /livez HTTP/1.1\r\nHost: bar\r\n\r\n")
     assert (await reader.readline()).startswith(b"HTTP/1.1 200")
     files = site.authority.issue(HOST)
-    async with asyncio.timeout(WAIT_S):
+    async with asyncio.timeout(DEADLINE_S):
         while await site.shown(site.trusting()) == first:
             await asyncio.sleep(0.01)
     writer.write(b"GET /livez HTTP/1.1\r\nHost: bar\r\nConnection: close\r\n\r\n")

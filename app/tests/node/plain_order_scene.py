@@ -23,6 +23,7 @@ from bitebyte.node.meter import NodeMeter
 from bitebyte.node.reads.event_feed import EventFeed
 from bitebyte.raft.types import Entry
 from bitebyte.repository.types import FlushBatch
+from bitebyte_e2e.waiting import DEADLINE_S
 
 OWN_ID = 7
 AT_MS = 1_800_000_000_000
@@ -124,11 +125,11 @@ class Member:
         """As one batch of the log, of which two commands in three are this member's."""
         entries = self._next_entries(commands)
         self.applier.submit(entries)
-        await self.applier.applied.wait(entries[-1].index, timeout_s=60)
+        await self.applier.applied.wait(entries[-1].index, timeout_s=DEADLINE_S)
 
     async def flush_now(self) -> None:
         self.applier.want_flush()
-        await self.applier.flushed.wait(self.applier.applied_index, timeout_s=60)
+        await self.applier.flushed.wait(self.applier.applied_index, timeout_s=DEADLINE_S)
 
     async def all_that_is_known(self) -> dict[str, object]:
         """Ends it."""

@@ -9,6 +9,7 @@ from bitebyte.node.load_detector import RUSH_ENTRIES_MIN, LoadDetector
 from bitebyte.node.meter import NodeMeter
 from bitebyte.node.propose.batching import BATCH_COMMANDS_MIN, LINGER_STEPS_MAX, Batcher
 from bitebyte.node.propose.proposals import Proposals
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -63,7 +64,7 @@ async def test_who_does_not_come_back_is_waited_for_some_milliseconds_and_only_o
     leader.answer()
     for _ in range(LINGER_STEPS_MAX):
         assert leader.writes_after(0) == 0
-        await asyncio.wait_for(leader.turns.get(), 10)
+        await asyncio.wait_for(leader.turns.get(), DEADLINE_S)
     assert leader.writes_after(0) == 3
     leader.answer()
     assert leader.writes_after(3) == 3

@@ -7,6 +7,7 @@ from member_waiting import until
 
 from bitebyte.node.apply.checkpoints import Checkpoints
 from bitebyte.repository.errors import DatabaseUnavailable
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -43,7 +44,7 @@ class Source:
 async def test_a_checkpoint_during_the_digest_of_another_does_not_wait_for_it() -> None:
     source = Source()
     checkpoints = Checkpoints(source, hash_at=str)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         for source.index in (5, 6):
             await checkpoints.begin(source.index)
     first, second = checkpoints.reports

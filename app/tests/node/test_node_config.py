@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte.config import ConfigProblems, load_node_config
+from bitebyte_e2e.waiting import DEADLINE_S
 
 MEMBERS = [f"node-{n}={n}@127.0.0.1:708{n}" for n in (1, 2, 3)]
 
@@ -84,7 +85,7 @@ def test_the_program_lists_all_mistakes_at_once_and_exits_with_2() -> None:
         ],
         capture_output=True,
         text=True,
-        timeout=60,
+        timeout=DEADLINE_S,
         check=False,
     )
     assert result.returncode == 2

@@ -9,6 +9,7 @@ from bitebyte.node.propose.internal_commands import InternalCommands
 from bitebyte.node.types import Proposed
 from bitebyte.raft.confchange import apply_change
 from bitebyte.raft.types import ConfChange, ConfState
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 class PromotingNode:
@@ -38,7 +39,7 @@ def test_a_learner_that_is_promoted_while_it_is_demoted_ends_without_a_vote() ->
     commands = InternalCommands(member_id=1, random_base=0, log_time_ms=lambda: 0)
 
     async def demote() -> None:
-        await MemberAdministration(node, commands).demote(3, timeout_s=5)
+        await MemberAdministration(node, commands).demote(3, timeout_s=DEADLINE_S)
 
     asyncio.run(demote())
     assert node.conf_state == ConfState(voters=(1, 2), learners=(3,))

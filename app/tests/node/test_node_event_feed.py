@@ -9,6 +9,7 @@ from bitebyte.domain.kernel.results import Event
 from bitebyte.node.reads.event_feed import ENTRIES_IN_MEMORY_MAX, EventFeed
 from bitebyte.node.types import EventsExpired, PositionedEvents
 from bitebyte.repository.types import AppliedEntry
+from bitebyte_e2e.waiting import DEADLINE_S
 
 EVENT = Event("order.placed", "bar", "", False, {})
 
@@ -36,7 +37,7 @@ def publish(feed: EventFeed, archive: Archive, indexes: range) -> None:
 
 async def take(feed: EventFeed, after_index: int, count: int) -> list[int]:
     indexes: list[int] = []
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         async for entry in feed.follow(after_index):
             indexes.append(entry.index)
             if len(indexes) == count:

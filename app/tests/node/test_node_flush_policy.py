@@ -17,6 +17,7 @@ from bitebyte.node.load_detector import LoadDetector
 from bitebyte.raft.messages import MsgApp
 from bitebyte.raft.types import ConfState, Entry
 from bitebyte.service.kernel.reads import Consistency, Reader, ReadIntent
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_simulation.loop import Scheduler, SimulatedLoop
 
 
@@ -171,13 +172,15 @@ def stop_ticking(cluster: Cluster) -> None:
 def test_a_command_waits_for_no_heartbeat_when_the_faster_follower_stalls(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.leader
-        await leader.propose(register("ada@a.org"), timeout_s=20)
+        await leader.propose(register("ada@a.org"), timeout_s=DEADLINE_S)
         stop_ticking(cluster)
         for number, member in cluster.members.items():
             if member.node is not leader:
                 member.links.drop(MsgApp)
-                async with asyncio.timeout(20):
-                    written = await leader.propose(register(f"{number}@a.org"), timeout_s=20)
+                async with asyncio.timeout(DEADLINE_S):
+                    written = await leader.propose(
+                        register(f"{number}@a.org"), timeout_s=DEADLINE_S
+                    )
                 assert member.node.applied_index < written.index
                 member.links.drop()
 
@@ -188,7 +191,9 @@ def test_nobody_who_reads_their_own_write_waits_for_the_notice(tmp_path: Path) -
     async def scenario(cluster: Cluster) -> None:
         stop_ticking(cluster)
         for number, node in enumerate(2 * cluster.nodes):
-            written = await cluster.leader.propose(register(f"{number}@a.org"), timeout_s=20)
+            written = await cluster.leader.propose(
+                register(f"{number}@a.org"), timeout_s=DEADLINE_S
+            )
             assert await Reader(node).settle(ReadIntent(min_index=written.index)) >= written.index
 
     run_cluster(tmp_path, 3, scenario)
@@ -203,9 +208,9 @@ def test_an_anonymous_list_asks_for_a_flush(
         # The leader's background work asks for flushes by itself.
         follower = next(node for node in cluster.nodes if node is not cluster.leader)
         flushed = follower._loop.applier.flushed
-        written = await follower.propose(register("ada@a.org"), timeout_s=20)
+        written = await follower.propose(register("ada@a.org"), timeout_s=DEADLINE_S)
         await Reader(follower).settle_flushed(ReadIntent(Consistency.STALE))
-        await flushed.wait(written.index, timeout_s=10)
+        await flushed.wait(written.index, timeout_s=DEADLINE_S)
         assert flushed.index >= written.index
 
     run_cluster(tmp_path, 3, scenario)

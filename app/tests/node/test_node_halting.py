@@ -24,9 +24,9 @@ from bitebyte.node.apply import applier
 from bitebyte.node.node import Node
 from bitebyte.node.types import Halted, MembershipRefused
 from bitebyte.service.kernel.ids import Uuid7Source
+from bitebyte_e2e.waiting import DEADLINE_S
 
 POISON = "poison"
-TIMEOUT_S = 30.0
 
 NewOrder = Callable[[], PlaceOrder]
 
@@ -66,7 +66,7 @@ async def halted_at(*nodes: Node) -> int:
 
 async def void(node: Node, index: int, **risks: bool) -> tuple[str, ...]:
     risks = {"ignores_unreachable": False, "discards_orders": False} | risks
-    return (await node.halting.void(index, timeout_s=TIMEOUT_S, **risks)).affected
+    return (await node.halting.void(index, timeout_s=DEADLINE_S, **risks)).affected
 
 
 async def refusal_of(voiding: Awaitable[object]) -> MembershipRefused:
@@ -77,9 +77,9 @@ async def refusal_of(voiding: Awaitable[object]) -> MembershipRefused:
 
 async def take_an_order_and_agree(cluster: Cluster, new_order: NewOrder) -> Order:
     await until(lambda: all(n.halting.own is None for n in cluster.nodes), "all to go on")
-    done = await cluster.nodes[0].propose(new_order(), timeout_s=TIMEOUT_S)
+    done = await cluster.nodes[0].propose(new_order(), timeout_s=DEADLINE_S)
     for node in cluster.nodes:
-        await node.progress.wait_flushed(done.index, timeout_s=TIMEOUT_S)
+        await node.progress.wait_flushed(done.index, timeout_s=DEADLINE_S)
     assert len({node.progress.hash_at(done.index) for node in cluster.nodes}) == 1
     assert isinstance(done.result, Accepted)
     return done.result.answer
@@ -107,11 +107,11 @@ def test_an_entry_that_fails_everywhere_is_voided_and_stays_so_in_a_fixed_progra
         plant_in_apply(monkeypatch)
         poisoned = replace(new_order(), idempotency_key=POISON)
         orders = [new_order(), poisoned, new_order()]
-        placing = asyncio.create_task(cluster.leader.propose_orders(orders, timeout_s=TIMEOUT_S))
+        placing = asyncio.create_task(cluster.leader.propose_orders(orders, timeout_s=DEADLINE_S))
         index = await halted_at(*cluster.nodes)
         assert await count(cluster, "orders") == {1}
         with pytest.raises(Halted):
-            await cluster.leader.propose(new_order(), timeout_s=TIMEOUT_S)
+            await cluster.leader.propose(new_order(), timeout_s=DEADLINE_S)
         menu = await client.send(0, "GET", "/bars/owl/menu?consistency=linearizable")
         assert menu.status_code == 200
         assert all(node.is_caught_up for node in cluster.nodes), "they are ready for reads"
@@ -128,14 +128,14 @@ def test_an_entry_that_fails_everywhere_is_voided_and_stays_so_in_a_fixed_progra
         assert await void(node, index, ignores_unreachable=True) == ()
         before, voided, after = [one.result for one in await placing]
         assert (before.answer.number, voided.code, after.answer.number) == (1, "entry_voided", 2)
-        retried = await node.propose(poisoned, timeout_s=TIMEOUT_S)
+        retried = await node.propose(poisoned, timeout_s=DEADLINE_S)
         assert retried.result == replace(voided, is_replay=True)
         await cluster.start(away)
         assert (await take_an_order_and_agree(cluster, new_order)).number == 3
 
         # This one logs the next void, but stops before it has applied it.
         again = replace(new_order(), idempotency_key=f"{POISON}-2")
-        placing = asyncio.create_task(cluster.leader.propose(again, timeout_s=TIMEOUT_S))
+        placing = asyncio.create_task(cluster.leader.propose(again, timeout_s=DEADLINE_S))
         index = await halted_at(*cluster.nodes)
         late = cluster.members[away].node._loop
         monkeypatch.setattr(late.applier, "look_for_void", lambda: None)
@@ -160,7 +160,7 @@ def test_a_refused_flush_is_traced_to_its_entry_and_confirmed_orders_are_kept(
         await plant_in_flush(cluster, "stock_movements", "reason")
 
         async def confirm(*commands: AnyCommand) -> list[Any]:
-            proposing = (cluster.leader.propose(one, timeout_s=TIMEOUT_S) for one in commands)
+            proposing = (cluster.leader.propose(one, timeout_s=DEADLINE_S) for one in commands)
             done = await asyncio.gather(*proposing)
             assert all(isinstance(one.result, Accepted) for one in done)
             return done
@@ -223,7 +223,9 @@ def test_a_failure_on_one_member_alone_is_never_skipped(
         number, alone = cluster.number_of_leader(), cluster.leader
         other = cluster.members[cluster.numbers_of_followers()[0]].node
         plant_in_apply(monkeypatch, alone)
-        done = await other.propose(replace(new_order(), idempotency_key=POISON), timeout_s=30)
+        done = await other.propose(
+            replace(new_order(), idempotency_key=POISON), timeout_s=DEADLINE_S
+        )
         assert isinstance(done.result, Accepted)
         await until(lambda: alone.role == "follower" and alone.has_leader, "the hand-over")
         assert not alone.is_caught_up
@@ -231,7 +233,7 @@ def test_a_failure_on_one_member_alone_is_never_skipped(
         for node in (alone, other):
             voiding = void(node, done.index, ignores_unreachable=True, discards_orders=True)
             assert (await refusal_of(voiding)).code == "entry_applied_elsewhere"
-        await other.propose(new_order(), timeout_s=TIMEOUT_S)
+        await other.propose(new_order(), timeout_s=DEADLINE_S)
         assert alone.applied_index == done.index - 1
         await cluster.stop(number)
         await cluster.start(number)

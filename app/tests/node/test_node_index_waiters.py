@@ -6,6 +6,7 @@ import pytest
 
 from bitebyte.node.apply.index_waiters import IndexWaiters
 from bitebyte.node.types import TooFarBehind
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -14,7 +15,7 @@ NEVER = 2**63 - 1
 
 async def test_those_that_gave_up_are_forgotten_and_the_others_woken() -> None:
     waiters = IndexWaiters(0)
-    patient = [asyncio.create_task(waiters.wait(n, timeout_s=30)) for n in (3, 2)]
+    patient = [asyncio.create_task(waiters.wait(n, timeout_s=DEADLINE_S)) for n in (3, 2)]
     given_up = await asyncio.gather(
         *(waiters.wait(NEVER, timeout_s=0) for _ in range(100)), return_exceptions=True
     )

@@ -9,6 +9,7 @@ from node_commands import register
 
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.leader_tasks import poll_while_leader
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Path) -> None:
@@ -22,7 +23,7 @@ def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Pat
         backends = [Backend(node=node, queries=None, clock=None, ids=None) for node in followers]
         for node in followers:
             node._loop.applier._pump_waits = True  # as behind a slow read
-        confirmed = await cluster.leader.propose(register("ada@example.org"), timeout_s=10)
+        confirmed = await cluster.leader.propose(register("ada@example.org"), timeout_s=DEADLINE_S)
         await cluster.stop(cluster.number_of_leader())
         await until(lambda: any(node.leading_term for node in followers), "another leads")
         looking = [
@@ -49,8 +50,8 @@ def test_it_rests_also_if_another_has_led_only_between_two_looks(tmp_path: Path)
         async def look() -> None:
             calls.append("look")
             if calls.count("look") == 1:
-                await node.transfer_leader(other.identity.member_id, timeout_s=10)
-                await other.transfer_leader(node.identity.member_id, timeout_s=10)
+                await node.transfer_leader(other.identity.member_id, timeout_s=DEADLINE_S)
+                await other.transfer_leader(node.identity.member_id, timeout_s=DEADLINE_S)
                 await until(lambda: bool(node.leading_term), "it leads again")
 
         backend = Backend(node=node, queries=None, clock=None, ids=None)

@@ -10,7 +10,7 @@ from bitebyte.node.meter import NodeMeter
 from bitebyte.raft.messages import StorageAppend
 from bitebyte.raft.types import Entry
 
-pytestmark = [pytest.mark.anyio, pytest.mark.timeout(20)]
+pytestmark = pytest.mark.anyio
 
 
 class Disk:

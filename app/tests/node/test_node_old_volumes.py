@@ -10,8 +10,7 @@ from node_commands import register
 
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.transport.frames import StatusReport
-
-TIMEOUT_S = 20.0
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 async def copy_volume(cluster: Cluster, number: int) -> None:
@@ -28,7 +27,7 @@ def put_back(cluster: Cluster, number: int) -> None:
 async def confirm_for_all(cluster: Cluster, email: str) -> str:
     """Returns the account's id when each running member has heard that the others hold it."""
     command = register(email)
-    index = (await cluster.nodes[0].propose(command, timeout_s=TIMEOUT_S)).index
+    index = (await cluster.nodes[0].propose(command, timeout_s=DEADLINE_S)).index
     await until(
         lambda: all(
             (member.applied_index or 0) >= index
@@ -44,7 +43,7 @@ async def confirm_for_all(cluster: Cluster, email: str) -> str:
 async def is_known_to_all(cluster: Cluster, account_id: str) -> bool:
     key = Key("account", (account_id,))
     for node in cluster.nodes:
-        await node.read_barrier(timeout_s=TIMEOUT_S)
+        await node.read_barrier(timeout_s=DEADLINE_S)
         if key not in await node.rows([key]):
             return False
     return True

@@ -21,6 +21,7 @@ from bitebyte.main import OpenMember
 from bitebyte.raft.messages import MsgApp
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
+from bitebyte_e2e.waiting import DEADLINE_S
 
 COSTS = {
     1: {"statements": 2, "rows": 4, "messages": 2, "entry bytes": 800},
@@ -45,11 +46,11 @@ def test_thirty_two_orders_cost_the_statements_and_messages_of_one(
             counts.clear()
             node = leader.node
             done = await asyncio.gather(
-                *(node.propose(new_order(), timeout_s=20) for _ in range(size))
+                *(node.propose(new_order(), timeout_s=DEADLINE_S) for _ in range(size))
             )
             assert all(isinstance(proposed.result, Accepted) for proposed in done)
             index = done[-1].index
-            await node.progress.wait_flushed(index, timeout_s=20)
+            await node.progress.wait_flushed(index, timeout_s=DEADLINE_S)
             await until(
                 lambda: all(member.applied_index >= index for member in cluster.nodes), "all"
             )

@@ -11,6 +11,7 @@ from node_commands import register
 from bitebyte.node.propose import proposals
 from bitebyte.raft.messages import MsgHeartbeat, MsgProp
 from bitebyte.transport.frames import FRAME_BYTES_MAX
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -31,7 +32,9 @@ async def test_large_commands_that_gathered_without_a_leader_are_sent_to_the_nex
     ]
     async with lone_node(voters=(1, 2, 3)) as lone:
         node, links = lone.node, lone.links
-        waiting = [asyncio.create_task(node.propose(command, timeout_s=30)) for command in commands]
+        waiting = [
+            asyncio.create_task(node.propose(command, timeout_s=DEADLINE_S)) for command in commands
+        ]
         await until(lambda: node.sizes().proposals_open == len(commands), "all to wait")
 
         def sent() -> int:

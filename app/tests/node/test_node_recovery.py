@@ -14,8 +14,7 @@ from typer.testing import CliRunner
 from bitebyte.cli import app
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.repository.errors import ForeignDatabase
-
-TIMEOUT_S = 20.0
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 async def recover(data_dir: Path, *arguments: str) -> Any:
@@ -29,9 +28,9 @@ async def recover(data_dir: Path, *arguments: str) -> Any:
 def test_a_recovered_member_starts_alone_and_old_members_are_fenced(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         command = register("kept@example.org")
-        proposed = await cluster.leader.propose(command, timeout_s=TIMEOUT_S)
+        proposed = await cluster.leader.propose(command, timeout_s=DEADLINE_S)
         for node in cluster.nodes:
-            await node.progress.wait_flushed(proposed.index, timeout_s=TIMEOUT_S)
+            await node.progress.wait_flushed(proposed.index, timeout_s=DEADLINE_S)
         await cluster.stop_all()
 
         data_dir = cluster.folder / "node-1"
@@ -44,13 +43,13 @@ def test_a_recovered_member_starts_alone_and_old_members_are_fenced(tmp_path: Pa
         new = {"cluster_id": int(done["cluster_id"])}
         seeds = [f"node-1={done['id']}@{cluster.address(1)}"]
         alone = await cluster.start(1, member=seeds, **new)
-        await alone.propose(register("alone@example.org"), timeout_s=TIMEOUT_S)
+        await alone.propose(register("alone@example.org"), timeout_s=DEADLINE_S)
         key = Key("account", (command.id,))
         assert key in await alone.rows([key])
 
         # Whoever comes after the old members may have their names, as pods do.
-        await alone.members.add_learner(77, "node-2", "127.0.0.1:1", timeout_s=TIMEOUT_S)
-        await alone.members.remove(77, timeout_s=TIMEOUT_S)
+        await alone.members.add_learner(77, "node-2", "127.0.0.1:1", timeout_s=DEADLINE_S)
+        await alone.members.remove(77, timeout_s=DEADLINE_S)
 
         # An old member still believes in the old cluster, and that this one belongs to it.
         with pytest.raises(ForeignDatabase, match="belongs to"):
@@ -58,7 +57,7 @@ def test_a_recovered_member_starts_alone_and_old_members_are_fenced(tmp_path: Pa
         old = await cluster.start(2)
         other = await cluster.start(3)
         await until(lambda: old.leader_id in (2, 3), "the old ones to find each other")
-        await alone.propose(register("again@example.org"), timeout_s=TIMEOUT_S)
+        await alone.propose(register("again@example.org"), timeout_s=DEADLINE_S)
         assert {member.id for member in alone.status().members} == {alone.identity.member_id}
         assert not alone.healthy_ids() & {2, 3}
         assert 1 not in old.healthy_ids() | other.healthy_ids()

@@ -17,11 +17,16 @@ from bitebyte.node.replication import shutdown as ending
 from bitebyte.raft.types import ConfState
 from bitebyte.repository.errors import WriteFailed
 from bitebyte.transport.frames import SnapshotBegin
+from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
 
 pytestmark = pytest.mark.anyio
 
-PATIENCE_S = 5.0
-"""For a stop that has nothing to wait for, on a busy machine."""
+
+@pytest.fixture(autouse=True)
+def without_timers(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A stop must end because it has nothing to wait for, not because a timer ends it."""
+    monkeypatch.setattr(ending, "STOP_S_MAX", NEVER_S)
+    monkeypatch.setattr(applier, "FLUSH_TIMEOUT_S", NEVER_S)
 
 
 async def broken() -> None:
@@ -29,7 +34,7 @@ async def broken() -> None:
 
 
 async def stop_in_time(lone: LoneNode) -> None:
-    async with asyncio.timeout(PATIENCE_S):
+    async with asyncio.timeout(DEADLINE_S):
         await lone.node.stop()
 
 
@@ -50,7 +55,9 @@ def test_the_end_does_not_depend_on_a_line_about_it(monkeypatch: pytest.MonkeyPa
         async with lone_node() as lone:
             monkeypatch.setattr(loop, "log", SimpleNamespace(info=fail, critical=fail))
             lone.storage.before_append = broken
-            proposing = asyncio.create_task(lone.node.propose(register("a@b.org"), timeout_s=30))
+            proposing = asyncio.create_task(
+                lone.node.propose(register("a@b.org"), timeout_s=NEVER_S)
+            )
             assert isinstance(await lone.failure(), WriteFailed)
             await stop_in_time(lone)
             await asyncio.gather(proposing, return_exceptions=True)
@@ -91,9 +98,9 @@ class Intake:
 async def test_a_snapshot_that_cannot_be_installed_does_not_keep_the_process(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    monkeypatch.setattr(applier, "FLUSH_INTERVAL_S", 60.0)
+    monkeypatch.setattr(applier, "FLUSH_INTERVAL_S", NEVER_S)
     async with lone_node(snapshot_store=BrokenStore()) as lone:
-        done = await lone.node.propose(register("a@b.org"), timeout_s=30)
+        done = await lone.node.propose(register("a@b.org"), timeout_s=DEADLINE_S)
         assert lone.node.progress.flushed_index < done.index, "the flusher has something to do"
         lone.node.link_events.on_snapshot(2, Intake())
         assert isinstance(await lone.failure(), WriteFailed)
@@ -105,9 +112,9 @@ async def test_a_database_that_hangs_does_not_keep_the_process(
 ) -> None:
     monkeypatch.setattr(ending, "STOP_S_MAX", 0.05)
     async with lone_node() as lone:
-        await lone.node.propose(register("a@b.org"), timeout_s=30)
+        await lone.node.propose(register("a@b.org"), timeout_s=DEADLINE_S)
         lone.storage.before_append = lone.storage.before_flush = hang
-        proposing = asyncio.create_task(lone.node.propose(register("b@b.org"), timeout_s=30))
+        proposing = asyncio.create_task(lone.node.propose(register("b@b.org"), timeout_s=NEVER_S))
         await until(lambda: lone.node.sizes().proposals_open > 0, "a command that waits")
         await stop_in_time(lone)
         await asyncio.gather(proposing, return_exceptions=True)
@@ -123,7 +130,7 @@ async def test_a_stop_in_the_middle_of_a_checkpoint_is_no_failure() -> None:
         async with lone_node() as lone:
             await until(lambda: lone.node.cluster.cluster_version >= 2, "checkpoints to be known")
             lone.storage.before_flush = flush_late
-            await lone.node.propose(lone.node.keeper.commands.new(Checkpoint), timeout_s=30)
+            await lone.node.propose(lone.node.keeper.commands.new(Checkpoint), timeout_s=DEADLINE_S)
             stopping = asyncio.create_task(lone.node.stop())
             asyncio.get_running_loop().call_soon(flushes.set)
             await stopping

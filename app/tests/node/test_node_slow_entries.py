@@ -18,6 +18,7 @@ from bitebyte.domain.memory import MemoryState
 from bitebyte.domain.orders.order import OrderLineInput
 from bitebyte.domain.orders.transitions import TransitionOrder
 from bitebyte.node.apply import applier, bulk_commands
+from bitebyte_e2e.waiting import DEADLINE_S
 
 LONG = (OrderLineInput(GIMLET.id, 1),) * ORDER_LINES_MAX
 
@@ -37,7 +38,7 @@ def test_the_loop_turns_while_a_long_order_is_applied(
         def apply_after_a_turn(view: View, command: AnyCommand, index: int) -> Applied[Any]:
             turned = threading.Event()
             loop.call_soon_threadsafe(turned.set)
-            turns.append(turned.wait(30))
+            turns.append(turned.wait(DEADLINE_S))
             in_thread.add(index)
             return apply(view, command, index)
 

@@ -8,7 +8,6 @@ from typing import Any
 
 import pytest
 from lone_node import LoneNode, lone_node
-from member_waiting import DEADLINE_S
 from snapshot_ends import DIGEST, PIECES, VOTERS, Intake, Links, Store, meta_at, open_gate, settle
 
 from bitebyte.node.apply import queue as apply_queue
@@ -19,6 +18,7 @@ from bitebyte.node.snapshot.install import SnapshotCoordinator
 from bitebyte.node.snapshot.transfer import STOPPING, SnapshotReceiver, SnapshotSender, begin_of
 from bitebyte.raft.messages import MsgApp, MsgAppResp, MsgHeartbeat, SnapshotRequest, SnapshotStatus
 from bitebyte.raft.types import Entry, EntryKind
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_simulation.mutation import Edit, mutated
 
 pytestmark = pytest.mark.anyio

@@ -10,8 +10,8 @@ from node_commands import register
 from bitebyte.domain.cluster.membership import Checkpoint
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.node.types import EventsExpired, NodeOptions, NotYetSupported
+from bitebyte_e2e.waiting import DEADLINE_S
 
-TIMEOUT_S = 20.0
 SHORT_LOG = NodeOptions(kept_entries_max=20)
 
 
@@ -21,13 +21,13 @@ def test_whoever_lags_behind_the_compacted_log_gets_the_state(tmp_path: Path) ->
         await cluster.stop(away)
         leader = cluster.leader
         for n in range(150):
-            proposed = await leader.propose(register(f"{n}@example.org"), timeout_s=TIMEOUT_S)
+            proposed = await leader.propose(register(f"{n}@example.org"), timeout_s=DEADLINE_S)
         await until(lambda: leader.status().first_index > 50, "the log to be compacted")
         back = await cluster.start(away)
         await until(lambda: back.applied_index >= proposed.index, "the state to arrive")
         assert back.status().first_index > 50, "by a snapshot, not entry by entry"
-        last = await leader.propose(register("after@example.org"), timeout_s=TIMEOUT_S)
-        await back.progress.wait_flushed(last.index, timeout_s=TIMEOUT_S)
+        last = await leader.propose(register("after@example.org"), timeout_s=DEADLINE_S)
+        await back.progress.wait_flushed(last.index, timeout_s=DEADLINE_S)
         assert back.progress.hash_at(last.index) == leader.progress.hash_at(last.index)
         with pytest.raises(EventsExpired):
             await anext(back.events(1))
@@ -38,10 +38,10 @@ def test_whoever_lags_behind_the_compacted_log_gets_the_state(tmp_path: Path) ->
 def test_a_checkpoint_finds_equal_rows_on_all_members(tmp_path: Path) -> None:
     async def scenario(cluster: Cluster) -> None:
         leader = cluster.leader
-        await leader.propose(register("a@example.org"), timeout_s=TIMEOUT_S)
+        await leader.propose(register("a@example.org"), timeout_s=DEADLINE_S)
         await until(lambda: leader.cluster.cluster_version == LEVEL_NEWEST, "one level")
         command = leader.keeper.commands.new(Checkpoint)
-        proposed = await leader.propose(command, timeout_s=TIMEOUT_S)
+        proposed = await leader.propose(command, timeout_s=DEADLINE_S)
         await until(
             lambda: all(
                 node.checkpoints.newest is not None and node.checkpoints.newest.digests is not None
@@ -61,8 +61,8 @@ def test_what_the_older_program_does_not_know_is_not_written(tmp_path: Path) -> 
         leader = cluster.leader
         command = leader.keeper.commands.new(Checkpoint)
         with pytest.raises(NotYetSupported, match="upgrade them all first"):
-            await leader.propose(command, timeout_s=TIMEOUT_S)
-        await leader.propose(register("mixed@example.org"), timeout_s=TIMEOUT_S)
+            await leader.propose(command, timeout_s=DEADLINE_S)
+        await leader.propose(register("mixed@example.org"), timeout_s=DEADLINE_S)
         assert leader.cluster.cluster_version == 1
         for number in list(cluster.members):
             await cluster.stop(number)

@@ -18,6 +18,7 @@ from bitebyte.node.apply.idempotency_filter_loader import read_stored_keys
 from bitebyte.node.types import NodeOptions
 from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.repository.state.store import StateStore
+from bitebyte_e2e.waiting import DEADLINE_S
 
 OLD, LATE, MEANWHILE, NEW = (("ada", key) for key in ("old", "late", "meanwhile", "new"))
 
@@ -71,24 +72,26 @@ def test_a_member_that_is_still_reading_knows_a_repeat_takes_a_snapshot_and_stop
 
     async def scenario(cluster: Cluster) -> None:
         order = (await open_bar(Client(cluster)))()
-        first = await cluster.leader.propose(order, timeout_s=20)
+        first = await cluster.leader.propose(order, timeout_s=DEADLINE_S)
         slow = cluster.numbers_of_followers()[0]
-        await cluster.members[slow].node.progress.wait_flushed(first.index, timeout_s=20)
+        await cluster.members[slow].node.progress.wait_flushed(first.index, timeout_s=DEADLINE_S)
         await cluster.stop(slow)
         monkeypatch.setattr(StateStore, "idempotency_keys", never_ending)
         monkeypatch.setattr(idempotency_filter_loader, "WAIT_S_MAX", 0.01)
-        again = await (await cluster.start(slow, insecure_cookie=True)).propose(order, timeout_s=20)
+        again = await (await cluster.start(slow, insecure_cookie=True)).propose(
+            order, timeout_s=DEADLINE_S
+        )
         assert (again.result.is_replay, again.result.answer) == (True, first.result.answer)
         await cluster.stop(slow)
         assert not reading
 
         for number in range(150):
             same_day = replace(register(f"{number}@example.org"), at_ms=order.at_ms)
-            await cluster.leader.propose(same_day, timeout_s=20)
+            await cluster.leader.propose(same_day, timeout_s=DEADLINE_S)
         await until(lambda: cluster.leader.status().first_index > 100, "the log to be compacted")
         back = await cluster.start(slow, insecure_cookie=True)
         await until(lambda: back.applied_index > 100, "the snapshot")
-        assert (await back.propose(order, timeout_s=20)).result.is_replay
+        assert (await back.propose(order, timeout_s=DEADLINE_S)).result.is_replay
         assert len(reading) == 1
 
     run_cluster(tmp_path, 3, scenario, NodeOptions(kept_entries_max=20), insecure_cookie=True)

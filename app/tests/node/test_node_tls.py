@@ -9,8 +9,7 @@ from peer_certificates import Authority
 
 from bitebyte.node.node import Node
 from bitebyte.transport import PeerTls
-
-TIMEOUT_S = 20.0
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 def tls_options(files: PeerTls) -> dict[str, object]:
@@ -32,7 +31,7 @@ def test_peers_with_certificates_are_added_and_replaced(tmp_path: Path) -> None:
         node = await cluster.start(number, **options_of(f"node-{number}"))
         own = node.identity
         await cluster.nodes[0].members.add_learner(
-            own.member_id, own.name, cluster.address(number), wants_vote=True, timeout_s=TIMEOUT_S
+            own.member_id, own.name, cluster.address(number), wants_vote=True, timeout_s=DEADLINE_S
         )
         return node
 
@@ -47,7 +46,7 @@ def test_peers_with_certificates_are_added_and_replaced(tmp_path: Path) -> None:
             third.identity.member_id,
             name="node-3",
             peer_address=cluster.address(3),
-            timeout_s=TIMEOUT_S,
+            timeout_s=DEADLINE_S,
         )
         voters = {1, third.identity.member_id}
         await until(lambda: set(first.conf_state.voters) == voters, "the third in its place")
@@ -55,15 +54,15 @@ def test_peers_with_certificates_are_added_and_replaced(tmp_path: Path) -> None:
         # While the change is joint, the two voters before it have no majority without the second.
         await until(lambda: not third.conf_state.voters_outgoing, "the change to be complete")
         await cluster.stop(2)
-        proposed = await third.propose(register("tls@example.org"), timeout_s=TIMEOUT_S)
+        proposed = await third.propose(register("tls@example.org"), timeout_s=DEADLINE_S)
         await until(lambda: first.applied_index >= proposed.index, "both to have it")
 
         # Whoever has a certificate of somebody else is added in vain.
         fourth = await cluster.start(4, **tls_options(stranger.issue("node-4")))
         await first.members.add_learner(
-            fourth.identity.member_id, "node-4", cluster.address(4), timeout_s=TIMEOUT_S
+            fourth.identity.member_id, "node-4", cluster.address(4), timeout_s=DEADLINE_S
         )
-        proposed = await first.propose(register("more@example.org"), timeout_s=TIMEOUT_S)
+        proposed = await first.propose(register("more@example.org"), timeout_s=DEADLINE_S)
         await until(lambda: third.applied_index >= proposed.index, "the others to go on")
         assert fourth.identity.member_id not in first.healthy_ids()
         assert fourth.applied_index == 0

@@ -10,6 +10,8 @@ from node_client import Client
 from node_cluster import Cluster
 from webhook_receiver import FAST, receiving
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 ORDERS_EACH = 10
 
 
@@ -65,7 +67,7 @@ async def _scenario(cluster: Cluster) -> None:
 
         receiver.status = 503
         await order(survivors, 2 * ORDERS_EACH)
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(DEADLINE_S):
             while True:
                 listed = await survivors.send(1, "GET", "/bars/owl/webhooks", token=owner)
                 if listed.json()["items"][0]["state"] == "given_up":

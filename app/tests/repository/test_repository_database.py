@@ -31,6 +31,7 @@ from bitebyte.repository.postgres.launch import find_bin_dir
 from bitebyte.repository.types import AppliedEntry, FlushBatch, Identity
 from bitebyte.repository.write_guard import WriteGuard
 from bitebyte_e2e.runbook_shell import of_message
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -59,7 +60,7 @@ async def test_a_server_that_could_lose_orders_is_refused(
 ) -> None:
     await execute(unsafe_server.dsn, f"ALTER SYSTEM SET {setting} = off", "SELECT pg_reload_conf()")
     connection = await asyncpg.connect(unsafe_server.dsn)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while await connection.fetchval(f"SHOW {setting}") != "off":
             await asyncio.sleep(0)
     await connection.close()
@@ -139,7 +140,7 @@ async def test_the_lock_of_a_killed_process_is_free_at_once(
         sys.executable, str(WRITER), postgres_dsn, stdout=asyncio.subprocess.PIPE
     )
     assert writer.stdout is not None
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(DEADLINE_S):
         await writer.stdout.readline()
     with pytest.raises(DatabaseInUse):
         await Database.open(postgres_dsn, lock_timeout_s=0.0)
@@ -228,7 +229,7 @@ async def test_a_refused_open_leaves_nothing_behind(database: Database, postgres
         await Database.open(postgres_dsn)
 
     connection = await asyncpg.connect(postgres_dsn)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while await connection.fetchval(
             "SELECT count(*) FROM pg_stat_activity"
             " WHERE datname = current_database() AND application_name LIKE 'bitebyte%'"

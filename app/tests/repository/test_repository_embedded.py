@@ -22,6 +22,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import Launch, find_launch
 from bitebyte.repository.postgres.settings import build_postgresql_conf
 from bitebyte_e2e.runbook_shell import of_message
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -55,7 +56,7 @@ async def start_owner(data_dir: Path, *options: str) -> tuple[asyncio.subprocess
         sys.executable, str(OWNER), str(data_dir), *options, stdout=asyncio.subprocess.PIPE
     )
     assert owner.stdout is not None
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(DEADLINE_S):
         return owner, int(await owner.stdout.readline())
 
 
@@ -130,7 +131,7 @@ async def test_a_server_that_outlives_its_killed_node_is_stopped_by_the_next_sta
     assert is_alive(pid)
 
     try:
-        server = await EmbeddedPostgres.start(data_dir, takeover_timeout_s=20)
+        server = await EmbeddedPostgres.start(data_dir, takeover_timeout_s=DEADLINE_S)
     except EmbeddedPostgresError:
         os.kill(pid, signal.SIGINT)
         raise
@@ -194,7 +195,7 @@ async def test_a_server_that_does_not_go_away_is_named(data_dir: Path) -> None:
         *launch.command("postgres", "-D", str(data_dir / "postgres"), "-k", str(data_dir)),
         stderr=asyncio.subprocess.DEVNULL,
     )
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(DEADLINE_S):
         while ".s.PGSQL.5432" not in os.listdir(data_dir):
             await asyncio.sleep(0.01)
     stray.send_signal(signal.SIGSTOP)

@@ -11,6 +11,7 @@ from bitebyte.repository.database import Database
 from bitebyte.repository.errors import DamagedDatabase
 from bitebyte.repository.log.store import COMPACT_ENTRIES_MAX
 from bitebyte.repository.types import AppliedEntry, FlushBatch
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -148,7 +149,7 @@ async def test_rows_left_by_an_interrupted_compaction_count_for_nothing(
         # The pause after the first batch lasts until the compaction is cancelled.
         patch.setattr("bitebyte.repository.log.store.COMPACT_PAUSE_FACTOR", 10**9)
         compacting = asyncio.ensure_future(database.log.compact(last - 1))
-        async with asyncio.timeout(30):
+        async with asyncio.timeout(DEADLINE_S):
             while await stored_indexes(postgres_dsn) == before:
                 await asyncio.sleep(0)
         compacting.cancel()

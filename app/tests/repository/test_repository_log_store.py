@@ -15,6 +15,7 @@ from bitebyte.raft.types import Entry, EntryKind, HardState, TermRun
 from bitebyte.repository import database as database_module
 from bitebyte.repository.database import Database
 from bitebyte.repository.errors import DamagedDatabase, WriteFailed
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -185,7 +186,7 @@ async def test_a_cancelled_write_poisons_the_store(database: Database, postgres_
     await transaction.start()
     await blocker.execute("LOCK TABLE raft_log IN ACCESS EXCLUSIVE MODE")
     writing = asyncio.ensure_future(database.log.append([append_of(*entries(1, 1))]))
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while not await blocker.fetchval("SELECT EXISTS (SELECT FROM pg_locks WHERE NOT granted)"):
             await asyncio.sleep(0)
     writing.cancel()
@@ -274,7 +275,7 @@ async def test_kill_9_of_the_writer_leaves_a_prefix_with_all_that_was_confirmed(
     )
     assert writer.stdout is not None
     confirmed = 0
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(DEADLINE_S):
         while confirmed < 300:
             confirmed = int(await writer.stdout.readline())
         os.kill(writer.pid, signal.SIGKILL)

@@ -38,6 +38,7 @@ from bitebyte.repository.snapshot.format import (
 from bitebyte.repository.snapshot.store import SNAPSHOTS_OUT_MAX
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import AppliedEntry, FlushBatch
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -283,7 +284,7 @@ async def test_a_reader_that_is_closed_in_the_middle_gives_its_view_back(
 
     with pytest.raises(DatabaseUnavailable):
         await read_to_the_end(pieces)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while await fetch(
             postgres_dsn,
             "SELECT FROM pg_stat_activity WHERE application_name = 'bitebyte snapshot out'"
@@ -303,7 +304,7 @@ async def test_a_snapshot_does_not_wait_for_views_of_the_old_state(
     outdated_pieces = outdated.chunks()
     await anext(outdated_pieces)
 
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         await joiner.snapshots.install(meta, HARD_STATE)
 
     with pytest.raises(DatabaseUnavailable):

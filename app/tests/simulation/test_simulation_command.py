@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte.domain.orders import placement as ordering
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_simulation.__main__ import main
 from bitebyte_simulation.run import run_plan
 from bitebyte_simulation.scenario_file import read_scenario
@@ -20,7 +21,7 @@ def test_seeds_without_findings_end_well(capsys: pytest.CaptureFixture[str]) -> 
 
 def test_the_program_shares_seeds_between_processes() -> None:
     command = [sys.executable, "-m", "bitebyte_simulation", "--seeds", "2", "--jobs", "2"]
-    done = subprocess.run(command, check=True, capture_output=True, text=True, timeout=60)
+    done = subprocess.run(command, check=True, capture_output=True, text=True, timeout=DEADLINE_S)
     assert done.stdout.splitlines()[-1].startswith("2 seeds, ")
 
 

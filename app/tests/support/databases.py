@@ -4,6 +4,7 @@ import asyncpg
 
 from bitebyte.repository.database import Database
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
+from bitebyte_e2e.waiting import DEADLINE_S
 
 _TEMPLATE = "migrated_template"
 
@@ -28,6 +29,6 @@ async def drop_database(server: EmbeddedPostgres, name: str) -> None:
 async def _query(server: EmbeddedPostgres, statement: str) -> object:
     connection = await asyncpg.connect(server.dsn)
     try:
-        return await connection.fetchval(statement, timeout=60)
+        return await connection.fetchval(statement, timeout=DEADLINE_S)
     finally:
         await connection.close()

@@ -4,7 +4,7 @@ import asyncio
 import time
 from collections.abc import Callable
 
-DEADLINE_S = 30.0
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 async def until(condition: Callable[[], bool], what: str) -> None:

@@ -8,10 +8,9 @@ import httpx
 from member_waiting import until
 from node_cluster import Cluster
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 PASSWORD = "a long enough pass phrase"
-PATIENCE_S = 20.0
-"""For a test machine that is busy. What a node may believe without its leader is bounded by
-`service.sessions.LEADER_CONTACT_AGE_S_MAX`: a second."""
 
 
 class Client:
@@ -20,9 +19,7 @@ class Client:
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
         self._doors = [
-            httpx.AsyncClient(
-                transport=httpx.ASGITransport(member.app), base_url="http://bar", timeout=15
-            )
+            httpx.AsyncClient(transport=httpx.ASGITransport(member.app), base_url="http://bar")
             for member in cluster.members.values()
         ]
         self.door_count = len(self._doors)
@@ -61,7 +58,7 @@ class Client:
 
     async def until_all_say(self, status: int, path: str, token: str) -> None:
         """Until every member answers so."""
-        deadline_s = time.monotonic() + PATIENCE_S
+        deadline_s = time.monotonic() + DEADLINE_S
         while (seen := await self.statuses(path, token)) != [status] * self.door_count:
             assert time.monotonic() < deadline_s, f"some member goes on believing: {seen}"
             # Nothing in here waits for a network, so the members would get no turn of the loop.

@@ -16,9 +16,9 @@ from bitebyte.config import NodeConfig, load_node_config
 from bitebyte.main.certificates import LOOK_EVERY_S
 from bitebyte.main.process import NodeProcess
 from bitebyte_e2e.ports import free_ports
+from bitebyte_e2e.waiting import DEADLINE_S
 
 CLUSTER_ID = 4242
-STOP_TIMEOUT_S = 20.0
 
 
 class ServedNode:
@@ -28,14 +28,12 @@ class ServedNode:
         assert config.admin_listen is not None
         self.config = config
         self.stop = asyncio.Event()
-        self.admin = httpx.AsyncClient(
-            base_url=f"http://{config.admin_listen}/admin/v1", timeout=15.0
-        )
-        self.http = httpx.AsyncClient(base_url=f"http://{config.http_listen}", timeout=15.0)
+        self.admin = httpx.AsyncClient(base_url=f"http://{config.admin_listen}/admin/v1")
+        self.http = httpx.AsyncClient(base_url=f"http://{config.http_listen}")
 
     async def answer(self, method: str, path: str, body: object = None) -> httpx.Response:
         """Of the admin API, which a node that starts may not have yet."""
-        async with asyncio.timeout(STOP_TIMEOUT_S):
+        async with asyncio.timeout(DEADLINE_S):
             while True:
                 try:
                     return await self.admin.request(method, path, json=body)
@@ -44,7 +42,7 @@ class ServedNode:
 
     async def identity(self) -> dict[str, str]:
         """Who it is, once it knows."""
-        async with asyncio.timeout(STOP_TIMEOUT_S):
+        async with asyncio.timeout(DEADLINE_S):
             while (answer := await self.answer("GET", "/identity")).status_code != 200:
                 await asyncio.sleep(0.01)
         return answer.json()
@@ -55,7 +53,7 @@ class ServedNode:
         return await self.answer("POST", "/bootstrap", body)
 
     async def until_ready(self) -> None:
-        async with asyncio.timeout(STOP_TIMEOUT_S):
+        async with asyncio.timeout(DEADLINE_S):
             while True:
                 with contextlib.suppress(httpx.TransportError):
                     if (await self.http.get("/readyz")).status_code == 200:
@@ -96,7 +94,7 @@ async def serving(
         node.stop.set()
         await node.admin.aclose()
         await node.http.aclose()
-        async with asyncio.timeout(STOP_TIMEOUT_S):
+        async with asyncio.timeout(DEADLINE_S):
             assert await running == ends_with
 
 

@@ -15,8 +15,7 @@ from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword, Session
 from peer_certificates import Authority
 
 from bitebyte_e2e.server_thread import ServerThread
-
-WAIT_S_MAX = 60.0
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 class SmtpServer:
@@ -64,7 +63,7 @@ class SmtpServer:
         """Blocks until there are `count` such messages, and returns the newest."""
         with self._changed:
             found = self._changed.wait_for(
-                lambda: self.sent_to(to, containing)[count - 1 :], WAIT_S_MAX
+                lambda: self.sent_to(to, containing)[count - 1 :], DEADLINE_S
             )
         assert found, f"no mail to {to} contains {containing!r}"
         return found[-1]

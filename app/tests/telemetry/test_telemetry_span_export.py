@@ -1,7 +1,7 @@
 """Whatever the collector does, nobody in the node waits for it."""
 
 import socket
-import time
+import threading
 
 import pytest
 
@@ -9,9 +9,14 @@ from bitebyte.telemetry import span_export
 from bitebyte.telemetry.span_export import BATCH_SPANS_MAX, QUEUE_SPANS_MAX, SpanExport
 from bitebyte.telemetry.tracing import Span, SpanContext
 from bitebyte_e2e.otlp_receiver import receiving
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S, wait_until
 
 RESOURCE = {"service.name": "bitebyte", "service.instance.id": "node-1"}
+
+
+@pytest.fixture(autouse=True)
+def patient_close(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(span_export, "LAST_EXPORT_S", DEADLINE_S)
 
 
 def span(number: int) -> Span:
@@ -40,16 +45,22 @@ def test_spans_arrive_as_they_were_written_down() -> None:
     assert export.exported_count == 1
 
 
-def test_a_collector_that_never_answers_holds_up_neither_the_node_nor_its_end() -> None:
+def test_a_collector_that_never_answers_holds_up_neither_the_node_nor_its_end(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setenv("OTEL_EXPORTER_OTLP_TIMEOUT", str(NEVER_S))
+    monkeypatch.setattr(span_export, "LAST_EXPORT_S", 0.01)
     with socket.create_server(("127.0.0.1", 0)) as silent:
         export = SpanExport(f"http://127.0.0.1:{silent.getsockname()[1]}", RESOURCE, interval_s=0.1)
         spans = [span(number) for number in range(1, QUEUE_SPANS_MAX + 1000)]
-        began_s = time.monotonic()
         for one in spans:
             export.put(one)
         assert export.dropped_count >= 1000 - 1 - BATCH_SPANS_MAX
+        # The SDK's shutdown would give up by itself, and hide a `close` that waits for it.
+        is_closed, shut_down = threading.Event(), export._processor.shutdown
+        monkeypatch.setattr(export._processor, "shutdown", lambda: is_closed.wait() and shut_down())
         export.close()
-        assert time.monotonic() - began_s < 2 * span_export.LAST_EXPORT_S
+        is_closed.set()
 
 
 def test_what_a_collector_does_not_take_is_counted_and_later_spans_arrive(
@@ -60,9 +71,9 @@ def test_what_a_collector_does_not_take_is_counted_and_later_spans_arrive(
         port = reserved.getsockname()[1]
     export = SpanExport(f"http://127.0.0.1:{port}", RESOURCE, interval_s=0.1)
     export.put(span(2))
-    wait_until(lambda: export.failed_count, what="a failed export", timeout_s=15)
+    wait_until(lambda: export.failed_count, what="a failed export")
     with receiving(port) as receiver:
         export.put(span(3))
-        wait_until(lambda: receiver.spans, what="a span", timeout_s=15)
+        wait_until(lambda: receiver.spans, what="a span")
         export.close()
     assert (export.exported_count, export.failed_count) == (1, 1)

@@ -16,6 +16,7 @@ from bitebyte.config.node import load_node_config
 from bitebyte.main.tracing import Tracing, open_tracing
 from bitebyte.telemetry.tracing import Sampler, Span, Tracer
 from bitebyte_e2e.otlp_receiver import Receiver, receiving
+from bitebyte_e2e.waiting import DEADLINE_S
 
 NODE = {
     "name": "node-1",
@@ -29,7 +30,7 @@ NODE = {
 @pytest.fixture
 def collector(monkeypatch: pytest.MonkeyPatch) -> Iterator[Receiver]:
     with receiving() as receiver:
-        monkeypatch.setattr("bitebyte.telemetry.span_export.LAST_EXPORT_S", 30)
+        monkeypatch.setattr("bitebyte.telemetry.span_export.LAST_EXPORT_S", DEADLINE_S)
         monkeypatch.setenv("OTEL_EXPORTER_OTLP_ENDPOINT", receiver.url)
         yield receiver
 

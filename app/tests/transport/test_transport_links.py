@@ -11,8 +11,7 @@ from test_transport_renewed_tls import serial_in, serial_shown_to
 
 from bitebyte.raft.messages import MsgHeartbeat, PeerMessage
 from bitebyte.transport import Hello, PeerAddress, PeerLinks, PeerTls, ReloadingTls, StatusReport
-
-DEADLINE_S = 10.0
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 def free_port() -> int:

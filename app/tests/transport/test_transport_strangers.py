@@ -7,11 +7,12 @@ from pathlib import Path
 
 import uvloop
 from peer_certificates import Authority
-from test_transport_links import DEADLINE_S, Member, beat, two_addresses, until
+from test_transport_links import Member, beat, two_addresses, until
 
 from bitebyte.raft.messages import MsgProp
 from bitebyte.transport import Hello, PeerAddress
 from bitebyte.transport.frames import Messages, encode_frame
+from bitebyte_e2e.waiting import DEADLINE_S
 
 ORDER = MsgProp(to=2, sender=1, term=1, proposals=(b"one gin and tonic",))
 

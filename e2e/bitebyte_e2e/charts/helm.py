@@ -11,11 +11,10 @@ from typing import Any
 import yaml
 
 from bitebyte_cluster.programs import KUBERNETES_VERSION
+from bitebyte_e2e.waiting import DEADLINE_S
 
 CHARTS = Path(__file__).resolve().parents[3] / "charts"
 
-
-_TIMEOUT_S = 60
 
 Json = dict[str, Any]
 
@@ -99,7 +98,7 @@ class Helm:
                 input=None if values is None else json.dumps(values),
                 capture_output=True,
                 text=True,
-                timeout=_TIMEOUT_S,
+                timeout=DEADLINE_S,
                 env={"HOME": home, "KUBECONFIG": str(known), "PATH": ""},
             )
         if done.returncode != 0:

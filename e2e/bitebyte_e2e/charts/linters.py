@@ -11,10 +11,10 @@ import yaml
 
 from bitebyte_cluster.programs import KUBERNETES_VERSION
 from bitebyte_e2e.charts.schemas import FILE_NAME_TEMPLATE
+from bitebyte_e2e.waiting import DEADLINE_S
 
 Json = dict[str, Any]
 
-_TIMEOUT_S = 120
 _GRADE_OK = 10
 """kube-score: 1 is critical, 5 a warning, 10 is good."""
 
@@ -71,7 +71,7 @@ def _run(command: list[str], objects: Iterable[Json]) -> str:
         input=yaml.dump_all(objects, Dumper=yaml.CSafeDumper),
         capture_output=True,
         text=True,
-        timeout=_TIMEOUT_S,
+        timeout=DEADLINE_S,
     )
     assert done.returncode in (0, 1), done.stderr
     assert done.stdout, done.stderr

@@ -10,9 +10,12 @@ from typing import Any
 
 import httpx
 
+from bitebyte_e2e.http_client import PROBE_TIMEOUT_S
+
 Json = dict[str, Any]
 
 _REQUEST_TIMEOUT_S = 15.0
+"""Limits one attempt. Tests stop the API server, and a failed request is retried."""
 _FIELD_MANAGER = "e2e"
 
 _PATHS = {
@@ -163,7 +166,7 @@ class Api:
     def is_alive(self) -> bool:
         """Whether the API server answers at all."""
         try:
-            return self._http.get("/readyz", timeout=2.0).status_code == 200
+            return self._http.get("/readyz", timeout=PROBE_TIMEOUT_S).status_code == 200
         except httpx.TransportError:
             return False
 

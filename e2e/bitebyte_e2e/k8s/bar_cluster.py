@@ -6,17 +6,17 @@ from typing import Any
 import httpx
 
 from bitebyte_cluster.network import in_url
+from bitebyte_e2e.http_client import PROBE_TIMEOUT_S
 from bitebyte_e2e.k8s.api import Api, Json, conditions
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.waiting import WaitExpired, wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, WaitExpired, wait_until
 
 APP_IMAGE = "localhost/bitebyte-app:dev"
 POSTGRES_IMAGE = "localhost/bitebyte-postgres:dev"
 HTTP_PORT = 8080
 
-CHANGE_TIMEOUT_S = 600.0
+CHANGE_TIMEOUT_S = 2 * DEADLINE_S
 """Three pods one after the other, on two cores that do other things as well."""
-_PROBE_TIMEOUT_S = 2.0
 
 
 class BarCluster:
@@ -26,7 +26,7 @@ class BarCluster:
         self.api = api
         self.namespace = namespace
         self.name = name
-        self._http = httpx.Client(timeout=_PROBE_TIMEOUT_S)
+        self._http = httpx.Client(timeout=PROBE_TIMEOUT_S)
 
     def close(self) -> None:
         self._http.close()
@@ -86,7 +86,7 @@ class BarCluster:
         )
 
     def wait_condition(
-        self, kind: str, status: str, *, reason: str | None = None, timeout_s: float
+        self, kind: str, status: str, *, reason: str | None = None, timeout_s: float = DEADLINE_S
     ) -> tuple[str, str, str]:
         """Waits until a condition is so, for the spec as it is now; what it says then."""
 
@@ -137,7 +137,7 @@ class BarCluster:
     def delete(self) -> None:
         self.api.delete("BarCluster", self.name, self.namespace)
 
-    def wait_gone(self, *, timeout_s: float = 300.0) -> None:
+    def wait_gone(self, *, timeout_s: float = DEADLINE_S) -> None:
         poll_until(
             lambda: self.api.get("BarCluster", self.name, self.namespace) is None,
             what=f"{self.name} is gone",
@@ -192,7 +192,7 @@ class BarCluster:
                 best = max(best or (0, ""), (int(seen["term"]), pod))
         return best[1] if best else None
 
-    def wait_leader(self, *, other_than: str | None = None, timeout_s: float = 120.0) -> str:
+    def wait_leader(self, *, other_than: str | None = None, timeout_s: float = DEADLINE_S) -> str:
         def found() -> str | None:
             leader = self.leader()
             return leader if leader != other_than else None

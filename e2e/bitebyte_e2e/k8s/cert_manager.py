@@ -11,6 +11,7 @@ from bitebyte_cluster.commands import run
 from bitebyte_cluster.lifecycle import kubectl
 from bitebyte_cluster.paths import Paths
 from bitebyte_e2e.k8s.api import Api
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 def stored_certificates(api: Api, namespace: str, secret: str, key: str) -> list[x509.Certificate]:
@@ -22,7 +23,7 @@ def stored_certificates(api: Api, namespace: str, secret: str, key: str) -> list
 def served_certificate(host: str) -> bytes | None:
     """The certificate that a new HTTPS connection gets. Raises OSError unless it is valid."""
     with (
-        socket.create_connection((host, 443), timeout=10) as plain,
+        socket.create_connection((host, 443), timeout=DEADLINE_S) as plain,
         ssl.create_default_context().wrap_socket(plain, server_hostname=host) as secure,
     ):
         return secure.getpeercert(binary_form=True)

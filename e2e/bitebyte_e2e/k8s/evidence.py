@@ -20,6 +20,9 @@ _KINDS = (
     "Lease",
 )
 
+_EVIDENCE_S_MAX = 30.0
+"""The test has already failed, and the cluster may not respond at all."""
+
 
 def keep(api: Api, kubectl: Path, kubeconfig: Path, folder: Path, namespaces: list[str]) -> None:
     """Objects, events, `kubectl describe` and logs of these namespaces, one file each. What cannot
@@ -37,7 +40,7 @@ def keep(api: Api, kubectl: Path, kubeconfig: Path, folder: Path, namespaces: li
                 said = run(
                     *(kubectl, f"--kubeconfig={kubeconfig}", "--request-timeout=10s"),
                     *("-n", namespace, *verb),
-                    timeout_s=30,
+                    timeout_s=_EVIDENCE_S_MAX,
                 )
             except ClusterError as problem:
                 said = str(problem)

@@ -9,9 +9,6 @@ from bitebyte_e2e.k8s.api import Api, conditions
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.waiting import wait_until
 
-NOT_READY_TIMEOUT_S = 180.0
-READY_TIMEOUT_S = 300.0
-
 
 def kill_node_process(cluster: BarCluster, pod: str) -> int:
     """kill -9 of the BiteByte process in a pod; its database lives on. The monotonic nanosecond in
@@ -54,7 +51,6 @@ def wait_node(api: Api, node: str, *, ready: bool) -> None:
     wait_until(
         lambda: is_node_ready(api, node) == ready,
         what=f"{node} is {'ready' if ready else 'missed'}",
-        timeout_s=READY_TIMEOUT_S if ready else NOT_READY_TIMEOUT_S,
     )
 
 
@@ -65,7 +61,7 @@ def restore(machines: Machines, api: Api) -> None:
         machines.boot(name)
         machines.heal(name)
         machines.resume_service(name, "kube-apiserver")
-    wait_until(api.is_alive, what="the API server answers", timeout_s=READY_TIMEOUT_S)
+    wait_until(api.is_alive, what="the API server answers")
     for node in machines.nodes:
         wait_node(api, node, ready=True)
         api.patch("Node", node, None, {"spec": {"unschedulable": None}})

@@ -12,7 +12,7 @@ from bitebyte_e2e.history import History
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.node_states import node_state
-from bitebyte_e2e.waiting import pause, wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, pause, wait_until
 from bitebyte_e2e.workload import THINK_PAUSE_S_MAX, Workload
 
 CUSTOMERS = 4
@@ -21,8 +21,6 @@ THINK_S_MAX = float(os.environ.get("BITEBYTE_K8S_THINK_S") or THINK_PAUSE_S_MAX)
 """A customer's longest pause between orders. The default load takes about one core."""
 CONFIRMED_MIN = 15
 """Fewer orders have shown nothing."""
-_SETTLE_TIMEOUT_S = 180.0
-_ORDER_TIMEOUT_S = 180.0
 _REPLAYS = 30
 _GAPS_TOLD = 4
 
@@ -74,7 +72,7 @@ class Guests:
             think_s_max=THINK_S_MAX,
         )
 
-    def wait_served(self, *, timeout_s: float = 180.0) -> None:
+    def wait_served(self, *, timeout_s: float = DEADLINE_S) -> None:
         """Waits until the leader Service leads to a node."""
         wait_until(
             lambda: self._cluster.view(self.url) is not None,
@@ -100,7 +98,6 @@ class Guests:
         wait_until(
             lambda: self.history.confirmed_count() >= wanted,
             what=f"{count} more confirmed orders: {self.history.summary()}",
-            timeout_s=_ORDER_TIMEOUT_S,
         )
 
     def recovery_s(self, begin_ns: int, *, done_ns: int | None = None) -> float:
@@ -110,7 +107,6 @@ class Guests:
         first = wait_until(
             lambda: self.history.first_confirmation_after(after_ns),
             what=f"an order confirmed after the fault: {self.history.summary()}",
-            timeout_s=_ORDER_TIMEOUT_S,
         )
         return (first.ended_ns - begin_ns) / 1e9
 
@@ -162,7 +158,7 @@ class Guests:
             return urls if {self._applied(url) for url in urls.values()} == first else None
 
         what = f"{pods} nodes at one index"
-        return wait_until(settled, what=what, timeout_s=_SETTLE_TIMEOUT_S)
+        return wait_until(settled, what=what)
 
     def _applied(self, url: str) -> int | None:
         seen = self._cluster.view(url)

@@ -8,6 +8,7 @@ import yaml
 
 from bitebyte_cluster.paths import Paths
 from bitebyte_e2e.k8s.api import Api
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 USER = "ann"
@@ -42,7 +43,7 @@ class NamespaceUser:
             "PATH": f"{folder}:{paths.bin}:{os.environ['PATH']}",
         }
 
-    def type(self, line: str, *, timeout_s: float = 300.0, **variables: str) -> str:
+    def type(self, line: str, *, timeout_s: float = DEADLINE_S, **variables: str) -> str:
         """What the command prints; `variables` are set in the shell. Raises AssertionError with
         all that it said if the command fails."""
         done = subprocess.run(

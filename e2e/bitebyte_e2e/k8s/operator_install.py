@@ -13,8 +13,6 @@ USER = f"system:serviceaccount:{NAMESPACE}:{RELEASE}"
 """As the audit log knows it."""
 IMAGE = "localhost/bitebyte-operator:dev"
 REPLICAS = 2
-_READY_TIMEOUT_S = 300.0
-_TAKE_OVER_TIMEOUT_S = 180.0
 
 RESTRICTED = {
     f"pod-security.kubernetes.io/{mode}": "restricted" for mode in ("enforce", "warn", "audit")
@@ -81,7 +79,7 @@ class OperatorInstall:
                 and status.get("replicas", 0) == replicas
             )
 
-        poll_until(as_wanted, what=f"{replicas} operators ready", timeout_s=_READY_TIMEOUT_S)
+        poll_until(as_wanted, what=f"{replicas} operators ready")
 
     def lease(self) -> Json:
         found = self._api.get("Lease", RELEASE, NAMESPACE)
@@ -97,7 +95,7 @@ class OperatorInstall:
             holder = self.holder()
             return holder if holder != other_than else None
 
-        return poll_until(found, what="an operator on duty", timeout_s=_TAKE_OVER_TIMEOUT_S)
+        return poll_until(found, what="an operator on duty")
 
     def container_ids(self) -> list[str]:
         """Of all its running processes' containers, as the runtime knows them."""

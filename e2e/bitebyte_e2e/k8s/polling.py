@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import TypeVar
 
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 T = TypeVar("T")
 
@@ -11,6 +11,6 @@ INTERVAL_S = 0.25
 """A read costs milliseconds of CPU in three processes; faster polling starves what is tested."""
 
 
-def poll_until(condition: Callable[[], T | None], *, what: str, timeout_s: float) -> T:
+def poll_until(condition: Callable[[], T | None], *, what: str, timeout_s: float = DEADLINE_S) -> T:
     """`wait_until` at a slower pace. Not for states that pass quickly."""
     return wait_until(condition, what=what, timeout_s=timeout_s, interval_s=INTERVAL_S)

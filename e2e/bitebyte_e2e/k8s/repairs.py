@@ -38,7 +38,7 @@ def told_to_type(cluster: BarCluster, condition: str, holding: str) -> str:
         return match[0] if match else None
 
     try:
-        return poll_until(found, what=f"{condition} tells of {holding}", timeout_s=300)
+        return poll_until(found, what=f"{condition} tells of {holding}")
     except WaitExpired as problem:
         raise WaitExpired(f"{problem}: {cluster.condition(condition)}") from None
 

@@ -15,6 +15,7 @@ from bitebyte_e2e.k8s.operator_install import NAMESPACE as OPERATOR_NAMESPACE
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.k8s.user_shell import UserShell
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_e2e.walkthrough import REPOSITORY, commands
 
 _RUNBOOKS: Final = REPOSITORY / "docs" / "runbooks"
@@ -127,6 +128,8 @@ class OnCall:
                 output = self._cluster_admin.run(command)
             else:
                 line = f"cd {self._folder}\n{command}"
-                output = self._user.type(line, timeout_s=660, **self._variables, **variables)
+                output = self._user.type(
+                    line, timeout_s=3 * DEADLINE_S, **self._variables, **variables
+                )
             print(output)
         return output

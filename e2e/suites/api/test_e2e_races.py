@@ -127,7 +127,6 @@ def test_a_sign_out_counts_at_every_node(cluster: Cluster) -> None:
             wait_until(
                 lambda url=url: client.request("GET", "/me", base_url=url).status == 401,
                 what=f"the token is dead at {name}",
-                timeout_s=1.0,
             )
 
 

@@ -31,14 +31,6 @@ KINDS = {
         "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings"
     ),
 }
-TEST_TIMEOUT_S = 900
-"""A test waits for things one by one, each with a deadline of its own."""
-
-
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    for item in items:
-        if item.path.is_relative_to(Path(__file__).parent):
-            item.add_marker(pytest.mark.timeout(TEST_TIMEOUT_S))
 
 
 @pytest.fixture(scope="module", autouse=True)
@@ -70,7 +62,6 @@ def api_server(
         wait_until(
             lambda: _is_served(server),
             what="the API server serves BarClusters",
-            timeout_s=120,
         )
         _wait_for_policies(server)
         yield server
@@ -92,7 +83,6 @@ def _wait_for_policies(server: ApiServer) -> None:
     wait_until(
         lambda: "denied request" in server.client().post(path, json=named).text,
         what="admission policies are enforced",
-        timeout_s=120,
     )
 
 

@@ -31,7 +31,6 @@ from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
 
 OURS = "/apis/bitebyte.io/v1alpha1/namespaces/default"
-WAIT_S = 300.0
 
 
 class Killed(Exception):
@@ -80,7 +79,7 @@ class Kept:
                     asyncio.run(live(*life))
             return is_done()
 
-        poll_until(after_more_lives, what="backups are served", timeout_s=WAIT_S)
+        poll_until(after_more_lives, what="backups are served")
 
 
 def make(api: ApiServer, kind: str, name: str, **spec: object) -> str:
@@ -176,9 +175,7 @@ def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
             bootstrap={"recovery": recovery},
             backup=place_in(api, own, "copy"),
         )
-        poll_until(
-            lambda: "name an older one" in copy.log("copy-0"), what="a refusal", timeout_s=WAIT_S
-        )
+        poll_until(lambda: "name an older one" in copy.log("copy-0"), what="a refusal")
         change(api, "copy", bootstrap={"recovery": {"until": status["madeAt"]}})
         wait_until_ready(api, copy, "copy", voters=3)
         bars = f"{copy.urls['copy-2']}/api/v1/bars"
@@ -186,7 +183,6 @@ def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
         poll_until(
             lambda: any(key.endswith("verified") for key in list(own.objects)),
             what="its own backup",
-            timeout_s=WAIT_S,
         )
         shown = type_("kubectl get barbackups,barbackupschedules --output wide")
         print(shown)

@@ -18,7 +18,7 @@ from aiohttp import web
 
 from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.operator_process import OperatorProcess
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator import kube as kube_module
 from bitebyte_operator import watches
 from bitebyte_operator.connection import Connection, ConnectionLoader, Login
@@ -31,10 +31,12 @@ RBAC = "rbac.authorization.k8s.io/v1"
 OURS = {"app.kubernetes.io/name": "bitebyte", "app.kubernetes.io/managed-by": "bitebyte-operator"}
 NAMES = ["b", "c", "d", "e", "f"]
 PAGE = 2
-DEADLINE_S = 60.0
 NUMBERS = itertools.count()
 
 Query = Mapping[str, str]
+
+POLL_S = 0.05
+"""The pause between two checks of a condition."""
 
 
 class Answer(NamedTuple):
@@ -66,7 +68,7 @@ class Scene:
         )
         for name in NAMES:
             self.add(name)
-        wait_until(lambda: self.status() == 200, what="the user may read", timeout_s=DEADLINE_S)
+        wait_until(lambda: self.status() == 200, what="the user may read")
 
     def make(self, where: str, **fields: Any) -> None:
         self.api_server.call("POST", f"/apis/{where}", {"metadata": {"name": self.name}, **fields})
@@ -189,7 +191,7 @@ async def watched(scene: Scene, *more: str) -> None:
     async with relayed(scene) as login, asyncio.timeout(DEADLINE_S):
         task = asyncio.create_task(watches.watch(login, controller, Metrics(), (scene.name,), stop))
         while scene.woken != {*NAMES, *more} and not task.done():
-            await asyncio.wait([task], timeout=0.05)
+            await asyncio.wait([task], timeout=POLL_S)
         stop.set()
         await task
     assert scene.woken == {*NAMES, *more}
@@ -266,12 +268,11 @@ def crowded(scene: Scene) -> Generator[None]:
     wait_until(
         lambda: client.get(scene.path).headers["X-Kubernetes-PF-FlowSchema-UID"] == uid,
         what="the limit holds",
-        timeout_s=DEADLINE_S,
     )
 
     def slowly() -> Iterator[bytes]:
         yield b"{"
-        wait_until(lambda: scene.answers, what="a request has come", timeout_s=DEADLINE_S)
+        wait_until(lambda: scene.answers, what="a request has come")
 
     def is_seated() -> bool:
         levels = scene.api_server.client().get(
@@ -283,9 +284,9 @@ def crowded(scene: Scene) -> Generator[None]:
         )
 
     with ThreadPoolExecutor() as pool:
-        wait_until(lambda: not is_seated(), what="the seat is free", timeout_s=DEADLINE_S)
+        wait_until(lambda: not is_seated(), what="the seat is free")
         pool.submit(client.post, scene.path, content=slowly())
-        wait_until(is_seated, what="the seat is taken", timeout_s=DEADLINE_S)
+        wait_until(is_seated, what="the seat is taken")
         yield
 
 

@@ -51,7 +51,6 @@ def member_slice(api_server: ApiServer) -> Iterator[Manifest]:
     wait_until(
         lambda: _refusal(api_server, {"endpoints": _endpoints("10.0.0.1", "10.0.0.2")}),
         what="the policy is in force",
-        timeout_s=30,
     )
     yield api_server.call("GET", f"{SLICES}/led-leader")
     api_server.call("DELETE", f"{SLICES}/led-leader")

@@ -10,10 +10,10 @@ from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.crashing_operator import CrashingOperator, mortal_operators
 from bitebyte_e2e.fake_kubelets import FakeKubelets
 from bitebyte_e2e.operator_process import running_operator
+from bitebyte_e2e.waiting import DEADLINE_S
 
 NAME = "mortal"
 IMAGE = "example.com/bitebyte-app:2"
-OPERATION_S_MAX = 240.0
 DEATHS_MIN = 3
 """In each operation. The shortest has a step and two changes of the status: a fast bar is ready
 before there is anything else to write."""
@@ -46,13 +46,13 @@ class Story:
         lives = await self._operators.work_until(
             is_ready,
             what=lambda: f"{what}: {status_of(self._api_server, NAME)}",
-            timeout_s=OPERATION_S_MAX,
+            timeout_s=DEADLINE_S,
         )
         print(f"{what}: {lives} operators died")
         assert lives >= DEATHS_MIN
 
 
-@pytest.mark.timeout(1200)
+@pytest.mark.timeout(4 * DEADLINE_S)
 def test_a_bar_lives_through_every_change_though_each_operator_dies_with_its_first_write(
     api_server: ApiServer, operator_kubeconfig: Path, tmp_path: Path
 ) -> None:

@@ -16,7 +16,6 @@ import yaml
 from test_apiserver_operator import (
     BARCLUSTERS,
     CORE,
-    DEADLINE_S,
     LEASE,
     SPEC,
     change,
@@ -31,7 +30,7 @@ from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.fake_kubelets import FakeKubelets
 from bitebyte_e2e.k8s.recommended import WITH_THE_PLUGIN
 from bitebyte_e2e.operator_process import OperatorProcess, running_operator
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 NAME = "typed"
 ALONE = "/apis/bitebyte.io/v1alpha1/namespaces/alone"
@@ -119,7 +118,6 @@ def wait_for_reason(api_server: ApiServer, condition_type: str, reason: str) -> 
     wait_until(
         lambda: condition(api_server, NAME, condition_type)["reason"] == reason,
         what=reason,
-        timeout_s=DEADLINE_S,
     )
 
 
@@ -238,9 +236,7 @@ def answered(
     status["conditions"] = [said | {"lastTransitionTime": MOMENT, "observedGeneration": 1}]
     with ThreadPoolExecutor() as pool:
         typed = pool.submit(shell.type, f"{line} -n alone", int(holds == "Failed"))
-        wait_until(
-            lambda: names() - before or typed.done(), what="it is made", timeout_s=DEADLINE_S
-        )
+        wait_until(lambda: names() - before or typed.done(), what="it is made")
         (name,) = names() - before
         api_server.call("PATCH", f"{path}/{name}/status", {"status": status}, content_type=MERGE)
         return typed.result()
@@ -281,7 +277,6 @@ def test_the_status_of_a_dead_operator_is_not_believed(
     told = wait_until(
         lambda: "NOT RUNNING" in (said := shell.type("kubectl bar explain typed")) and said,
         what="the Lease is seen to be left",
-        timeout_s=DEADLINE_S,
     )
     assert told.startswith("The status may be out of date")
     assert "Pod typed-1 is no longer ready" in told

@@ -10,13 +10,13 @@ from pathlib import Path
 import httpx
 import pytest
 import yaml
-from test_apiserver_operator import DEADLINE_S, condition, create, delete
+from test_apiserver_operator import condition, create, delete
 
 from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.crashing_operator import ACCOUNT, GROUPS
 from bitebyte_e2e.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.slow_link import SlowLink
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 VERSION = "client.authentication.k8s.io/v1"
 SERVICE_ACCOUNT = "/api/v1/namespaces/operators/serviceaccounts/bitebyte-operator"
@@ -85,7 +85,7 @@ def notices_a_new_bar(
         return condition(api_server, name, "Paused").get("status") == "True"
 
     create(api_server, name, paused=True)
-    wait_until(is_noticed, what=f"{name} has a status", timeout_s=DEADLINE_S)
+    wait_until(is_noticed, what=f"{name} has a status")
     delete(api_server, name)
 
 
@@ -107,7 +107,6 @@ def test_a_token_that_is_refused_is_asked_for_again(api_server: ApiServer, cloud
         wait_until(
             lambda: "cloud-login was rejected" in cloud.log.read_text(),
             what="the log names the plugin",
-            timeout_s=DEADLINE_S,
         )
         cloud.give(token=token)
         notices_a_new_bar(api_server, operator, "by-token")
@@ -132,7 +131,7 @@ def test_calls_and_watches_go_on_when_a_certificate_is_over(
     with running_operator(cloud.kubeconfig, cloud.log) as operator:
         notices_a_new_bar(api_server, operator, "before-renewal", issue)
         over_s = issue() + CERTIFICATE_S
-        wait_until(lambda: issue() > over_s, what="the watches' is over", timeout_s=DEADLINE_S)
+        wait_until(lambda: issue() > over_s, what="the watches' is over")
         issue(3600)
         cloud.link.break_connections()
         notices_a_new_bar(api_server, operator, "after-renewal")

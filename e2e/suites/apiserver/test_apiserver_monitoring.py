@@ -42,7 +42,7 @@ def record(
         operator.wait_until_leading()
         create(api_server, "watched", replicas=1)
         wait_until_ready(api_server, machines, "watched", voters=1)
-        wait_until(prometheus.are_targets_up, what="the operator is seen", timeout_s=20)
+        wait_until(prometheus.are_targets_up, what="the operator is seen")
         record = FaultRecord(prometheus)
 
         @contextlib.contextmanager

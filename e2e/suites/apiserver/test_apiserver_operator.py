@@ -24,8 +24,6 @@ SPEC = {
     "update": {"minReadySeconds": 0},
 }
 
-DEADLINE_S = 300.0
-"""For what must happen at all, however busy the machine is."""
 
 Manifest = dict[str, Any]
 
@@ -75,7 +73,7 @@ def wait_until_ready(
         return ready and (status["voters"], status["observedGeneration"]) == (voters, generation)
 
     try:
-        poll_until(is_ready, what=f"{name} is ready with {voters} voters", timeout_s=DEADLINE_S)
+        poll_until(is_ready, what=f"{name} is ready with {voters} voters")
     except AssertionError as error:
         raise AssertionError(f"{error}; status {status_of(api_server, name)}") from None
 
@@ -90,7 +88,6 @@ def delete(api_server: ApiServer, name: str) -> None:
     wait_until(
         lambda: api_server.find(f"{BARCLUSTERS}/{name}") is None,
         what=f"{name} is gone",
-        timeout_s=DEADLINE_S,
     )
 
 
@@ -135,7 +132,6 @@ def test_a_changed_image_goes_round_and_a_bad_one_stops_at_the_first_pod(
         poll_until(
             lambda: images() == ["example.com/bitebyte-app:2"] * 3,
             what="all pods have the new image",
-            timeout_s=DEADLINE_S,
         )
         wait_until_ready(api_server, machines, "rolls", voters=3)
 
@@ -154,7 +150,6 @@ def test_a_changed_image_goes_round_and_a_bad_one_stops_at_the_first_pod(
         wait_until(
             lambda: condition(api_server, "rolls", "Degraded").get("status") == "True",
             what="the failed upgrade is told",
-            timeout_s=DEADLINE_S,
         )
         assert sorted(images()).count("example.com/bitebyte-app:bad") == 1
 
@@ -181,7 +176,7 @@ def test_an_operator_that_is_killed_again_and_again_still_makes_one_cluster(
                 )
 
             with running_operator(operator_kubeconfig, logs) as operator:
-                wait_until(is_due, what="the operator writes something", timeout_s=DEADLINE_S)
+                wait_until(is_due, what="the operator writes something")
                 operator.kill()
             # As if its time had run out: the next one need not wait for that.
             api_server.call("DELETE", LEASE)
@@ -207,7 +202,6 @@ def test_of_two_operators_one_acts_and_the_other_takes_over(
             wait_until(
                 lambda: second.metric("bitebyte_operator_is_leader") == 0,
                 what="the second one is up, and does not lead",
-                timeout_s=DEADLINE_S,
             )
             create(api_server, "pair", replicas=1)
             wait_until_ready(api_server, machines, "pair", voters=1)
@@ -244,13 +238,12 @@ def test_an_operator_at_rest_writes_nothing_but_its_lease(
         create(api_server, "rests", resources=odd, backup=backup)
         wait_until_ready(api_server, machines, "rests", voters=3)
         # The reconciliation that reports Ready goes on to post its events.
-        poll_until(lambda: operator.is_idle, what="it finishes reconciling", timeout_s=DEADLINE_S)
+        poll_until(lambda: operator.is_idle, what="it finishes reconciling")
         assert writes_of_operator(audit), "the audit log shows the creation"
-        passes = poll_until(lambda: operator.metric(PASSES), what="metrics", timeout_s=DEADLINE_S)
+        passes = poll_until(lambda: operator.metric(PASSES), what="metrics")
         poll_until(
             lambda: (operator.metric(PASSES) or 0) >= passes + 3,
             what="it has looked three times more",
-            timeout_s=DEADLINE_S,
         )
         writes = writes_of_operator(audit)
         events = api_server.call("GET", f"{CORE}/events", fieldSelector="involvedObject.name=rests")
@@ -309,7 +302,7 @@ def test_what_somebody_deletes_or_changes_comes_back(
                 and api_server.find(ingress) is None
             )
 
-        poll_until(is_mended, what="everything is as it was", timeout_s=DEADLINE_S)
+        poll_until(is_mended, what="everything is as it was")
         wait_until_ready(api_server, machines, "mends", voters=1)
         delete(api_server, "mends")
 
@@ -328,9 +321,7 @@ def test_somebody_elses_object_is_left_alone_and_named(
             return condition(api_server, "taken", "Degraded").get("message", "")
 
         for name in ("ConfigMap taken-config", "Secret taken-admin-tls"):
-            wait_until(
-                lambda name=name: name in told(), what=f"{name} is named", timeout_s=DEADLINE_S
-            )
+            wait_until(lambda name=name: name in told(), what=f"{name} is named")
         found = api_server.call("GET", f"{CORE}/configmaps/taken-config")
         assert found["data"] == {"mine": "yes"}
         found = api_server.call("GET", f"{CORE}/secrets/taken-admin-tls")
@@ -365,11 +356,10 @@ def test_data_is_kept_unless_its_owner_says_otherwise(
         assert len(machines.bar.bootstraps) == 1
 
         api_server.call("DELETE", f"{BARCLUSTERS}/keeps")
-        poll_until(lambda: not claims(), what="the claims are deleted", timeout_s=DEADLINE_S)
+        poll_until(lambda: not claims(), what="the claims are deleted")
         wait_until(
             lambda: api_server.find(f"{BARCLUSTERS}/keeps") is None,
             what="the BarCluster is let go",
-            timeout_s=DEADLINE_S,
         )
 
 
@@ -404,4 +394,4 @@ def collect(api_server: ApiServer, machines: FakeKubelets, name: str) -> None:
         except Refusal as error:
             if error.status != 404:  # its machine may have been faster
                 raise
-    wait_until(lambda: not machines.pods(), what="the pods are gone", timeout_s=DEADLINE_S)
+    wait_until(lambda: not machines.pods(), what="the pods are gone")

@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from test_apiserver_operator import DEADLINE_S, SPEC
+from test_apiserver_operator import SPEC
 
 from bitebyte_e2e.api_server import ApiServer, Refusal
 from bitebyte_e2e.charts.helm import Helm, only
@@ -40,7 +40,6 @@ def test_a_leader_on_openshift_may_name_its_address_of_ipv6(
         wait_until(
             lambda: operator.assert_runs() and api_server.find(path("StatefulSet", "six")),
             what="the bar's objects are there",
-            timeout_s=DEADLINE_S,
         )
         operator.kill()
 

@@ -4,7 +4,6 @@ from pathlib import Path
 
 from test_apiserver_operator import (
     CORE,
-    DEADLINE_S,
     change,
     condition,
     create,
@@ -30,7 +29,7 @@ def wait_for_message(api_server: ApiServer, name: str, *texts: str) -> None:
         message = condition(api_server, name, "Degraded").get("message", "")
         return all(text in message for text in texts)
 
-    poll_until(is_reported, what=f"Degraded reports {texts}", timeout_s=DEADLINE_S)
+    poll_until(is_reported, what=f"Degraded reports {texts}")
 
 
 def test_typos_and_a_quota_are_named_and_restart_no_pod(
@@ -42,7 +41,7 @@ def test_typos_and_a_quota_are_named_and_restart_no_pod(
     ):
         create(api_server, "rejected")
         path = "/apis/apps/v1/namespaces/default/statefulsets/rejected"
-        stateful_set = poll_until(lambda: api_server.find(path), what=path, timeout_s=DEADLINE_S)
+        stateful_set = poll_until(lambda: api_server.find(path), what=path)
         involved = {key: stateful_set["metadata"][key] for key in ("name", "namespace", "uid")}
         # There is no StatefulSet controller here to post this.
         event = {
@@ -71,7 +70,6 @@ def test_typos_and_a_quota_are_named_and_restart_no_pod(
         poll_until(
             lambda: status_of(api_server, "typos")["voters"] == 3,
             what="it scales up on the old template",
-            timeout_s=DEADLINE_S,
         )
         assert "kyes" not in str(machines.pods())
 
@@ -113,7 +111,6 @@ def test_a_real_member_reports_a_store_that_never_worked_and_a_wrong_key(
         poll_until(
             lambda: condition(api_server, "real", "BackedUp")["status"] == "True",
             what="a verified backup",
-            timeout_s=DEADLINE_S,
         )
         assert "lastVerifiedBackupTime" in status_of(api_server, "real")
         delete(api_server, "real")

@@ -12,7 +12,6 @@ import yaml
 from test_apiserver_operator import (
     BARCLUSTERS,
     CORE,
-    DEADLINE_S,
     SPEC,
     change,
     collect,
@@ -28,7 +27,7 @@ from bitebyte_e2e.fake_kubelets import FakeKubelets
 from bitebyte_e2e.fake_nodes import FakeCluster
 from bitebyte_e2e.k8s.recommended import BACKED_UP, WITHOUT_AN_OPERATOR
 from bitebyte_e2e.operator_process import running_operator
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY, blocks, commands
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.model import BarCluster
@@ -122,7 +121,6 @@ def wait_until_told(api_server: ApiServer, name: str, condition_type: str, comma
     wait_until(
         lambda: command in condition(api_server, name, condition_type).get("message", ""),
         what=f"{name} tells to type {command}",
-        timeout_s=DEADLINE_S,
     )
     return condition(api_server, name, condition_type)["reason"]
 
@@ -145,7 +143,6 @@ def test_after_a_volume_is_deleted_there_is_nothing_to_type(
             wait_until(
                 lambda wanted=number: len(machines.bar.removed) == wanted,
                 what="the lost member is replaced",
-                timeout_s=DEADLINE_S,
             )
             wait_until_ready(api_server, machines, "heals", voters=3)
         assert len(machines.bar.bootstraps) == 1
@@ -205,7 +202,6 @@ def test_the_only_volume_is_copied_before_it_goes(api_server: ApiServer, type_: 
         wait_until(
             lambda: status_of(api_server, "doomed")["voters"] == 3,
             what="two more members have the data",
-            timeout_s=DEADLINE_S,
         )
         assert wait_until_told(api_server, "doomed", "Degraded", command) == "VolumeDeleted"
         type_(command)

@@ -14,7 +14,7 @@ from bitebyte_e2e.crashing_operator import ACCOUNT, GROUPS, CrashingOperator, mo
 from bitebyte_e2e.fake_kubelets import FakeKubelets
 from bitebyte_e2e.fake_provisioner import VOLUMES
 from bitebyte_e2e.k8s.recommended import KEPT_VOLUMES
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.model.admin_requests import FENCE
 from bitebyte_operator.model.quantities import GIB
@@ -22,7 +22,6 @@ from bitebyte_operator.model.quantities import GIB
 pytestmark = pytest.mark.usefixtures("operator_kubeconfig")
 
 NAME = "mended"
-OPERATION_S_MAX = 240.0
 MERGE = {"Content-Type": "application/merge-patch+json"}
 
 
@@ -51,7 +50,7 @@ class Story:
             return bool(is_so())
 
         lives = await self.operators.work_until(
-            is_done, what=lambda: f"{what}: {self.status}", timeout_s=OPERATION_S_MAX
+            is_done, what=lambda: f"{what}: {self.status}", timeout_s=DEADLINE_S
         )
         print(f"{what}: {lives} operators died")
 
@@ -169,7 +168,6 @@ def test_the_operator_may_keep_a_volume_of_its_bars_and_do_nothing_else(
     wait_until(
         lambda: status_of_patch("theirs", metadata=marked) == 403,
         what="the policy holds",
-        timeout_s=60,
     )
     assert status_of_patch("ours", metadata=marked) == 200
     assert status_of_patch("ours", spec={"persistentVolumeReclaimPolicy": "Delete"}) == 403

@@ -14,12 +14,12 @@ import pytest
 import yaml
 from aiohttp import web
 from test_apiserver_busy import serving, session_to
-from test_apiserver_operator import DEADLINE_S, change, create, delete, wait_until_ready
+from test_apiserver_operator import change, create, delete, wait_until_ready
 
 from bitebyte_e2e.api_server import ApiServer
 from bitebyte_e2e.fake_kubelets import FakeKubelets
 from bitebyte_e2e.operator_process import OperatorProcess, running_operator
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator.connection import ConnectionLoader
 
 NAME = "blind"
@@ -116,7 +116,6 @@ class Scene(NamedTuple):
         (value,) = wait_until(
             lambda: None if (found := self.operator.metric(series)) is None else (found,),
             what=f"the operator tells {series}",
-            timeout_s=DEADLINE_S,
         )
         return value
 
@@ -161,7 +160,6 @@ def test_a_change_that_no_watch_tells_of_is_made_and_the_blindness_shows(
     wait_until(
         lambda: scene.metric("watch_lag_seconds", OF_BAR),
         what="the watch is known to lag",
-        timeout_s=DEADLINE_S,
     )
     assert len(scene.machines.bar.bootstraps) == 1
 
@@ -195,7 +193,6 @@ def test_stale_events_of_older_specs_and_of_pods_that_are_gone_change_nothing(sc
         wait_until(
             lambda events=events, passed=passed: heard() >= events and passes() > passed,
             what="the operator has heard it all, and looked",
-            timeout_s=DEADLINE_S,
         )
     assert (scene.proxy.writes, scene.machines.bar.calls) == before
     assert not scene.proxy.cached_reads

@@ -16,6 +16,7 @@ from bitebyte_e2e.browser import PHONE, Person
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.site_steps import sign_in
+from bitebyte_e2e.waiting import DEADLINE_S
 
 NEW_PASSWORD = "juniper-and-lime-42"
 
@@ -39,7 +40,7 @@ def account_command(cluster: Cluster, *words: str) -> subprocess.CompletedProces
     command = [sys.executable, "-m", "bitebyte", "account", *words]
     admin = f"--admin={cluster.admin_urls['node-3']}"
     return subprocess.run(
-        [*command, admin], capture_output=True, text=True, timeout=60, check=False
+        [*command, admin], capture_output=True, text=True, timeout=DEADLINE_S, check=False
     )
 
 

@@ -14,7 +14,7 @@ from bitebyte_e2e.busy_bar import keep_tabs
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.site_steps import sign_in
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 
 def sees(owner: Person, text: str, screenshot: str) -> None:
@@ -102,7 +102,7 @@ def test_gin_runs_low_while_the_leader_is_killed_and_the_owner_gets_the_message(
         bar = open_bar(client, slug="alert-bar")
         email, admin = bar.merchant_email, f"--admin={cluster.admin_urls['node-1']}"
         promote = [sys.executable, "-m", "bitebyte", "account", "promote", email, admin]
-        subprocess.run(promote, check=True, timeout=60)
+        subprocess.run(promote, check=True, timeout=DEADLINE_S)
         with closing(Person(chromium, url, size=PHONE, scheme="light", screenshots=shots)) as owner:
             sign_in(owner.page, email)
             owner.page.wait_for_url("**/work/**")
@@ -117,7 +117,7 @@ def test_gin_runs_low_while_the_leader_is_killed_and_the_owner_gets_the_message(
         lines = [{"product_id": bar.products["Martini"], "quantity": 1}]
         key = {"Idempotency-Key": "last-martini"}
         client.expect(201, "POST", f"/bars/{bar.id}/orders", json={"lines": lines}, headers=key)
-        wait_until(lambda: smtp.failed_count > 0, what="the leader's attempt", timeout_s=60)
+        wait_until(lambda: smtp.failed_count > 0, what="the leader's attempt")
         cluster.kill(cluster.wait_leader().name)
         assert smtp.sent_to(email, "Low stock") == []
         smtp.fail_next(0)

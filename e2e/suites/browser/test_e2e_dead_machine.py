@@ -35,7 +35,7 @@ from bitebyte_e2e.site_steps import (
     sign_in,
 )
 from bitebyte_e2e.site_walk import Walk
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 OPEN: Final = "The bar is open"
 SLUG: Final = "night-owl"
@@ -53,10 +53,10 @@ HAS_CACHED_SITE: Final = """async () => {
   const loaded = new Set(window.loadedFiles);
   return Object.values(files).flat().every((file) => loaded.has(file));
 }"""
-WIDTH_OF_PICTURE: Final = """(src) => new Promise((resolve) => {
+WIDTH_OF_PICTURE: Final = """([src, ms]) => new Promise((resolve) => {
   const picture = document.body.appendChild(Object.assign(new Image(), { src, hidden: true }));
   picture.onload = () => resolve(picture.naturalWidth);
-  AbortSignal.timeout(20000).onabort = () => resolve(0);
+  AbortSignal.timeout(ms).onabort = () => resolve(0);
 })"""
 NOTE_FILES: Final = """window.loadedFiles = [];
 new PerformanceObserver((list) => window.loadedFiles.push(
@@ -84,7 +84,6 @@ class HomeBar:
         wait_until(
             lambda: self.phone.resolve(self.name) in addresses,
             what=f"{self.name} is one of {addresses}",
-            timeout_s=60,
         )
 
 
@@ -100,7 +99,7 @@ def home(tmp_path: Path, site_dir: Path) -> Iterator[HomeBar]:
             line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
             serving[machine.name] = machine.start(line)
             serving[machine.name].wait_said(f"(?s){name}:8080.*{machine.address}:8080")
-            assert inviting.process.wait(60) == 0
+            assert inviting.process.wait(DEADLINE_S) == 0
         with Client(counter.url) as client:
             bar = open_bar(client, slug=SLUG)
             tables = f"/bars/{SLUG}/tables"
@@ -128,7 +127,7 @@ class Devices:
         if email:
             sign_in(page, email)
         page.goto(path)
-        wait_until(lambda: page.evaluate(HAS_CACHED_SITE), what="a cached site", timeout_s=60)
+        wait_until(lambda: page.evaluate(HAS_CACHED_SITE), what="a cached site")
         return person
 
 
@@ -151,12 +150,11 @@ def test_multicast_stays_in_the_house(tmp_path: Path) -> None:
         socket.socket(socket.AF_PACKET, socket.SOCK_RAW) as outside,
     ):
         outside.bind((made.name, ETH_P_IP))
-        outside.settimeout(30)
+        outside.settimeout(DEADLINE_S)
         made.machine("counter").type(f"{SEND} 224.0.0.251 {NETWORK}.1")
         assert outside.recv(2048).endswith(f"{NETWORK}.1".encode())
 
 
-@pytest.mark.timeout(400)
 def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices, site_dir: Path) -> None:
     url, menu = home.counter.url, f"/bars/{SLUG}"
     board = devices.open(url, f"/work/{SLUG}", size=DESKTOP, email=home.bar.merchant_email)
@@ -176,7 +174,7 @@ def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices, site_
     expect_status(guest.page, "preparing")
     expect(pickup.page.get_by_role("listitem")).to_have_count(1)
     expect(board.page.get_by_test_id("stale-notice")).to_have_count(0)
-    assert board.page.evaluate(WIDTH_OF_PICTURE, home.picture) > 0
+    assert board.page.evaluate(WIDTH_OF_PICTURE, [home.picture, 1000 * DEADLINE_S]) > 0
     home.wait_resolved(home.others)
     sign_in_and_order(newcomer.page)
     expect(board.page.get_by_test_id("board-order")).to_have_count(2)
@@ -191,10 +189,10 @@ def test_open_pages_survive_their_machine(home: HomeBar, devices: Devices, site_
     home.serving["kitchen"].end(signal.SIGKILL)
     # Until it misses the quorum, the last machine is ready, and pages may still move to it.
     last = home.others[-1].url
-    wait_until(lambda: readiness_status(last) == 503, what="no quorum", timeout_s=60)
+    wait_until(lambda: readiness_status(last) == 503, what="no quorum")
     look_at_a_bar_without_quorum(board, pickup, guest)
 
-    with newcomer.page.expect_response(f"{url}/api/v1/live*", timeout=60_000):
+    with newcomer.page.expect_response(f"{url}/api/v1/live*"):
         home.house.plug_in(home.counter)
     for person in people:
         expect(person.page.get_by_test_id("stale-notice")).to_have_count(0)

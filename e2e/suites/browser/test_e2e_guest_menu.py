@@ -125,7 +125,7 @@ def test_a_drink_keeps_its_readers_name_from_the_cart_to_the_board_and_back(
     expect(ordered).to_be_visible()
     assert guest.complaints == bartender.complaints == []
     is_kept = "navigator.serviceWorker.controller && localStorage['bitebyte.answers.own']"
-    wait_until(lambda: page.evaluate(is_kept), what="the site to be kept", timeout_s=30)
+    wait_until(lambda: page.evaluate(is_kept), what="the site to be kept")
     page.context.set_offline(True)
     page.reload()
     expect(ordered).to_be_visible()
@@ -154,12 +154,10 @@ def test_the_bars_colour_is_worn_on_its_pages_only(bar: Bar, devices: Devices) -
     page.goto(f"/bars/{bar.slug}")
     expect(page.get_by_test_id("drink").first).to_be_visible()
     worn = "document.documentElement.style.getPropertyValue('--accent')"
-    wait_until(
-        lambda: page.evaluate(worn).startswith("light-dark(#"), what="its colour", timeout_s=5
-    )
+    wait_until(lambda: page.evaluate(worn).startswith("light-dark(#"), what="its colour")
     guest.shoot("menu-in-yellow")
     page.get_by_role("link", name="Sign in").click()
-    wait_until(lambda: page.evaluate(worn) == "", what="the site's own colour", timeout_s=5)
+    wait_until(lambda: page.evaluate(worn) == "", what="the site's own colour")
     assert guest.complaints == []
 
 
@@ -178,7 +176,7 @@ def test_favourites_of_a_guest_move_to_their_account(bar: Bar, devices: Devices)
     expect(favourites.get_by_test_id("drink")).to_contain_text("Aviation")
     sign_in(page, f"guest-0@{SLUG}.example")
     kept = "localStorage.getItem('bitebyte.favourites')"
-    wait_until(lambda: page.evaluate(kept) is None, what="favourites moved", timeout_s=5)
+    wait_until(lambda: page.evaluate(kept) is None, what="favourites moved")
 
     tablet = devices.phone("node-2")
     open_session(tablet.page, f"guest-0@{SLUG}.example")
@@ -256,7 +254,7 @@ def test_all_of_a_long_menu_gets_into_the_page_and_only_what_is_near_is_drawn(
     long_page: Page,
 ) -> None:
     drinks = long_page.get_by_test_id("drink")
-    expect(drinks).to_have_count(long_menu.DRINKS, timeout=60_000)
+    expect(drinks).to_have_count(long_menu.DRINKS)
     assert drinks.filter(has=long_page.locator("svg")).count() < 30
     drinks.last.locator("button").first.focus()
     expect(drinks.last).to_be_in_viewport()
@@ -300,7 +298,7 @@ def test_without_a_quorum_guests_see_the_menu_and_that_ordering_is_paused(
     for name in lost:
         cluster.kill(name)
     try:
-        wait_until(lambda: not cluster.is_ready("node-1"), what="no quorum", timeout_s=10)
+        wait_until(lambda: not cluster.is_ready("node-1"), what="no quorum")
         for page in (signed_in, anonymous):
             page.goto(f"/bars/{SLUG}")
         for name, page in (("signed-in", signed_in), ("anonymous", anonymous)):

@@ -14,7 +14,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from bitebyte_e2e.bar import PASSWORD, Bar, open_bar
-from bitebyte_e2e.browser import PHONE, Person, running_chromium
+from bitebyte_e2e.browser import DEADLINE_MS, PHONE, Person, running_chromium
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.http_client import readiness_status
 from bitebyte_e2e.node_process import NodeProcess, NodeSpec
@@ -29,7 +29,6 @@ from bitebyte_e2e.webdrivers import Device, running_webkit
 PAGE = REPOSITORY / "docs" / "installing" / "https.md"
 HOST = "bar.home"
 """For the browser this is a machine in the network. It is this one."""
-START_S_MAX = 60
 MAKE_CERTIFICATE = (
     "openssl req -x509 -newkey rsa:2048 -nodes -days 30 -subj /CN=bar -keyout site.key"
     " -out site.crt"
@@ -85,7 +84,7 @@ def pod(tmp_path_factory: pytest.TempPathFactory, site_dir: Path) -> Iterator[tu
     """A node that expects an ingress with TLS, as in a pod: its port, its bar and a table link."""
     with single_node(tmp_path_factory.mktemp("pod"), site_dir, "--http-proxies", "1") as port:
         url = f"http://127.0.0.1:{port}"
-        wait_until(lambda: readiness_status(url) == 200, what="ready", timeout_s=START_S_MAX)
+        wait_until(lambda: readiness_status(url) == 200, what="ready")
         with Client(url) as owner:
             bar = open_bar(owner, slug="pod")
             table = owner.expect(201, "POST", "/bars/pod/tables", json={"name": "Window"})
@@ -106,7 +105,7 @@ def single_node(folder: Path, site_dir: Path, *options: str) -> Generator[int]:
     node = NodeProcess(spec, arguments, folder / "node.log")
     node.start()
     try:
-        wait_until(lambda: is_open(http), what="the node serves", timeout_s=START_S_MAX)
+        wait_until(lambda: is_open(http), what="the node serves")
         yield http
     finally:
         assert node.stop() == 0
@@ -124,6 +123,7 @@ def test_browsers_deny_a_page_by_plain_http_what_the_document_says(
     assert len(rows) == len(ASKED)
     for column, url in ((1, plain_url), (2, f"https://{HOST}:{site_port}")):
         with chromium.new_context() as context:
+            context.set_default_timeout(DEADLINE_MS)
             if url.startswith("https:"):  # by plain HTTP nobody can even allow it
                 context.grant_permissions(["notifications"], origin=url)
             page = context.new_page()
@@ -219,7 +219,6 @@ def test_a_bar_at_home_speaks_https_as_soon_as_the_files_are_there(tmp_path: Pat
         told = wait_until(
             lambda: re.search(r"on this machine (https://[\w.:]+)", bar.output),
             what="the new address",
-            timeout_s=START_S_MAX,
         )
         url = told[1]
         assert httpx.get(f"{url}/readyz", verify=False).status_code == 200

@@ -35,7 +35,7 @@ NOTIFICATION = """async () => {
 def wait_until_kept(page: Page) -> None:
     """Until the browser has the site and its own orders. Playwright's own wait takes the promise
     for an answer."""
-    wait_until(lambda: page.evaluate(SITE_IS_KEPT), what="the site in the browser", timeout_s=20)
+    wait_until(lambda: page.evaluate(SITE_IS_KEPT), what="the site in the browser")
 
 
 @pytest.fixture(scope="module")
@@ -170,9 +170,7 @@ def test_a_push_says_that_the_drink_is_ready(guest: Person, bar: Bar, cluster: C
     devtools.on("ServiceWorker.workerRegistrationUpdated", hear)
     devtools.send("ServiceWorker.enable")
     # Events of the browser arrive while it is asked something.
-    wait_until(
-        lambda: page.title() and registrations, what="the worker's registration", timeout_s=20
-    )
+    wait_until(lambda: page.title() and registrations, what="the worker's registration")
     news = {
         "type": "order",
         "order_id": "o-7",
@@ -187,7 +185,7 @@ def test_a_push_says_that_the_drink_is_ready(guest: Person, bar: Bar, cluster: C
         "data": json.dumps(news),
     }
     devtools.send("ServiceWorker.deliverPushMessage", pushed)
-    wait_until(lambda: page.evaluate(NOTIFICATION), what="the notification", timeout_s=20)
+    wait_until(lambda: page.evaluate(NOTIFICATION), what="the notification")
     (shown,) = page.evaluate(NOTIFICATION)
     assert "12" in shown
     assert shown.endswith("/orders/o-7")

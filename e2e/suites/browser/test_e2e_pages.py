@@ -10,7 +10,7 @@ from typing import Literal
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bitebyte_e2e.browser import Person
+from bitebyte_e2e.browser import DEADLINE_MS, Person
 from bitebyte_e2e.busy_bar import BusyBar, open_busy_bar, promote
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.keyboard import press
@@ -98,6 +98,7 @@ def test_staff_pages_keep_their_text_readable_and_their_controls_in_reach(
 
 def test_the_layout_check_finds_each_kind_of_fault(chromium: Browser) -> None:
     page = chromium.new_page()
+    page.set_default_timeout(DEADLINE_MS)
     page.set_content("""<body style="white-space: nowrap">
       <p style="width: 30px; overflow: hidden; text-overflow: ellipsis">Shortened</p>
       <p style="width: 30px; border: 1px solid">Spilling</p>

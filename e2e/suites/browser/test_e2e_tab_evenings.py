@@ -273,7 +273,7 @@ def test_offline_payments_outlive_a_reload_and_a_refused_one_stays_in_sight(
     bartender = evening.phone(BARTENDER, evening.work)
     page = bartender.page
     outbox = page.get_by_test_id("outbox")
-    wait_until(lambda: page.evaluate(TABS_ARE_KEPT), what="the tabs in the browser", timeout_s=30)
+    wait_until(lambda: page.evaluate(TABS_ARE_KEPT), what="the tabs in the browser")
     look(bartender, "board")
     page.context.set_offline(True)
     tap(page, "Tabs")

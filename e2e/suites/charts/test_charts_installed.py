@@ -80,7 +80,7 @@ def installed(
     with new_server(tmp_path_factory.mktemp("installed"), tools) as server:
         cluster = Cluster(helm, server)
         cluster.install("bitebyte-operator", OPERATOR)
-        wait_until(lambda: serves_bars(server), what="BarClusters are served", timeout_s=30)
+        wait_until(lambda: serves_bars(server), what="BarClusters are served")
         yield cluster
 
 
@@ -132,7 +132,7 @@ def a_bar(name: str) -> Json:
 def test_bars_live_through_upgrade_uninstall_and_return(cluster: Cluster, tmp_path: Path) -> None:
     server = cluster.server
     cluster.install("bitebyte-operator", older_chart(tmp_path))
-    wait_until(lambda: serves_bars(server), what="BarClusters are served", timeout_s=30)
+    wait_until(lambda: serves_bars(server), what="BarClusters are served")
     made = server.call("POST", BARS, a_bar("old-bar"))
     assert "progressDeadlineSeconds" not in made["spec"]
 

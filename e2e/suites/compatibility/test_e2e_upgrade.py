@@ -32,11 +32,10 @@ def go_back(cluster: Cluster, name: str) -> None:
     """A disk that a newer program has opened stays with it: a member of the old version comes with
     an empty one. What it gets is a snapshot of the leader, which is a new one."""
     joiner = cluster.start_joiner(f"{name}b")
-    wait_until(lambda: cluster.answers_admin(joiner), what="it waits to be added", timeout_s=60)
+    wait_until(lambda: cluster.answers_admin(joiner), what="it waits to be added")
     member_commands.replace(cluster, name, joiner)
 
 
-@pytest.mark.timeout(300)
 @pytest.mark.parametrize("release", release_folders(), ids=release_id)
 def test_a_release_is_upgraded_member_by_member_while_customers_order(
     release: Path, tmp_path: Path, seed: int, artifacts_dir: Path
@@ -62,6 +61,5 @@ def test_a_release_is_upgraded_member_by_member_while_customers_order(
         wait_until(
             lambda: member_commands.level(cluster) == LEVEL_NEWEST,
             what="the newest level",
-            timeout_s=20,
         )
         assert member_commands.verify(cluster)["is_equal"]

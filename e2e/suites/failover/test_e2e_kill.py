@@ -28,7 +28,7 @@ from bitebyte_e2e.rounds import (
     play_round,
     why_void,
 )
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_e2e.webhook_receiver import receiving
 
 TOLD_ORDERS = 20
@@ -67,7 +67,7 @@ def judged_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Rando
     return played
 
 
-@pytest.mark.timeout(60 + 60 * ROUNDS)
+@pytest.mark.timeout((2 + ROUNDS) * DEADLINE_S)
 def test_killing_the_leader_loses_doubles_and_oversells_nothing(
     cluster: Cluster, seed: int, artifacts_dir: Path
 ) -> None:
@@ -111,10 +111,10 @@ def test_a_webhook_is_told_of_every_order_when_the_leader_is_killed_in_the_middl
 
         def order(number: int) -> str:
             key = f"told-{number}"
-            return wait_until(lambda: confirmed(key), what="a confirmed order", timeout_s=30)
+            return wait_until(lambda: confirmed(key), what="a confirmed order")
 
         placed = [order(number) for number in range(TOLD_ORDERS)]
-        assert receiver.holds.wait(30), "an event that the leader waits for an answer to"
+        assert receiver.holds.wait(DEADLINE_S), "an event that the leader waits for an answer to"
         cluster.kill(victim)
         receiver.lets_go.set()
         placed += [order(number) for number in range(TOLD_ORDERS, 2 * TOLD_ORDERS)]
@@ -122,7 +122,6 @@ def test_a_webhook_is_told_of_every_order_when_the_leader_is_killed_in_the_middl
         wait_until(
             lambda: len(receiver.order_ids) == len(placed),
             what=f"each of {len(placed)} orders told",
-            timeout_s=30,
         )
         assert receiver.order_ids == placed
         cluster.wait_ready()

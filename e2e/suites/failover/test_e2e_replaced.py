@@ -3,14 +3,11 @@ load, and another one takes its place by one command. The others are in `test_e2
 
 from pathlib import Path
 
-import pytest
-
 from bitebyte_e2e.cluster import running_cluster
 from bitebyte_e2e.member_rounds import planned, replace_dead_member
 from bitebyte_e2e.round_verdict import judged
 
 
-@pytest.mark.timeout(240)
 def test_one_command_replaces_a_member_that_lost_its_disk(
     tmp_path: Path, seed: int, artifacts_dir: Path
 ) -> None:

@@ -12,8 +12,6 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Final
 
-import pytest
-
 from bitebyte_e2e import checks
 from bitebyte_e2e.bar import INGREDIENTS, PRODUCTS
 from bitebyte_e2e.client import Json
@@ -21,8 +19,6 @@ from bitebyte_e2e.node_states import node_states
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_soak.devices import PATIENCE_S, new_key
 from bitebyte_soak.fast_cluster import FastCluster, Visitor, fast_cluster
-
-pytestmark = pytest.mark.timeout(600)
 
 BAR: Final = "/bars/night-owl"
 REGULARS: Final = ("ada", "rolf", "kim")
@@ -140,7 +136,7 @@ def rush(week: Week) -> None:
     week.orders(20)
     for order in week.board()["items"][:3]:
         week.take(order, "preparing")
-    week.wait(15)
+    week.wait(minutes=15)
 
 
 def slow_bartender(week: Week) -> None:
@@ -161,7 +157,7 @@ def staff_change(week: Week) -> None:
     week.owner.ask(f"DELETE {BAR}/staff/{week.bartender_id}")
     week.hire("ben")
     assert leaving.send(f"GET {BAR}/queue").status == 404
-    week.wait(15)
+    week.wait(minutes=15)
 
 
 def dead_node(week: Week) -> None:
@@ -176,7 +172,7 @@ def dead_node(week: Week) -> None:
         assert one.guest.ask(f"POST {BAR}/orders", one.body, one.key) == one.order
     week.orders(6)
     assert len(week.board()["items"]) == 12
-    week.wait(15)
+    week.wait(minutes=15)
 
 
 def nobody_at_the_bar(week: Week) -> None:

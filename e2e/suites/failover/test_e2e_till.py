@@ -52,7 +52,7 @@ class Person:
                 return None
             return None if answer.status == 503 else answer
 
-        return wait_until(attempt, what=target, timeout_s=60)
+        return wait_until(attempt, what=target)
 
     def do(self, target: str, body: Json | None = None) -> Json:
         answer = self.ask(target, body)

@@ -8,6 +8,7 @@ from pathlib import Path
 from bitebyte_e2e.bar import PASSWORD
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.served_bar import ServedBar
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_e2e.walkthrough import REPOSITORY, commands
 
 PROGRAM = Path(sys.executable).with_name("bitebyte")
@@ -22,7 +23,7 @@ def test_an_owner_with_a_shell_gets_back_in_without_a_mail_server(tmp_path: Path
         served.start()
         with Client(served.url) as client:
             client.register(email=email, password=PASSWORD, display_name="Ada", role="merchant")
-            link = subprocess.check_output(words, cwd=tmp_path, text=True, timeout=60)
+            link = subprocess.check_output(words, cwd=tmp_path, text=True, timeout=DEADLINE_S)
             page, token = link.strip().split("#")
             assert page == f"{served.url}/reset-password"
             client.expect(

@@ -13,6 +13,7 @@ import pytest
 from bitebyte_e2e.bar import PASSWORD, open_bar
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.served_bar import ServedBar
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_e2e.walkthrough import REPOSITORY, commands
 
 PROGRAM = Path(sys.executable).with_name("bitebyte")
@@ -52,7 +53,7 @@ def test_the_manuals_commands_work_after_an_interactive_start(
     def run(line: str) -> subprocess.CompletedProcess[str]:
         script = f"{PROGRAM.parent}/{line} --data=bar"
         return subprocess.run(
-            ["sh", "-c", script], cwd=tmp_path, capture_output=True, text=True, timeout=60
+            ["sh", "-c", script], cwd=tmp_path, capture_output=True, text=True, timeout=DEADLINE_S
         )
 
     for line, exit_code, reason in (

@@ -19,11 +19,10 @@ from bitebyte_e2e.http_client import is_ready
 from bitebyte_e2e.ports import free_port_block
 from bitebyte_e2e.prometheus import Prometheus
 from bitebyte_e2e.runbook_shell import of_message, of_page, type_line
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY, commands
 from bitebyte_monitoring.alerts import ALERTS
 
-HEAL_TIMEOUT_S = 45.0
 REMOVED = "removed from the cluster"
 DEMO = REPOSITORY / "docs" / "installing" / "demo.md"
 API = REPOSITORY / "docs" / "reference" / "api.md"
@@ -49,7 +48,7 @@ def refusal(folder: Path, *, taken: int) -> str:
     )
     squatter = socket.create_server(("127.0.0.1", first + taken))
     with contextlib.closing(squatter), demo(folder, line, 0) as refused:
-        assert refused.wait_exit(30) == 1
+        assert refused.wait_exit(DEADLINE_S) == 1
     assert str(first + taken) in refused.output
     return refused.output
 
@@ -79,11 +78,9 @@ def order_first_available(client: Client, bar: Json, key: str) -> Json:
 def kill_node_and_see_it_heal(running: DemoProcess) -> None:
     [first] = running.node_pids("node-2")
     type_line(of_page(DEMO, "kill -9 5121").replace("5121", str(first)))
-    wait_until(lambda: not is_ready(running.urls[1]), what="node-2 is gone", timeout_s=10)
-    wait_until(lambda: is_ready(running.urls[1]), what="node-2 is back", timeout_s=HEAL_TIMEOUT_S)
-    pids = wait_until(
-        lambda: running.node_pids("node-2")[1:], what="its new process is shown", timeout_s=10
-    )
+    wait_until(lambda: not is_ready(running.urls[1]), what="node-2 is gone")
+    wait_until(lambda: is_ready(running.urls[1]), what="node-2 is back")
+    pids = wait_until(lambda: running.node_pids("node-2")[1:], what="its new process is shown")
     assert first not in pids
     assert "node-2 was killed by signal 9" in running.output
 
@@ -93,11 +90,10 @@ def see_it_monitored(running: DemoProcess) -> None:
     found = wait_until(
         lambda: re.search(r"Monitoring: (http://\S+)/alerts", running.output),
         what="the demo says where to look",
-        timeout_s=10,
     )
     prometheus = Prometheus(found[1])
     with contextlib.closing(prometheus):
-        wait_until(prometheus.are_targets_up, what="Prometheus sees the nodes", timeout_s=30)
+        wait_until(prometheus.are_targets_up, what="Prometheus sees the nodes")
         assert prometheus.label_values("instance", "bitebyte_orders_total") == [
             *("node-1", "node-2", "node-3")
         ]
@@ -115,7 +111,6 @@ def watch_until_a_leader_shows(urls: str, output: Path) -> None:
             wait_until(
                 lambda: "leads in term" in output.read_text(errors="replace"),
                 what="it names the leader",
-                timeout_s=HEAL_TIMEOUT_S,
             )
         finally:
             watch.send_signal(signal.SIGINT)
@@ -141,18 +136,17 @@ def type_the_manual(running: DemoProcess) -> None:
 def put_back(running: DemoProcess, number: int, order: str) -> None:
     """By the command that the demo tells when the node's folder is gone."""
     told = f".venv/bin/bitebyte member {order}"
-    wait_until(lambda: told in running.output, what="the demo says how", timeout_s=10)
+    wait_until(lambda: told in running.output, what="the demo says how")
     type_line(of_message(running.output, told))
     url = running.urls[number - 1]
-    wait_until(lambda: is_ready(url), what=f"node-{number} is back", timeout_s=HEAL_TIMEOUT_S)
+    wait_until(lambda: is_ready(url), what=f"node-{number} is back")
 
 
 def remove_node_3(running: DemoProcess) -> None:
     type_line(f".venv/bin/bitebyte member remove node-3 --admin {running.admin_url}")
-    wait_until(lambda: REMOVED in running.output, what="node-3 says so", timeout_s=10)
+    wait_until(lambda: REMOVED in running.output, what="node-3 says so")
 
 
-@pytest.mark.timeout(300)
 def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
     advised = of_message(refusal(tmp_path, taken=1), ".venv/bin/bitebyte demo")
     with demo(tmp_path, f"{advised} --monitoring {RULES}", 1) as running:

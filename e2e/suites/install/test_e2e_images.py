@@ -16,6 +16,7 @@ import yaml
 from bitebyte.repository.postgres.launch import find_launch
 from bitebyte.repository.postgres.settings import WAL_SEGMENT_MIB, build_postgresql_conf
 from bitebyte_e2e.earlier_postgres import copy_settings
+from bitebyte_e2e.waiting import DEADLINE_S
 
 REPOSITORY = Path(__file__).resolve().parents[3]
 IMAGE = REPOSITORY / "images" / "postgres"
@@ -91,7 +92,7 @@ def start(
     settings = copy_settings(Path(environment["BITEBYTE_VOLUME"]).with_name("settings"))
     command = [*prefix, "sh", str(settings / "start.sh")]
     return subprocess.run(
-        command, env=environment, capture_output=True, text=True, check=False, timeout=60
+        command, env=environment, capture_output=True, text=True, check=False, timeout=DEADLINE_S
     )
 
 
@@ -120,7 +121,7 @@ def test_it_waits_for_a_server_that_still_uses_the_volume(programs: dict[str, st
         assert new.stderr is not None
         assert "waiting for it to exit" in new.stderr.readline()
         assert new.poll() is None
-    assert new.communicate(timeout=30)[0] == "started\n"
+    assert new.communicate(timeout=DEADLINE_S)[0] == "started\n"
 
 
 @pytest.mark.parametrize("version", ["16", "19"])

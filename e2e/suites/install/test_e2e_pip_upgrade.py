@@ -87,7 +87,6 @@ def running_version(client: Client) -> str:
     return member["version"]
 
 
-@pytest.mark.timeout(900)  # From a git URL, pip builds the site.
 @pytest.mark.parametrize("source", COMMANDS)
 def test_release_2_is_upgraded_with_its_orders(
     source: str, home: Path, bar: ServedBar, dist: Path

@@ -25,10 +25,10 @@ from bitebyte_e2e.k8s.operator_install import IMAGE, OperatorInstall, ensure_nam
 from bitebyte_e2e.k8s.session import ARTIFACTS, INGRESS_HOST, REPOSITORY, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.shared_cluster import setup_lock, shared_cluster
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.waiting import wait_until
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 NODES = 3
-TEST_TIMEOUT_S = 1800
+TEST_TIMEOUT_S = 6 * DEADLINE_S
 """A test waits for things one by one, each with a deadline of its own."""
 
 
@@ -140,7 +140,6 @@ def owl(kubernetes: Kubernetes, operator: OperatorInstall, worker_id: str) -> It
             wait_until(
                 lambda: api.get("Namespace", cluster.namespace) is None,
                 what="its namespace is gone",
-                timeout_s=300,
             )
     ensure_namespace(api, cluster.namespace)
     kubernetes.namespaces.add(cluster.namespace)

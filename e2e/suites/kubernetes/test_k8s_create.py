@@ -65,12 +65,11 @@ def test_a_new_cluster_becomes_ready_and_says_so(
 
 def check_first_bar(cluster: BarCluster) -> None:
     url = cluster.service_url()
-    wait_until(lambda: cluster.view(url) is not None, what=f"{url} responds", timeout_s=180)
+    wait_until(lambda: cluster.view(url) is not None, what=f"{url} responds")
     with Client(url) as client:
         wait_until(
             lambda: client.request("GET", "/bars/first-bar").status == 200,
             what="the first bar is open",
-            timeout_s=60,
         )
         client.sign_in(**ADMINISTRATOR)
         assert client.expect(200, "GET", "/me")["is_administrator"]

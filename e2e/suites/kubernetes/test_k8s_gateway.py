@@ -31,7 +31,7 @@ from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import REPOSITORY, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.large_uploads import UPLOAD_TIMEOUT_S, check_large_uploads
+from bitebyte_e2e.large_uploads import check_large_uploads
 from bitebyte_e2e.order_follower import OrderFollower
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import blocks
@@ -214,7 +214,7 @@ def test_issuing_and_renewing_certificates_fails_no_request_and_ends_no_stream(
 
 @pytest.mark.parametrize("route", URLS)
 def test_large_uploads_get_through(site: BarCluster, route: str) -> None:
-    with Client(URLS[route], timeout_s=UPLOAD_TIMEOUT_S) as owner:
+    with Client(URLS[route]) as owner:
         check_large_uploads(owner, open_bar(owner, slug=f"uploads-{route}"))
 
 

@@ -65,7 +65,7 @@ def kill_leaders(
 def term_of(cluster: BarCluster) -> int:
     """The term of the member behind the leader Service."""
     url = cluster.service_url()
-    view = poll_until(lambda: cluster.view(url), what=f"{url} responds", timeout_s=300)
+    view = poll_until(lambda: cluster.view(url), what=f"{url} responds")
     return int(view["term"])
 
 
@@ -79,4 +79,4 @@ def wait_three_nodes(cluster: BarCluster) -> None:
             return False
         return cluster.slice_address() == cluster.pods()[leaders[0]]["status"]["podIP"]
 
-    poll_until(whole, what="three nodes serve, and the Service leads to the leader", timeout_s=300)
+    poll_until(whole, what="three nodes serve, and the Service leads to the leader")

@@ -10,9 +10,6 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 
-HEALED_S_MAX = 300.0
-"""Mostly PostgreSQL's first start, on a machine that does other things as well."""
-
 
 def test_a_deleted_volume_heals_and_no_order_is_lost(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, tmp_path: Path
@@ -35,7 +32,6 @@ def test_a_deleted_volume_heals_and_no_order_is_lost(
             poll_until(
                 lambda: ids[victim] not in {one["memberID"] for one in cluster.status["members"]},
                 what=f"member {ids[victim]} is gone: {cluster.condition('Degraded')}",
-                timeout_s=HEALED_S_MAX,
             )
             after = cluster.wait_ready()
         healed_s = time.monotonic() - began_s

@@ -42,9 +42,7 @@ def test_a_stranger_reaches_http_only(
 ) -> None:
     with step("a pod of somebody else's starts"):
         kubernetes.api.apply(STRANGER | {"metadata": {"name": "stranger", "namespace": namespace}})
-        wait_until(
-            lambda: _is_ready(kubernetes, namespace), what="the stranger runs", timeout_s=180
-        )
+        wait_until(lambda: _is_ready(kubernetes, namespace), what="the stranger runs")
     addresses = {name: pod["status"]["podIP"] for name, pod in sorted(night_owl.pods().items())}
     with step("it reaches HTTP of every member, but neither peers nor the admin port"):
         for name, address in addresses.items():

@@ -89,7 +89,7 @@ def test_a_follower_that_survives_alone_serves_the_menu_and_refuses_writes(
     def serves_menu() -> bool:
         try:
             is_published = night_owl.slice_address() == address
-            return is_published and httpx.get(f"{bar}/menu", headers=host).is_success
+            return is_published and httpx.get(f"{bar}/menu", headers=host, timeout=5).is_success
         except httpx.TransportError:
             return False
 

@@ -10,6 +10,7 @@ from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
+from bitebyte_e2e.waiting import DEADLINE_S
 
 NEXT_IMAGE = "localhost/bitebyte-app:next"
 
@@ -55,5 +56,7 @@ def watch_replacements(cluster: BarCluster, before: dict[str, str]) -> list[str]
                 order.append(name)
         return len(order) == len(before)
 
-    poll_until(all_replaced, what=f"all pods are replaced (so far {order})", timeout_s=900)
+    poll_until(
+        all_replaced, what=f"all pods are replaced (so far {order})", timeout_s=3 * DEADLINE_S
+    )
     return order

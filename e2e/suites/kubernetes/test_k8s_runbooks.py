@@ -45,11 +45,11 @@ def test_every_diagnostic_command_prints_what_its_runbook_needs(
     night_owl: BarCluster, on_call: OnCall
 ) -> None:
     url, pod = night_owl.service_url(), follower(night_owl)
-    wait_until(lambda: night_owl.view(url), what=f"{url} responds", timeout_s=60)
+    wait_until(lambda: night_owl.view(url), what=f"{url} responds")
     with Client(url) as merchant:
         open_bar(merchant, slug="runbooks")
     [stock] = kubernetes_commands("Diagnosis", alert="IngredientOutSoon")
-    wait_until(lambda: on_call.type(stock + OR_NO_MATCH), what="stock is counted", timeout_s=60)
+    wait_until(lambda: on_call.type(stock + OR_NO_MATCH), what="stock is counted")
     failures: list[str] = []
     for command in runbooks.diagnostics():
         if NEEDS_BACKUPS in command:  # run by the test of failing backups
@@ -87,7 +87,7 @@ def test_members_and_the_operator_are_repaired(
     on_call.type(f"{runbooks.UNFENCE} --timeout 0", POD=pod)
     uid = night_owl.uids()[pod]
     on_call.type(runbooks.RESTART, POD=pod)
-    poll_until(lambda: night_owl.uids().get(pod, uid) != uid, what="a new pod", timeout_s=60)
+    poll_until(lambda: night_owl.uids().get(pod, uid) != uid, what="a new pod")
     [wait] = kubernetes_commands("Verify", alert="MemberDown")
     on_call.type(wait, POD=pod)
     night_owl.wait_ready()
@@ -125,13 +125,12 @@ def test_failing_backups_and_a_lost_quorum_are_diagnosed(
         wait_until(
             lambda: "reason" in on_call.type(failures + OR_NO_MATCH),
             what="a member logs the failure",
-            timeout_s=120,
         )
 
     survivor = cluster.wait_leader()
     lost = " ".join(f"pvc/data-{pod} pod/{pod}" for pod in cluster.pods() if pod != survivor)
     on_call.type(f'kubectl delete -n "$NAMESPACE" {lost}')
-    poll_until(lambda: cluster.status.get("recoveryOffer"), what="an offer", timeout_s=300)
+    poll_until(lambda: cluster.status.get("recoveryOffer"), what="an offer")
     explain, *others = kubernetes_commands("Diagnosis", alert="RaftNoLeader")
     assert "QuorumLost" in on_call.type(explain)
     assert all(survivor in on_call.type(command) for command in others)

@@ -96,7 +96,7 @@ def prepare_files(shell: UserShell, folder: Path, storage: FakeS3) -> None:
 
 
 def serves_the_bar(address: str, certificate: Path) -> bool:
-    with httpx.Client(verify=ssl.create_default_context(cafile=certificate)) as browser:
+    with httpx.Client(verify=ssl.create_default_context(cafile=certificate), timeout=5) as browser:
         try:
             return browser.get(
                 f"https://{address}/api/v1/bars/night-owl",

@@ -78,7 +78,7 @@ def test_one_command_opens_a_stocked_bar_and_is_safe_to_repeat(
 
 def serves_https(address: str, trusted_pem: str) -> bool:
     host = "bar.example.com"
-    with httpx.Client(verify=ssl.create_default_context(cadata=trusted_pem)) as client:
+    with httpx.Client(verify=ssl.create_default_context(cadata=trusted_pem), timeout=5) as client:
         try:
             menu = f"https://{address}/api/v1/bars/night-owl/menu"
             return client.get(

@@ -30,7 +30,6 @@ COMMANDS = dict.fromkeys(
 
 by_title = pytest.mark.parametrize("panel", PANELS, ids=lambda panel: panel.title)
 
-pytestmark = pytest.mark.timeout(600)
 """The first test waits for the fixture to inject its faults."""
 
 

@@ -5,7 +5,6 @@ import asyncio
 import re
 
 import asyncpg
-import pytest
 
 from bitebyte_e2e import member_commands
 from bitebyte_e2e.client import Client
@@ -23,12 +22,9 @@ from bitebyte_e2e.runbook_shell import (
 from bitebyte_e2e.waiting import wait_until
 
 TRANSFER = 'bitebyte member transfer "$MEMBER"'
-START_S_MAX = 60
 CURL_NOBODY_THERE = 7
 PSQL_NOBODY_THERE = 2
 TAKEN = "SELECT count(*)::float / current_setting('max_connections')::int FROM pg_stat_activity"
-
-pytestmark = pytest.mark.timeout(240)
 
 
 def follower(cluster: Cluster) -> str:
@@ -56,7 +52,6 @@ def start_waiting(cluster: Cluster, node: NodeProcess, *options: str) -> None:
     wait_until(
         lambda: cluster.answers_admin(node),
         what=f"{node.spec.name} waits to be added",
-        timeout_s=START_S_MAX,
     )
 
 
@@ -76,7 +71,6 @@ def test_a_member_that_is_down_is_named_and_comes_back(cluster: Cluster) -> None
     wait_until(
         lambda: re.search(rf"^{down} .* lost ", reader.type(look), re.MULTILINE),
         what=f"{down} is named",
-        timeout_s=20,
     )
     assert "Failed to connect" in reader.type(serves, exit_code=CURL_NOBODY_THERE)
     assert "Is the server running" in reader.type(ask_database, exit_code=PSQL_NOBODY_THERE)
@@ -102,7 +96,7 @@ def test_who_burdens_a_database_is_named_and_can_be_ended(cluster: Cluster) -> N
             backups.append(runner.run(open_backup(dsn)))
         assert re.search(rf"backup +\| idle +\| +{len(backups)}", reader.type(who))
         runner.run(backups[0].execute("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT now()"))
-        wait_until(lambda: "backup" in reader.type(named), what="it is named", timeout_s=20)
+        wait_until(lambda: "backup" in reader.type(named), what="it is named")
         assert "idle in transaction" in reader.type(what_keeps)
         assert all("(0 rows)" in reader.type(other) for other in others)
         assert "(1 row)" in reader.type(end)
@@ -119,7 +113,7 @@ def test_a_member_that_lost_its_disk_gets_its_place_back(cluster: Cluster) -> No
     reader, node = RunbookShell(cluster, lost), cluster.nodes[lost]
     lose_disk(cluster, lost)
     node.start()
-    wait_until(lambda: not node.is_running, what="it refuses to start", timeout_s=START_S_MAX)
+    wait_until(lambda: not node.is_running, what="it refuses to start")
     told = of_message(node.log_tail(1), "bitebyte member replace")
 
     start_waiting(cluster, node)
@@ -155,7 +149,6 @@ def test_what_is_left_of_a_bar_goes_on(cluster: Cluster) -> None:
     wait_until(
         lambda: knows_nobody_who_leads(cluster, left),
         what=f"{left} gives up the leader",
-        timeout_s=20,
     )
     reader, node = RunbookShell(cluster, left), cluster.nodes[left]
     refused = reader.type(f"{TRANSFER} --timeout 2", exit_code=1)

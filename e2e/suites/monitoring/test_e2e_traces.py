@@ -15,7 +15,7 @@ import httpx
 import pytest
 
 from bitebyte_e2e.bar import Bar, IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.browser import running_chromium
+from bitebyte_e2e.browser import DEADLINE_MS, running_chromium
 from bitebyte_e2e.client import Answer, Client
 from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.event_stream import open_events, wait_event
@@ -25,8 +25,6 @@ from bitebyte_e2e.waiting import WaitExpired, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "operating" / "traces.md"
-TRACE_TIMEOUT_S = 15.0
-"""Nodes send their spans five times a second; the rest is for a busy machine."""
 
 INGREDIENTS = (
     IngredientPlan("Gin", "ml", "100000", "100"),
@@ -74,7 +72,7 @@ class Scene:
             return shape(self.receiver.trace(trace_id), names) == expected
 
         try:
-            wait_until(is_there, what="the whole trace", timeout_s=TRACE_TIMEOUT_S)
+            wait_until(is_there, what="the whole trace")
         except WaitExpired:
             assert shape(self.receiver.trace(trace_id), names) == expected
         return self.receiver.trace(trace_id)
@@ -196,9 +194,7 @@ def test_requests_at_the_same_time_do_not_get_into_each_others_traces(scene: Sce
         names = [span.name for span in scene.receiver.trace(trace_id)]
         return names.count("raft.apply") == 3 and "raft.commit" in names and "POST" in names[0]
 
-    wait_until(
-        lambda: all(map(is_complete, trace_ids)), what="all traces", timeout_s=TRACE_TIMEOUT_S
-    )
+    wait_until(lambda: all(map(is_complete, trace_ids)), what="all traces")
     for trace_id in trace_ids:
         spans = scene.receiver.trace(trace_id)
         names = [span.name for span in spans]
@@ -225,7 +221,7 @@ def test_a_dot_in_a_graph_leads_to_the_trace_and_the_trace_to_the_log(scene: Sce
     for histogram in ("bitebyte_order_duration", "http_server_request_duration"):
         dots = re.findall(rf'^{histogram}_seconds_bucket.* # {{.*trace_id="(\w+)"', exposed, re.M)
         assert trace_id in dots, histogram
-    wait_until(lambda: scene.receiver.trace(trace_id), what="the trace", timeout_s=TRACE_TIMEOUT_S)
+    wait_until(lambda: scene.receiver.trace(trace_id), what="the trace")
     log = [json.loads(line) for line in node.log_path.read_text().splitlines() if trace_id in line]
     assert [(line["event"], line["request_id"]) for line in log] == [
         ("http.request", answer.headers["X-Request-Id"])
@@ -234,20 +230,18 @@ def test_a_dot_in_a_graph_leads_to_the_trace_and_the_trace_to_the_log(scene: Sce
     wait_until(
         lambda: exported.search(httpx.get(node.spec.metrics_url).text),
         what="exported spans in the metrics",
-        timeout_s=TRACE_TIMEOUT_S,
     )
 
 
 def test_the_site_names_the_traces_of_its_requests(scene: Scene) -> None:
     with running_chromium() as browser:
         page = browser.new_page()
+        page.set_default_timeout(DEADLINE_MS)
         with page.expect_request(lambda request: "/api/v1/" in request.url) as asked:
             page.goto(scene.cluster.urls["node-1"])
         path = urlsplit(asked.value.url).path
         _, trace_id, _, _ = (asked.value.header_value("traceparent") or "").split("-")
-    (span, *_) = wait_until(
-        lambda: scene.receiver.trace(trace_id), what="its trace", timeout_s=TRACE_TIMEOUT_S
-    )
+    (span, *_) = wait_until(lambda: scene.receiver.trace(trace_id), what="its trace")
     assert (span.kind, span.parent_id) == ("SERVER", "")
     assert span.attributes["url.path"] == path
 
@@ -308,7 +302,6 @@ def test_a_node_that_comes_back_does_not_tell_old_stories_again(scene: Scene) ->
     wait_until(
         lambda: [s for s in scene.receiver.trace(trace_id) if s.node == name],
         what="its first spans",
-        timeout_s=TRACE_TIMEOUT_S,
     )
     told = [span for span in scene.receiver.spans[count:] if span.node == name]
     again = [s for s in told if s.name == "raft.apply" and s.trace_id != trace_id]

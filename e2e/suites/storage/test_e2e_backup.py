@@ -23,8 +23,6 @@ PASSWORD = "four horses in a barn"
 CREATE = "bitebyte backup create --data-dir data/demo/node-1"
 RESTORE = "bitebyte backup restore --data-dir data/restored"
 
-pytestmark = pytest.mark.timeout(600)
-
 
 class Owner:
     """Has the disk with the backups, the password, and the page."""
@@ -63,16 +61,21 @@ def lost(owner: Owner, seed: int, tmp_path_factory: pytest.TempPathFactory) -> L
     )
 
 
-def test_ten_seconds_are_lost_at_most_and_what_is_there_is_right(
-    owner: Owner, lost: LostCluster
-) -> None:
+def test_what_is_restored_is_right(owner: Owner, lost: LostCluster) -> None:
     assert "verified by a test restore" in owner.type("bitebyte backup list")
     assert "every restored table matches" in owner.type("bitebyte backup verify")
     told = owner.type(RESTORE, "--json")
     with restored_member(owner.folder / "data" / "restored", told) as url:
         state = restored_state(url, lost.bar)
     assert broken_promises(lost, state) == []
-    gone = lost_orders(lost, state)
+    assert len(lost_orders(lost, state)) < len(lost.history.confirmed)
+
+
+def test_ten_seconds_are_lost_at_most(owner: Owner, lost: LostCluster) -> None:
+    """A measurement, for the full tier: it needs an idle machine."""
+    told = owner.type(RESTORE, "--json", folder="data/measured")
+    with restored_member(owner.folder / "data" / "measured", told) as url:
+        gone = lost_orders(lost, restored_state(url, lost.bar))
     loss_s = max(((lost.lost.monotonic_ns - one.ended_ns) / 1e9 for one in gone), default=0.0)
     print(f"{len(lost.history.confirmed)} confirmed, {len(gone)} of the last {loss_s:.1f} s lost")
     assert loss_s <= LOSS_S_MAX

@@ -54,14 +54,14 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
         tmp_path, create.replace("/media/backups/bar", str(disk))
     )
     with Client(bar.url) as guest:
-        wait_until(lambda: any(disk.glob("*/log/*")), what="the bar to go on itself", timeout_s=60)
+        wait_until(lambda: any(disk.glob("*/log/*")), what="the bar to go on itself")
         stocked = open_bar(guest, slug="stocked")
         drink = next(iter(stocked.products.values()))
         body = {"lines": [{"product_id": drink, "quantity": 1}]}
         placed = guest.place_order(stocked.id, body, key="once")
         assert placed.status == 201
         assert placed.index is not None
-        wait_until(lambda: _copied_index(disk) >= placed.index, what="its copy", timeout_s=60)
+        wait_until(lambda: _copied_index(disk) >= placed.index, what="its copy")
     bar.end(signal.SIGKILL)
     shutil.rmtree(tmp_path / "counter" / "bar")
 
@@ -92,7 +92,7 @@ def _restore_a_damaged_copy(folder: Path, disk: Path, *, before_index: int) -> N
 def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Path) -> None:
     disk = tmp_path / "disk"
     _start_at_a_terminal(bar, disk)
-    wait_until(lambda: any(disk.glob("*/backups/*/verified")), what="a backup", timeout_s=60)
+    wait_until(lambda: any(disk.glob("*/backups/*/verified")), what="a backup")
     [real] = (path.name for path in disk.iterdir() if path.is_dir())
     assert _doctor(tmp_path, bar)["level"] == "ok"
 
@@ -112,7 +112,6 @@ def test_a_test_restore_is_not_mistaken_for_the_bar(bar: ServedBar, tmp_path: Pa
                 len(list(disk.glob("*/backups/*/verified"))) == 2 and _copied_index(disk) >= index
             ),
             what="both to be backed up",
-            timeout_s=60,
         )
     finally:
         copy.end()
@@ -154,9 +153,7 @@ def _start_at_a_terminal(bar: ServedBar, disk: Path) -> None:
         """Each after its prompt: a password prompt discards what was typed ahead."""
         position = 0
         for prompt, text in answers:
-            wait_until(
-                lambda p=prompt, at=position: p in bar.output[at:], what=prompt, timeout_s=60
-            )
+            wait_until(lambda p=prompt, at=position: p in bar.output[at:], what=prompt)
             position = bar.output.index(prompt, position) + len(prompt)
             os.write(keyboard, f"{text}\n".encode())
 

@@ -9,9 +9,8 @@ from pathlib import Path
 import pytest
 
 from bitebyte.domain.orders import placement
-from bitebyte.service.kernel.backend import PROPOSE_TIMEOUT_S
 from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.client import REQUEST_TIMEOUT_S, Answer, Client
+from bitebyte_e2e.client import Answer, Client
 from bitebyte_e2e.home_network import HomeNetwork, Machine, RunningCommand, running_home_network
 from bitebyte_e2e.runbook_shell import of_page
 from bitebyte_e2e.waiting import wait_until
@@ -67,7 +66,7 @@ def test_a_halted_bar_is_reopened_and_its_backup_replays_across_the_entry(
         return wait_until(look, what="all three have halted", timeout_s=60)
 
     # The order that halts the bar gets its response only when the node stops waiting for it.
-    with Client(counter.url, timeout_s=PROPOSE_TIMEOUT_S + REQUEST_TIMEOUT_S) as client:
+    with Client(counter.url) as client:
         bar = open_bar(client, slug="stocked")
         body = {"lines": [{"product_id": next(iter(bar.products.values())), "quantity": 1}]}
 

@@ -59,7 +59,7 @@ class Open:
         bearer = self.shop.tokens[guest] if token is None else token
 
         async def send() -> list[httpx.Response]:
-            async with httpx.AsyncClient(timeout=20) as client:
+            async with httpx.AsyncClient() as client:
                 return await asyncio.gather(
                     *(
                         client.post(

@@ -11,8 +11,7 @@ import pytest
 from smtp_server import smtp_server
 
 from bitebyte_e2e.slow_link import slow_link
-
-TIMEOUT_S = 20
+from bitebyte_e2e.waiting import DEADLINE_S
 
 
 def is_disconnected(client: socket.socket) -> bool:
@@ -28,9 +27,9 @@ def test_the_mail_server_stops_while_a_client_is_connected(tmp_path: Path, secur
         tls = ssl.create_default_context(cadata=server.settings()["ca_certificate"])
         target = ("localhost", server.port, "localhost")
         if security == "tls":
-            client = smtplib.SMTP_SSL(*target, timeout=TIMEOUT_S, context=tls)
+            client = smtplib.SMTP_SSL(*target, timeout=DEADLINE_S, context=tls)
         else:
-            client = smtplib.SMTP(*target, timeout=TIMEOUT_S)
+            client = smtplib.SMTP(*target, timeout=DEADLINE_S)
             client.starttls(context=tls)
         client.noop()
     with closing(client):
@@ -43,6 +42,6 @@ def test_a_slow_link_stops_while_clients_are_connecting() -> None:
         with slow_link(target.getsockname()[1]) as link:
             address = ("127.0.0.1", int(link.address.rpartition(":")[2]))
             clients = [
-                stack.enter_context(socket.create_connection(address, TIMEOUT_S)) for _ in range(5)
+                stack.enter_context(socket.create_connection(address, DEADLINE_S)) for _ in range(5)
             ]
         assert all(map(is_disconnected, clients))

@@ -9,8 +9,8 @@ from bitebyte.domain.accounts.recovery_links import IssueMailedLink, WithdrawMai
 from bitebyte.domain.kernel.ids import derive_id
 from bitebyte.main import OpenMember
 from bitebyte.service.kernel.tokens import new_token, token_hash
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_releases.scenario import PASSWORD, sign_in
-from bitebyte_releases.store import CALL_S_MAX
 
 
 async def verify_and_reset(member: OpenMember, client: httpx.AsyncClient, name: str) -> None:
@@ -28,7 +28,7 @@ async def verify_and_reset(member: OpenMember, client: httpx.AsyncClient, name: 
         email=account.email,
         credentials_hash=credentials_hash(account),
     )
-    await member.node.propose(command, timeout_s=CALL_S_MAX)
+    await member.node.propose(command, timeout_s=DEADLINE_S)
     path = "/api/v1/me/email/confirmation"
     (await client.post(path, json={"token": secret}, headers=session)).raise_for_status()
     undelivered = replace(command, id=derive_id(account.id, 1), token_hash=token_hash(new_token()))
@@ -39,7 +39,7 @@ async def verify_and_reset(member: OpenMember, client: httpx.AsyncClient, name: 
         token_hash=undelivered.token_hash,
     )
     for step in (undelivered, withdrawal):
-        await member.node.propose(step, timeout_s=CALL_S_MAX)
+        await member.node.propose(step, timeout_s=DEADLINE_S)
     resets = member.app.services.password_resets
     link = await resets.grant(account.email, clears_second_factor=False)
     reset = {"token": link.path.partition("#")[2], "new_password": PASSWORD}

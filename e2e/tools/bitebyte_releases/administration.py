@@ -9,7 +9,7 @@ from bitebyte.main import OpenMember
 from bitebyte.service.accounts.administrators import OPERATOR
 from bitebyte.service.admin import bar_purge
 from bitebyte.service.admin.first_administrator import Setup
-from bitebyte_releases.store import CALL_S_MAX
+from bitebyte_e2e.waiting import DEADLINE_S
 
 _ADMIN: Final = "/api/v1/admin"
 
@@ -23,7 +23,7 @@ async def set_up_and_delete_a_bar(member: OpenMember, password: str) -> None:
     bar = (await services.moderation.change_bar(OPERATOR, "trial", is_suspended=True)).value.bar
     with mock.patch.object(bar_purge, "PURGE_AFTER_MS", 0):
         await services.moderation.delete_bar(OPERATOR, bar.id)
-        async with asyncio.timeout(CALL_S_MAX):
+        async with asyncio.timeout(DEADLINE_S):
             while await member.node.rows((bar.key,)):
                 await asyncio.sleep(0.05)
 

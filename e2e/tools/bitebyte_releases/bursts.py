@@ -8,8 +8,8 @@ import httpx
 
 from bitebyte.domain.legacy.commands import CreateBar
 from bitebyte.main import OpenMember
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_releases.scenario import BUSY_BAR, sign_in
-from bitebyte_releases.store import CALL_S_MAX
 
 BURST_ORDERS: Final = 64
 
@@ -27,7 +27,7 @@ async def open_busy_bar(member: OpenMember, client: httpx.AsyncClient, at_ms: in
         currency="EUR",
         timezone="Europe/Berlin",
     )
-    await member.node.propose(command, timeout_s=CALL_S_MAX)
+    await member.node.propose(command, timeout_s=DEADLINE_S)
 
     async def create(path: str, **body: Any) -> Any:
         response = await client.post(f"{BUSY_BAR}/{path}", json=body, headers=owner)

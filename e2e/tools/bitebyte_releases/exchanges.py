@@ -14,8 +14,8 @@ import httpx
 import msgspec
 from pyotp.totp import TOTP
 
-UNTIL_S_MAX: Final = 60.0
-"""For what members do by themselves, such as letting an order expire."""
+from bitebyte_e2e.waiting import DEADLINE_S
+
 _ID: Final = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _SECRETS: Final = frozenset({"token", "code", "secret"})
 _REFERENCE: Final = re.compile(r"\{(\d+)/([^}]+)\}")
@@ -104,7 +104,7 @@ class Caller:
                 secret = body["code"].removeprefix(ONE_TIME_CODE)
                 body = body | {"code": TOTP(secret).at(at_s)}
             content["json"] = body
-        async with asyncio.timeout(UNTIL_S_MAX):
+        async with asyncio.timeout(DEADLINE_S):
             while True:
                 answer = await self._client.request(
                     exchange.method, exchange.path, headers=exchange.headers, **content

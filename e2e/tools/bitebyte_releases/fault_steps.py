@@ -12,10 +12,11 @@ from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember
 from bitebyte.node.apply import applier
 from bitebyte.service.admin.housekeeping import ACCOUNT_SESSION_KEPT_MS
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_releases.account_recovery import verify_and_reset
 from bitebyte_releases.administration import set_up_and_delete_a_bar
 from bitebyte_releases.scenario import PASSWORD, sign_in
-from bitebyte_releases.store import CALL_S_MAX, HandClock
+from bitebyte_releases.store import HandClock
 
 _BAR: Final = {"name": "Annex", "slug": "annex", "currency": "EUR", "timezone": "Europe/Berlin"}
 
@@ -24,7 +25,7 @@ async def inject_faults(member: OpenMember, client: httpx.AsyncClient, clock: Ha
     """At a bar of their own. The clock is left as it was."""
     account = {"email": "mia@night-owl.example", "password": PASSWORD, "display_name": "Mia"}
     (await client.post("/api/v1/accounts", json=account | {"role": "merchant"})).raise_for_status()
-    async with asyncio.timeout(CALL_S_MAX):
+    async with asyncio.timeout(DEADLINE_S):
         while member.node.cluster.cluster_version < LEVEL_NEWEST:
             await asyncio.sleep(0.05)
     await set_up_and_delete_a_bar(member, PASSWORD)
@@ -39,7 +40,7 @@ async def _void_an_entry(member: OpenMember, client: httpx.AsyncClient) -> None:
         await client.post("/api/v1/bars", json=_BAR, headers=owner)
     halt = member.node.halting.own
     assert halt is not None, "the planted exception halts the member"
-    path = f"/admin/v1/log/{halt.index}/void?timeout_s={CALL_S_MAX}"
+    path = f"/admin/v1/log/{halt.index}/void?timeout_s=60.0"  # the API's maximum
     answer = await client.post(path, json={})
     assert answer.is_success, answer.text
 
@@ -48,15 +49,15 @@ async def _reset_a_wrong_clock(
     member: OpenMember, client: httpx.AsyncClient, clock: HandClock
 ) -> None:
     """The clock is so far ahead that the leader deletes the first session as expired."""
-    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=CALL_S_MAX)
+    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     true_ms = clock.at_ms
     clock.at_ms += 2 * ACCOUNT_SESSION_KEPT_MS
     owner = await sign_in(client, "mia")
     bar = (await client.post("/api/v1/bars", json=_BAR, headers=owner)).raise_for_status().json()
     # The leader proposes this only for what a member of release 2 has left behind.
     command = RevokeLapsedAccess(id=bar["id"], actor_id="", at_ms=clock.at_ms, bar_id=bar["id"])
-    await member.node.propose(command, timeout_s=CALL_S_MAX)
-    async with asyncio.timeout(CALL_S_MAX):
+    await member.node.propose(command, timeout_s=DEADLINE_S)
+    async with asyncio.timeout(DEADLINE_S):
         while await member.database.queries.access.expired_sessions(
             of_guests_before_ms=clock.at_ms, of_accounts_before_ms=clock.at_ms, limit=1
         ):

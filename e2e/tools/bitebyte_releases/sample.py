@@ -40,6 +40,7 @@ from bitebyte.repository.state.applied_entries import kept_in
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import SnapshotMeta
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_e2e.webhook_receiver import receiving
 from bitebyte_releases.bursts import burst, open_busy_bar
 from bitebyte_releases.exchanges import Caller, Exchange
@@ -49,7 +50,6 @@ from bitebyte_releases.programs import RELEASES, REPOSITORY
 from bitebyte_releases.providers import providers
 from bitebyte_releases.scenario import PASSWORD, Scenario, look
 from bitebyte_releases.store import (
-    CALL_S_MAX,
     CLUSTER_ID,
     KEYS_FILE,
     clock_at,
@@ -236,7 +236,7 @@ async def _encrypt_secrets(folder: Path) -> None:
     """Switches encryption on, so that the log holds secrets in both forms."""
     with capture_logs() as lines:
         (folder / KEYS_FILE).write_text(_KEY_IN_USE)
-        async with asyncio.timeout(CALL_S_MAX):
+        async with asyncio.timeout(DEADLINE_S):
             while not any(line["event"] == "sealing.done" for line in lines):
                 await asyncio.sleep(0.05)
 
@@ -250,12 +250,12 @@ async def _back_up_under_load(
     store = await BackupStore.open(str(backups), PASSWORD, may_begin=True)
     product_id = await open_busy_bar(member, client, at_ms)
     orders = await burst(client, product_id, "flushed")
-    await node.progress.wait_flushed(node.applied_index, timeout_s=CALL_S_MAX)
+    await node.progress.wait_flushed(node.applied_index, timeout_s=DEADLINE_S)
     await archive_keys(store, SealingKeys((_KEY,)))
     await create_backup(source, store, now_ms=at_ms, program_version=__version__)
     orders |= await burst(client, product_id, "logged")
     text = dump(dsn)
-    await node.progress.wait_flushed(node.applied_index, timeout_s=CALL_S_MAX)
+    await node.progress.wait_flushed(node.applied_index, timeout_s=DEADLINE_S)
     await LogArchive(source, store, CLUSTER_ID).copy()
     return text, orders
 

@@ -21,12 +21,12 @@ from bitebyte.repository.postgres.launch import find_launch
 from bitebyte.repository.types import Identity
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.outbound.retry_policy import RetryPolicy
+from bitebyte_e2e.waiting import DEADLINE_S
 
 CLUSTER_ID: Final = 4242
 OWNER_ID: Final = 17
 """Of the only member."""
 IDENTITY: Final = Identity(CLUSTER_ID, OWNER_ID, "node-1")
-CALL_S_MAX: Final = 60.0
 PROMPT: Final = RetryPolicy(look_every_s=0.05, record_every_s=0.1, retry_s_min=0.05)
 KEYS_FILE: Final = "sealing-keys"
 ADMIN_PREFIX: Final = "/admin/"
@@ -78,7 +78,7 @@ async def opened(
         webhooks_to_loopback=True,
     )
     async with open_member(config, webhook_pace=PROMPT) as member:
-        await member.node.read_barrier(timeout_s=CALL_S_MAX)
+        await member.node.read_barrier(timeout_s=DEADLINE_S)
         admin = create_admin_app(
             member.node,
             member.database.log,
@@ -95,7 +95,7 @@ async def opened(
 
         transport = httpx.ASGITransport(both)
         async with httpx.AsyncClient(
-            transport=transport, base_url="http://127.0.0.1", timeout=CALL_S_MAX
+            transport=transport, base_url="http://127.0.0.1", timeout=DEADLINE_S
         ) as client:
             yield member, client
 
@@ -119,7 +119,7 @@ async def restore(server: EmbeddedPostgres, database: str, dump: str) -> str:
 
 async def state_hashes(member: OpenMember) -> dict[int, str]:
     """The state hash after each entry that is applied by now."""
-    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=CALL_S_MAX)
+    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     hashes = await member.database.state.hashes(member.node.applied_index)
     return {index: state_hash.hex() for index, state_hash in hashes}
 

@@ -43,13 +43,13 @@ afterEach(() => vi.unstubAllGlobals());
 
 it("sounds in a browser that cannot tell whether the page was touched", async () => {
   playChime();
-  await vi.waitFor(() => expect(notes).toBe(2));
+  await expect.poll(() => notes).toBe(2);
 });
 
 it("resumes after iOS has interrupted it, and sounds", async () => {
   audio.become("interrupted");
   playChime();
-  await vi.waitFor(() => expect(notes).toBe(2));
+  await expect.poll(() => notes).toBe(2);
 });
 
 it("asks for a tap while it cannot resume, and resumes at that tap", async () => {

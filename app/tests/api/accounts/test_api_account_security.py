@@ -22,6 +22,7 @@ from bitebyte.api.http.rate_limiter import SECOND_NS
 from bitebyte.api.http.refusal_log import LINES_PER_MINUTE_MAX, RefusalLog
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.main import OpenMember
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -111,7 +112,9 @@ async def test_a_deleted_account_opens_nothing_and_is_in_no_table(
 
     seen = await scene.merchant.get(f"/orders/{placed['id']}")
     assert (seen["customer_id"], seen["customer_name"]) == (account_id, "")
-    await member.node.progress.wait_flushed(int(deleted.headers["BiteByte-Index"]), timeout_s=10)
+    await member.node.progress.wait_flushed(
+        int(deleted.headers["BiteByte-Index"]), timeout_s=DEADLINE_S
+    )
     stored = [repr(row) async for row in member.database.state.all_rows()]
     assert any(account_id in row for row in stored)
     assert not any(email in row or "Lovelace" in row for row in stored)

@@ -4,13 +4,13 @@ import asyncio
 
 import pytest
 from api_scene import Http, open_bar, set_up_table, sign_in, sign_up, sit_down
-from member_waiting import DEADLINE_S
 
 from bitebyte.domain.accounts.sessions import Session
 from bitebyte.main import OpenMember
 from bitebyte.service.admin import housekeeping
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.tokens import token_hash
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 

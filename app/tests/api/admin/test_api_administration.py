@@ -33,6 +33,7 @@ from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.main import OpenMember
 from bitebyte.service.admin import bar_export, bar_purge, policies
 from bitebyte.service.bars import quotas
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -238,7 +239,7 @@ async def test_a_full_bar_adds_nothing_to_its_menu_and_still_sells(
 
 
 async def stored(member: OpenMember) -> dict[Key, Entity]:
-    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=30)
+    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     return {row.key: row async for row in member.database.state.all_rows()}
 
 

@@ -18,6 +18,7 @@ from bitebyte.domain.bars.tables import FloorPlan
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -88,7 +89,7 @@ async def test_the_files_hold_nothing_that_signs_in_and_the_keys_that_a_member_n
         await (await new_administrator(member, http)).send("PUT", "/admin/mail", mail)
     ).is_success
     await owner.get("/push-key")
-    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=10)
+    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     (sender,) = [row async for row in member.database.state.all_rows() if row.KIND == "push_sender"]
     (plan,) = (await member.node.rows((FloorPlan.at(at.bar.id),))).values()
     secrets = {

@@ -10,6 +10,7 @@ from stream_steps import watch
 
 from bitebyte.main import OpenMember
 from bitebyte.service.menu import menu_search
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -24,7 +25,7 @@ async def test_a_bartender_who_listens_costs_no_read_for_an_order_at_another_bar
         await order(scene.customer, bar.slug, bar.martini)
     # Rows of the scene leave memory with this flush. An order that is computed ahead just then is
     # computed again, and its key looked up.
-    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=20)
+    await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     state = member.database.state
     async with watch(bartender, "/me/events") as stream:
         await stream.next()

@@ -9,6 +9,7 @@ import pytest
 from bitebyte.api.admin.app import create_admin_app
 from bitebyte.api.admin.listener import serving_admin
 from bitebyte.main import OpenMember
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -24,7 +25,7 @@ async def admin_url(member: OpenMember) -> AsyncIterator[str]:
 
 @pytest.fixture
 async def admin(admin_url: str) -> AsyncIterator[httpx.AsyncClient]:
-    async with httpx.AsyncClient(base_url=admin_url, timeout=15) as client:
+    async with httpx.AsyncClient(base_url=admin_url) as client:
         yield client
 
 
@@ -124,5 +125,8 @@ async def test_an_address_that_is_taken_is_an_os_error(admin_url: str, member: O
     port = httpx.URL(admin_url).port
     assert port is not None
     with pytest.raises(OSError, match="in use"):
-        async with asyncio.timeout(5), serving_admin(app, host="127.0.0.1", port=port, tls=None):
+        async with (
+            asyncio.timeout(DEADLINE_S),
+            serving_admin(app, host="127.0.0.1", port=port, tls=None),
+        ):
             pass

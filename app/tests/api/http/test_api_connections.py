@@ -20,6 +20,7 @@ from bitebyte.api.http.body_memory_budget import BUDGET_BYTES, FREE_BYTES_MAX, B
 from bitebyte.api.wire import http_protocol
 from bitebyte.config import Address
 from bitebyte.main import OpenMember, listeners
+from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
 
 pytestmark = pytest.mark.anyio
 
@@ -41,6 +42,13 @@ async def connected(base_url: str) -> AsyncGenerator[Connection]:
             await writer.wait_closed()
 
 
+@pytest.fixture(autouse=True)
+def without_timers(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A timer would also close the connections that the node must close at once."""
+    monkeypatch.setattr(http_protocol, "HEAD_TIMEOUT_S", NEVER_S)
+    monkeypatch.setattr(http_protocol, "UNWANTED_BODY_TIMEOUT_S", NEVER_S)
+
+
 def watch(scene: BarScene) -> bytes:
     """Asks for the event stream of the bar's staff."""
     head = f"GET /api/v1/bars/{scene.bar.slug}/events HTTP/1.1\r\nHost: bar\r\n"
@@ -49,7 +57,7 @@ def watch(scene: BarScene) -> bytes:
 
 async def rest_of(reader: asyncio.StreamReader) -> bytes:
     """What comes until the node closes."""
-    async with asyncio.timeout(4):
+    async with asyncio.timeout(DEADLINE_S):
         try:
             return await reader.read()
         except ConnectionError:
@@ -145,7 +153,7 @@ async def test_a_stream_ends_with_its_connection_whatever_was_asked_behind_it(
         writer.write(watch(scene) + LIVEZ)
         await reader.readuntil(b"event: hello")
         assert member.app.stream_count
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(DEADLINE_S):
         while member.app.stream_count:
             await asyncio.sleep(0.005)
 
@@ -243,7 +251,7 @@ async def own_server(member: OpenMember):
     server = listeners.HttpServer(member.app)
     listening = listeners.listen(Address(host="127.0.0.1", port=0))
     serving = asyncio.create_task(server.serve(sockets=[listening.dup()]))
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while not server.started:
             await asyncio.sleep(0.005)
     try:
@@ -270,8 +278,8 @@ async def test_the_last_call_waits_for_a_proxy_s_reserve_and_ends_with_it(
     member: OpenMember, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(listeners, "LAST_CALL_S", 0.01)
-    monkeypatch.setattr(listeners, "LAST_CALL_FOR_GOOD_S", 60)
-    monkeypatch.setattr(listeners, "HTTP_SHUTDOWN_S", 60)
+    monkeypatch.setattr(listeners, "LAST_CALL_FOR_GOOD_S", NEVER_S)
+    monkeypatch.setattr(listeners, "HTTP_SHUTDOWN_S", NEVER_S)
     async with own_server(member) as (server, listening):
         async with connected(f"http://127.0.0.1:{listening.getsockname()[1]}") as reserve:
             await ask(reserve)
@@ -279,7 +287,7 @@ async def test_the_last_call_waits_for_a_proxy_s_reserve_and_ends_with_it(
             ended, _ = await asyncio.wait({closing}, timeout=20 * listeners.LAST_CALL_S)
             assert not ended
             await ask(reserve)
-        await asyncio.wait_for(closing, 20)
+        await asyncio.wait_for(closing, DEADLINE_S)
 
 
 @pytest.mark.parametrize(("bytes_each", "status"), [(20_000, 413), (1, 408)])
@@ -292,7 +300,7 @@ async def test_a_body_may_take_its_time_as_long_as_it_comes(
     async with connected(base_url) as (reader, writer):
         writer.write(head + b"Transfer-Encoding: chunked\r\n\r\n")
         answer = asyncio.create_task(reader.readline())
-        async with asyncio.timeout(20):
+        async with asyncio.timeout(DEADLINE_S):
             while not answer.done():
                 writer.write(b"%x\r\n%s\r\n" % (bytes_each, b" " * bytes_each))
                 await asyncio.sleep(0.01)  # a slow line

@@ -10,12 +10,13 @@ from unittest.mock import patch
 import httpx
 import pytest
 from api_scene import Bar, BarScene, Http
-from member_waiting import DEADLINE_S, until
+from member_waiting import until
 from upload_steps import logo, menu_file
 
 from bitebyte.main import OpenMember
 from bitebyte.service.kernel.fair_queue import FairQueue
 from bitebyte.service.menu import images, menu_imports
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 

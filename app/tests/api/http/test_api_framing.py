@@ -6,6 +6,8 @@ from urllib.parse import urlsplit
 
 import pytest
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 pytestmark = pytest.mark.anyio
 
 SMUGGLED = b"GET /api/v1/cluster HTTP/1.1\r\nHost: smuggled\r\n\r\n"
@@ -32,7 +34,7 @@ async def test_a_request_with_a_doubtful_end_closes_the_connection(
     address = urlsplit(base_url)
     reader, writer = await asyncio.open_connection(address.hostname, address.port)
     writer.write(REQUESTS[name])
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         said = await reader.read()
     writer.close()
     assert said.startswith((b"HTTP/1.1 400 ", b"HTTP/1.1 431 ")), said[:200]
@@ -43,7 +45,7 @@ async def test_headers_that_never_end_are_not_kept(base_url: str) -> None:
     address = urlsplit(base_url)
     reader, writer = await asyncio.open_connection(address.hostname, address.port)
     writer.write(GET + b"X-Note: ")
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         with contextlib.suppress(ConnectionError):
             while not reader.at_eof():
                 writer.write(b"a" * 65_536)

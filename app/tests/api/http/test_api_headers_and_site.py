@@ -10,6 +10,7 @@ from starlette.types import Receive, Scope, Send
 from bitebyte.api.http.headers import common_headers
 from bitebyte.api.http.middleware import EdgeMiddleware
 from bitebyte.main import OpenMember
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -107,7 +108,7 @@ async def test_reading_everything_changes_nothing(scene: BarScene, member: OpenM
                      "/stock-movements", "/menu-export")
     ]  # fmt: skip
     paths += [f"/ingredients/{scene.bar.gin}", f"/products/{scene.bar.martini}"]
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while True:
             before = member.node.status()
             for path in paths:

@@ -8,6 +8,8 @@ from urllib.parse import urlsplit
 import pytest
 from api_scene import PASSWORD, BarScene, Http, order
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 pytestmark = pytest.mark.anyio
 
 JSON = "Content-Type: application/json\r\n"
@@ -19,7 +21,7 @@ async def exchange(base_url: str, *sent: bytes) -> tuple[bytes, ...]:
     reader, writer = await asyncio.open_connection(url.hostname, url.port)
     heads = list[bytes]()
     try:
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             for part in sent:
                 writer.write(part)
                 heads.append(await reader.readuntil(b"\r\n\r\n"))

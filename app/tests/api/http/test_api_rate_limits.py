@@ -27,6 +27,7 @@ from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.telemetry.catalogue.orders import OrderMetrics
 from bitebyte.telemetry.registry import Registry
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -122,7 +123,7 @@ async def test_an_address_holds_only_its_share_of_streams_and_cannot_lock_out_st
         for number in range(14):
             await hold(scene.customer, f"2001:db8::{number}", paths[number % 3])
         with told_from("2001:db8::ffff", scene.customer):
-            async with watch(scene.customer, paths[0]), asyncio.timeout(10):
+            async with watch(scene.customer, paths[0]), asyncio.timeout(DEADLINE_S):
                 for path in paths:
                     assert_too_many(await scene.customer.send("GET", path), 10)
         await until(lambda: member.app.stream_count == 14, "one is closed")

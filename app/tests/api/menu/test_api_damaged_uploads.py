@@ -19,6 +19,7 @@ from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.menu.menu_imports import IMPORT_BYTES_MAX
 from bitebyte.transport.frames import FRAME_BYTES_MAX
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -42,7 +43,7 @@ async def test_a_command_that_no_member_could_read_is_never_written(member: Open
     )
     with pytest.raises(MalformedCommand):
         await backend.propose(None, CreateTable(bar_id="", name=5, code_key=""))
-    await member.node.read_barrier(timeout_s=10)
+    await member.node.read_barrier(timeout_s=DEADLINE_S)
 
 
 async def test_an_archive_that_unpacks_to_more_than_an_entry_may_hold_is_refused(

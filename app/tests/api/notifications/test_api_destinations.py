@@ -14,7 +14,7 @@ from account_mail import verify_address
 from administrator_steps import new_administrator
 from api_member import only_member
 from api_scene import PASSWORD, BarScene, Http, hire, open_bar, order, receive, sign_up
-from member_waiting import DEADLINE_S, until
+from member_waiting import until
 from push_browser import Browser
 from smtp_server import SmtpServer, smtp_server
 from tab_counter import open_counter
@@ -30,6 +30,7 @@ from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.notifications.bar_notices import BarWatch
 from bitebyte.service.notifications.mail_quota import ATTEMPTS_PER_MAIL, OWN_MAILS_MAX
 from bitebyte.transport.frames import BackupReport
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 from api_scene import Bar, BarScene, Http, open_bar, order, sign_up
-from member_waiting import DEADLINE_S, until
+from member_waiting import until
 from structlog.testing import capture_logs
 from webhook_receiver import Receiver, receiving
 
@@ -16,6 +16,7 @@ from bitebyte.domain.kernel.limits import WEBHOOKS_MAX
 from bitebyte.service.notifications import webhook_dispatch, webhook_queue, webhooks
 from bitebyte.service.outbound.call_limit import CALLS_OUT_EACH_MAX
 from bitebyte.service.outbound.public_client import RESOLVER_THREADS
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 

@@ -9,6 +9,7 @@ from api_scene import BarScene, Http, new_number, open_bar, sign_up
 
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.kernel.entity import Entity
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -52,7 +53,7 @@ async def test_orders_that_want_the_same_in_another_order_never_block(
         )
         return answer.status_code
 
-    async with asyncio.timeout(60):
+    async with asyncio.timeout(DEADLINE_S):
         assert await asyncio.gather(*(place(n) for n in range(40))) == [201] * 40
     gin = await merchant.get(f"/ingredients/{bar.gin}")
     assert gin["stock"]["reserved"]["base"] == 40 * (50 + 60) * 1_000

@@ -13,6 +13,7 @@ from bitebyte.api.http import admission_control, load_shedding
 from bitebyte.api.http.load_shedding import DELAY_S_MAX, REFUSALS_PER_S_MAX, RefusalThrottle
 from bitebyte.main import OpenMember
 from bitebyte.service.orders import admission
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -40,7 +41,9 @@ async def test_who_is_refused_while_the_disk_hangs_orders_later_with_the_same_ke
     keys = [f"key-{new_number()}" for _ in range(3)]
     asked = {asyncio.create_task(ask(scene, key)): key for key in keys}
     try:
-        done, waiting = await asyncio.wait(asked, timeout=4, return_when=asyncio.FIRST_COMPLETED)
+        done, waiting = await asyncio.wait(
+            asked, timeout=DEADLINE_S, return_when=asyncio.FIRST_COMPLETED
+        )
     finally:
         disk_is_back.set()
     (first,) = done

@@ -15,6 +15,7 @@ from bitebyte.main import OpenMember
 from bitebyte.repository.errors import DatabaseUnavailable
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.orders import admission
+from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
 
@@ -86,7 +87,7 @@ async def test_what_becomes_of_one_order_is_no_matter_for_the_others(
 
 async def forget(member: OpenMember, *kinds: str) -> None:
     applier = member.node._loop.applier
-    await applier.flushed.wait(applier.applied_index, timeout_s=10)
+    await applier.flushed.wait(applier.applied_index, timeout_s=DEADLINE_S)
     for kind in kinds:
         applier.rows._rows[kind].clear()
 
@@ -139,7 +140,7 @@ async def test_a_refusal_does_not_wait_for_those_that_had_room(
     refused, propose, respond = asyncio.Event(), member.node.propose, Wire.response
 
     async def propose_after_the_refusal(command, **more: float) -> object:
-        await asyncio.wait_for(refused.wait(), 5)
+        await asyncio.wait_for(refused.wait(), DEADLINE_S)
         return await propose(command, **more)
 
     async def noting(wire: Wire) -> Response:
