@@ -20,7 +20,8 @@ import msgspec
 from bitebyte.repository.errors import EmbeddedPostgresError
 from bitebyte.repository.postgres.own_binaries import BIN_DIR_VARIABLE, find_own_bin_dir
 
-_PROBE_TIMEOUT_S = 10.0
+_PROBE_TIMEOUT_S = 60.0
+"""Only catches hangs: a probe that times out counts as failed, and changes how PostgreSQL runs."""
 
 # The child sets the parent-death signal itself, and would miss a parent that died earlier. So a
 # shell checks the parent's pid again before it execs the server.

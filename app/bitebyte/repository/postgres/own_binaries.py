@@ -13,7 +13,7 @@ BIN_DIR_VARIABLE: Final = "BITEBYTE_POSTGRES_BIN_DIR"
 """Like PATH, it describes the machine: it applies to every command that starts a server."""
 
 PROGRAMS: Final = ("postgres", "initdb", "pg_controldata")
-_VERSION_TIMEOUT_S: Final = 10.0
+_VERSION_TIMEOUT_S: Final = 60.0
 _OUTPUT_CHARACTERS_MAX: Final = 300
 
 

@@ -16,8 +16,8 @@ from bitebyte.service.file_io import workbook_process
 UNPACKED_BYTES_MAX: Final = 100 * 1024 * 1024
 """Limits the unpacked size that a workbook declares. The largest menu has 10 MiB."""
 
-TIMEOUT_S: Final = 30.0
-"""The wall-clock limit, which allows for a busy machine. The child also limits its CPU time."""
+TIMEOUT_S: Final = 120.0
+"""The wall-clock limit. Only a starved child reaches it: a large workbook hits the CPU limit."""
 
 _CHECK_INTERVAL_S: Final = 0.01
 """The child can allocate tens of megabytes between two checks of its memory."""
@@ -62,6 +62,9 @@ def _run_reader(data: bytes) -> subprocess.CompletedProcess[bytes]:
         while not wait([output], _CHECK_INTERVAL_S).done:
             if time.monotonic() > deadline_s:
                 child.kill()
+                raise WorkbookRefused(
+                    "this machine is too busy to read it: try again later, or save it as CSV"
+                )
             with contextlib.suppress(psutil.Error):  # it has just exited
                 if psutil.Process(child.pid).memory_info().rss > workbook_process.MEMORY_BYTES_MAX:
                     child.kill()

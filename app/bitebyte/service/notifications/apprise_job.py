@@ -1,7 +1,7 @@
 """Sends to ntfy, Telegram and similar services by running Apprise in a child process.
 
-Apprise blocks, loads over a hundred plugins and ignores our address rules. In its own process it
-costs the node no memory, can be killed, and can have its HTTP transport replaced.
+Apprise blocks and ignores our address rules. In its own process it costs the node no memory, can
+be killed, and can have its HTTP transport replaced.
 """
 
 import asyncio

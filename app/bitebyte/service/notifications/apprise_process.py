@@ -4,6 +4,7 @@ import asyncio
 import contextlib
 import io
 import os
+import pkgutil
 import re
 import sys
 import time
@@ -20,6 +21,23 @@ from bitebyte.service.outbound.public_client import AddressForbidden, AttemptRes
 
 PART_PAUSE_S: Final = 0.5
 """The pause between the parts of a message. A Discord webhook accepts five requests in 2 s."""
+
+PLUGINS: Final = {
+    "ntfy": "ntfy:NotifyNtfy",
+    "ntfys": "ntfy:NotifyNtfy",
+    "tgram": "telegram:NotifyTelegram",
+    "gotifys": "gotify:NotifyGotify",
+    "pover": "pushover:NotifyPushover",
+    "discord": "discord:NotifyDiscord",
+    "slack": "slack:NotifySlack",
+    "signals": "signal_api:NotifySignalAPI",
+    "barks": "bark:NotifyBark",
+    "wecombot": "wecombot:NotifyWeComBot",
+    "feishu": "feishu:NotifyFeishu",
+    "dingtalk": "dingtalk:NotifyDingTalk",
+}
+"""The plugin for each scheme in SERVICES. Given a URL, Apprise would import all 200 of its plugins
+to find that one, which takes seconds of CPU without a bytecode cache."""
 
 _ACCEPTED: Final = AttemptResult("accepted", 0, 0)
 
@@ -75,6 +93,17 @@ class CheckedTransport(BaseAdapter):
             await client.close()
 
 
+def load_plugin(url: str, asset: apprise.AppriseAsset) -> apprise.NotifyBase | None:
+    """Does what `Apprise.instantiate` does, but imports one plugin. None if the URL is invalid."""
+    plugin = pkgutil.resolve_name(f"apprise.plugins.{PLUGINS[url.partition('://')[0]]}")
+    try:
+        # `/#` begins the name of a channel, not a fragment.
+        arguments = plugin.parse_url(url.replace("/#", "/%23"))
+        return plugin(**arguments | {"asset": asset}) if arguments else None
+    except Exception:  # noqa: BLE001  plugins reject a URL with all kinds of errors
+        return None
+
+
 def carry_out(job: Job) -> AttemptResult:
     """Runs the job. This replaces the transport of `requests` for the rest of the process."""
     transport = CheckedTransport(job)
@@ -87,9 +116,10 @@ def carry_out(job: Job) -> AttemptResult:
     asset = apprise.AppriseAsset(
         app_id="BiteByte", app_desc="BiteByte", image_url_mask="", image_url_logo=""
     )
-    services = apprise.Apprise(asset=asset)
-    if not services.add([job.url]):
+    plugin = load_plugin(job.url, asset)
+    if plugin is None:
         return transport.failure
+    services = apprise.Apprise(plugin, asset=asset)
     if not job.body:
         # Only the plugin knows where it would send. The transport stops its first request.
         services.notify("check")

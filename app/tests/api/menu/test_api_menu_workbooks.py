@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 from api_scene import BarScene
 
-from bitebyte.service.file_io import workbook_process
+from bitebyte.service.file_io import workbook_process, workbooks
 from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
 
 pytestmark = pytest.mark.anyio
@@ -175,4 +175,13 @@ def test_the_node_kills_a_reader_that_exceeds_the_memory_limit(
 ) -> None:
     monkeypatch.setattr(workbook_process, "MEMORY_BYTES_MAX", 1)  # The child keeps its own value.
     with pytest.raises(WorkbookRefused, match="too large"):
+        plain_cells((FILES / "menu.ods").read_bytes())
+
+
+def test_a_reader_that_gets_no_cpu_is_not_blamed_on_the_workbook(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(workbooks, "TIMEOUT_S", 0)
+    monkeypatch.setattr(workbooks, "_CHECK_INTERVAL_S", 0)
+    with pytest.raises(WorkbookRefused, match="too busy"):
         plain_cells((FILES / "menu.ods").read_bytes())

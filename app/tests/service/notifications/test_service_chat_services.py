@@ -2,23 +2,24 @@
 
 import asyncio
 import json
+import pkgutil
+import subprocess
+import sys
 from collections.abc import AsyncIterator, Mapping
 from typing import Any
 
+import apprise
 import pytest
 import requests
 from apprise.plugins.base import NotifyBase
 from webhook_receiver import Receiver, receiving
 
 from bitebyte.service.notifications import apprise_process
-from bitebyte.service.notifications.apprise_job import Job
+from bitebyte.service.notifications.apprise_job import SCHEMES, Job
 from bitebyte.service.outbound.public_client import AttemptResult, PublicClient
+from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = [
-    pytest.mark.anyio,
-    # Apprise imports it for a plugin that is not used here.
-    pytest.mark.filterwarnings("ignore:'imghdr' is deprecated:DeprecationWarning"),
-]
+pytestmark = pytest.mark.anyio
 
 DISCORD = f"discord://{'1' * 18}/{'a' * 68}"
 WECOM = "wecombot://693a91f6-7xxx-4bc4-97a0-0ec2sifa5aaa"
@@ -131,3 +132,30 @@ async def test_the_check_refuses_what_could_never_be_delivered(service: Receiver
     for_development = Job(True, (), plain)
     assert (await asyncio.to_thread(apprise_process.carry_out, for_development)).error == ""
     assert service.received == []
+
+
+@pytest.mark.parametrize("scheme", SCHEMES)
+def test_each_scheme_has_the_plugin_that_declares_it(scheme: str) -> None:
+    plugin = pkgutil.resolve_name(f"apprise.plugins.{apprise_process.PLUGINS[scheme]}")
+    assert scheme in plugin.schemas(plugin)
+
+
+def test_a_channel_may_be_written_with_its_hash_sign() -> None:
+    url = SLACK.replace("/bar", "/#bar")
+    assert vars(apprise_process.load_plugin(url, apprise.AppriseAsset()))["channels"] == ["#bar"]
+
+
+def test_the_child_imports_only_the_plugin_that_it_needs() -> None:
+    """Importing all of them takes a busy machine longer than a client waits."""
+    job = {"allows_loopback": False, "hosts": [], "url": "ntfys://127.0.0.1/bar?mode=private"}
+    child = subprocess.run(
+        [sys.executable, "-v", "-m", apprise_process.__name__],
+        input=json.dumps(job),
+        capture_output=True,
+        text=True,
+        timeout=DEADLINE_S,
+        check=True,
+    )
+    assert "forbidden_address" in child.stdout
+    assert "'apprise.plugins.ntfy'" in child.stderr
+    assert "'apprise.plugins.discord'" not in child.stderr
