@@ -1,5 +1,6 @@
 """Formats the logs of the operator and its libraries in the same way as a node's logs."""
 
+import faulthandler
 import logging
 import sys
 from types import TracebackType
@@ -67,6 +68,8 @@ def configure_logs(log_format: LogFormat, log_level: LogLevel, *, operator: str)
         cache_logger_on_first_use=True,
     )
     sys.excepthook = _tell_crash
+    if sys.__stderr__ is not None:
+        faulthandler.enable(sys.__stderr__)  # A crash in native code bypasses the hook.
 
 
 def tell_exception(exc_info: ExcInfo) -> list[dict[str, Any]]:

@@ -3,6 +3,7 @@
 import json
 import subprocess
 import sys
+from pathlib import Path
 from textwrap import dedent
 
 from bitebyte_e2e.waiting import DEADLINE_S
@@ -22,6 +23,16 @@ PROGRAM = """
         log.exception("pass.broken")
         logging.getLogger("kopf.objects").exception("Handler failed: " + "x" * 5000)
     raise ValueError("no such key\\nkey: hunter2")
+"""
+NATIVE_CRASH = """
+    import ctypes
+    from bitebyte_operator.logs import configure_logs
+
+    def read_null():
+        ctypes.string_at(0)
+
+    configure_logs("json", "info", operator="operator-0")
+    read_null()
 """
 
 
@@ -44,3 +55,10 @@ def test_every_line_names_the_barcluster_and_the_pass_also_those_of_libraries() 
     assert len(library["message"]) == 1000
     assert (crash["event"], crash["exception"][0]["message"]) == ("process.crashed", "no such key")
     assert library["exception"][0]["frames"] == ["<string>:11 <module>"]
+
+
+def test_a_crash_in_native_code_leaves_a_traceback(tmp_path: Path) -> None:
+    program = [sys.executable, "-c", dedent(NATIVE_CRASH)]
+    ended = subprocess.run(program, cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert "Fatal Python error: Segmentation fault" in ended.stderr
+    assert "in read_null" in ended.stderr
