@@ -227,6 +227,8 @@ def test_a_failure_on_one_member_alone_is_never_skipped(
             replace(new_order(), idempotency_key=POISON), timeout_s=DEADLINE_S
         )
         assert isinstance(done.result, Accepted)
+        # An election can make it a follower before it has halted or heard from the others.
+        await until(lambda: alone.halting.is_left_behind, "it to learn that the others went on")
         await until(lambda: alone.role == "follower" and alone.has_leader, "the hand-over")
         assert not alone.is_caught_up
         await until(lambda: any(one.halt for one in other.halting.others()), "the halt's report")
