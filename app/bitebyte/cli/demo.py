@@ -8,6 +8,7 @@ from typing import Annotated
 import typer
 
 from bitebyte.cli.errors import USAGE, fail
+from bitebyte.cli.home_node import packaged_site
 from bitebyte.demo.cluster_file import NODES_COUNT
 from bitebyte.demo.errors import DemoError
 from bitebyte.demo.plan import (
@@ -23,6 +24,7 @@ from bitebyte.demo.run import run_demo
 from bitebyte.demo.screen import Screen
 
 PORT_BASE_MAX = PORT_MAX - NODES_COUNT + 1
+SITE_DIR_DEFAULT = Path("web/dist")
 
 
 def register(app: typer.Typer) -> None:
@@ -59,8 +61,11 @@ def demo(
     ] = ADMIN_PORT_DEFAULT,
     site_dir: Annotated[
         Path,
-        typer.Option(help="Folder with the built site. Without it, the nodes serve only the API."),
-    ] = Path("web/dist"),
+        typer.Option(
+            help="Folder with the built site. If the default folder has none, the nodes serve the "
+            "site that was installed with BiteByte."
+        ),
+    ] = SITE_DIR_DEFAULT,
     monitoring: Annotated[
         Path | None,
         typer.Option(
@@ -99,7 +104,7 @@ def demo(
         http_port=http_port,
         peer_port=peer_port,
         admin_port=admin_port,
-        site_dir=site_dir.resolve() if (site_dir / "index.html").is_file() else None,
+        site_dir=_find_site(site_dir),
         metrics_port=metrics_port,
         rules_path=monitoring.resolve() if monitoring else None,
     )
@@ -107,6 +112,12 @@ def demo(
         run_demo(options, _screen())
     except DemoError as error:
         fail(str(error))
+
+
+def _find_site(site_dir: Path) -> Path | None:
+    if (site_dir / "index.html").is_file():
+        return site_dir.resolve()
+    return packaged_site() if site_dir == SITE_DIR_DEFAULT else None
 
 
 def _screen() -> Screen:

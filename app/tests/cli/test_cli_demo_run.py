@@ -6,7 +6,9 @@ import sys
 from pathlib import Path
 
 import pytest
+from typer.testing import CliRunner
 
+from bitebyte.cli import app, demo
 from bitebyte.demo import run
 from bitebyte.demo.data_folder import read_or_draw_cluster, write_cluster
 from bitebyte.demo.plan import DemoOptions, NodePlan
@@ -44,3 +46,15 @@ def test_it_opens_although_a_node_was_removed_from_the_cluster(
     assert f"node-3  http://127.0.0.1:{first_port + 2}  removed from the cluster" in looks
     assert f"node-2    http://127.0.0.1:{first_port + 1}" in welcome
     assert "node-3    http" not in welcome
+
+
+def test_outside_a_checkout_it_serves_the_installed_site(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    runs = list[DemoOptions]()
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(demo, "packaged_site", lambda: tmp_path / "installed")
+    monkeypatch.setattr(demo, "run_demo", lambda options, _screen: runs.append(options))
+    for arguments in ([], ["--site-dir=empty"]):
+        assert CliRunner().invoke(app, ["demo", *arguments]).exit_code == 0
+    assert [options.site_dir for options in runs] == [tmp_path / "installed", None]
