@@ -4,7 +4,7 @@ import asyncio
 import signal
 import sys
 import threading
-from collections.abc import Collection, Sequence
+from collections.abc import Awaitable, Callable, Collection, Sequence
 from typing import NamedTuple
 
 from bitebyte.demo import stock_file
@@ -37,7 +37,7 @@ from bitebyte.demo.plan import (
     node_command,
     plan_nodes,
 )
-from bitebyte.demo.ports import check_ports
+from bitebyte.demo.ports import check_ports, on_private_ports
 from bitebyte.demo.sample_data import load_sample_data, table_path
 from bitebyte.demo.screen import Screen
 from bitebyte.demo.supervisor import NodeSupervisor
@@ -82,11 +82,20 @@ def run_demo(options: DemoOptions, screen: Screen) -> None:
         # Only a new cluster can start in the past, because log time never goes back.
         if not _databases(plans) and not cluster.is_bar_loaded:
             clock.set(opening_time_ms(SystemClock().now_ms()))
-        asyncio.run(_Demo(options, screen, cluster, plans, prometheus).run())
+        screen.say(f"Starting three nodes, each with its own PostgreSQL under {options.data_dir}.")
+        is_wanted = True
+        if not cluster.is_bar_loaded:
+            # Nobody may find a ready node while the bar is half loaded and lives in the past.
+            loader = _Demo(options, screen, cluster, on_private_ports(plans), None)
+            is_wanted = asyncio.run(loader.run(loader.load))
+        if is_wanted:
+            demo = _Demo(options, screen, read_or_draw_cluster(options.data_dir), plans, prometheus)
+            asyncio.run(demo.run(demo.serve))
+        screen.say("All nodes have stopped.")
 
 
 class _Demo:
-    """One run of the demo. It uses a single event loop, and makes HTTP calls in threads."""
+    """One run of the nodes. It uses a single event loop, and makes HTTP calls in threads."""
 
     def __init__(
         self,
@@ -101,6 +110,7 @@ class _Demo:
         self._cluster = cluster
         self._plans = tuple(plans)
         self._prometheus = prometheus
+        self._is_interrupted = False
         self._stopping = asyncio.Event()
         self._threads_stopping = threading.Event()
         self._waiting = set[str]()
@@ -110,13 +120,11 @@ class _Demo:
             for plan in plans
         )
 
-    async def run(self) -> None:
+    async def run(self, work: Callable[[], Awaitable[None]]) -> bool:
+        """Runs the nodes until `work` returns. Returns False if the user has stopped the demo."""
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM):
             loop.add_signal_handler(number, self._stop)
-        self._screen.say(
-            f"Starting three nodes, each with its own PostgreSQL under {self._options.data_dir}."
-        )
         try:
             async with asyncio.TaskGroup() as tasks:
                 for keeper in self._keepers:
@@ -130,7 +138,7 @@ class _Demo:
                         stopping=self._stopping,
                     )
                     tasks.create_task(looking)
-                tasks.create_task(self._serve())
+                tasks.create_task(self._stop_after(work))
         except ExceptionGroup as group:
             problems, others = group.split(DemoError)
             if problems is None or others is not None:
@@ -138,14 +146,23 @@ class _Demo:
             raise _first(problems) from None
         finally:
             self._threads_stopping.set()
-        self._screen.say("All nodes have stopped.")
+        return not self._is_interrupted
+
+    async def _stop_after(self, work: Callable[[], Awaitable[None]]) -> None:
+        try:
+            await work()
+        except DemoError:
+            if not self._stopping.is_set():  # Otherwise the shutdown caused the error.
+                raise
+        self._stopping.set()
 
     def _stop(self) -> None:
-        if self._stopping.is_set():
+        if self._is_interrupted:
             for keeper in self._keepers:
                 keeper.kill()
             return
         self._screen.say("Stopping the nodes (Ctrl-C again to kill them).")
+        self._is_interrupted = True
         self._stopping.set()
         self._threads_stopping.set()
 
@@ -160,16 +177,18 @@ class _Demo:
             follows_history_clock=HistoryClock(self._options.data_dir).is_set,
         )
 
-    async def _serve(self) -> None:
-        try:
-            members = await self._until_ready()
-            if self._stopping.is_set():
-                return
-            table = await asyncio.to_thread(self._load_bar, members)
-        except DemoError:
-            if self._stopping.is_set():
-                return  # The shutdown caused the error.
-            raise
+    async def load(self) -> None:
+        """Loads the bar, without showing the nodes' addresses."""
+        members = await self._until_ready(self._poll)
+        if not self._stopping.is_set():
+            await asyncio.to_thread(self._load_bar, members)
+
+    async def serve(self) -> None:
+        """Opens the bar, and shows the nodes' status until the demo is stopped."""
+        members = await self._until_ready(self._look)
+        if self._stopping.is_set():
+            return
+        table = await asyncio.to_thread(self._load_bar, members)
         self._screen.say(welcome(self._options, members, table))
         if self._options.rules_path is not None:
             self._screen.say(where_to_look(self._options, has_prometheus=bool(self._prometheus)))
@@ -179,13 +198,15 @@ class _Demo:
                 await asyncio.to_thread(rotate_log, plan.log_path)
             await self._pause(LOOK_INTERVAL_S)
 
-    async def _until_ready(self) -> Sequence[NodePlan]:
+    async def _until_ready(
+        self, look: Callable[[], Awaitable[Sequence[_Answers]]]
+    ) -> Sequence[NodePlan]:
         """Waits until every member is ready or the demo stops, and returns the members. Nodes that
         report that they are not members are skipped."""
         loop = asyncio.get_running_loop()
         give_up_at = loop.time() + READY_DEADLINE_S
         while True:
-            looked = zip(self._plans, await self._look(), strict=True)
+            looked = zip(self._plans, await look(), strict=True)
             members = {plan: answers for plan, answers in looked if not answers.outside}
             is_ready = all(answers.is_ready for answers in members.values())
             has_served = all(keeper.has_served for keeper in self._keepers)
@@ -221,14 +242,19 @@ class _Demo:
         self._remember(self._cluster.with_bar_loaded())
         return table_path(api)
 
-    async def _look(self) -> Sequence[_Answers]:
-        """Polls every node and updates the status lines."""
+    async def _poll(self) -> Sequence[_Answers]:
+        """Polls every node, and records which ones have served."""
         looked = await asyncio.gather(*(asyncio.to_thread(_ask, plan) for plan in self._plans))
         for keeper, answers in zip(self._keepers, looked, strict=True):
             if answers.report is not None and keeper.pid is not None:
                 keeper.state = ProcessState.RUNNING
                 keeper.has_served = True
                 self._remember(self._cluster.with_bootstrapped(keeper.plan.name))
+        return looked
+
+    async def _look(self) -> Sequence[_Answers]:
+        """Polls every node and updates the status lines."""
+        looked = await self._poll()
         known = [answers.report for answers in looked if answers.report is not None]
         members = {member.name: member for member in merge(known).members} if known else {}
         self._screen.show(
