@@ -6,6 +6,7 @@ import gc
 import os
 import shutil
 import ssl
+from collections.abc import Generator
 from typing import Any
 
 import httpx
@@ -14,6 +15,7 @@ import httpx._transports.default
 import pytest
 from hypothesis import HealthCheck, settings
 
+from bitebyte_e2e.node_deaths import assert_no_deaths
 from bitebyte_e2e.waiting import DEADLINE_S
 
 MEMORY_DISK = "/dev/shm"
@@ -55,6 +57,18 @@ def _replace_default_timeouts(config: pytest.Config) -> None:
         "untimed", deadline=None, suppress_health_check=[HealthCheck.too_slow]
     )
     settings.load_profile("untimed")
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_call() -> Generator[None]:
+    """Fails a test during which a node died, also if the test has failed on the outage."""
+    try:
+        return (yield)
+    finally:
+        assert_no_deaths()
+
+
+pytest_runtest_teardown = pytest_runtest_call
 
 
 def _client_ssl_context(verify: Any, cert: Any, trust_env: bool) -> ssl.SSLContext:

@@ -14,6 +14,7 @@ import httpx
 
 from bitebyte_e2e.database_template import make_data_dir
 from bitebyte_e2e.http_client import PROBE_TIMEOUT_S, new_http_client
+from bitebyte_e2e.node_deaths import assert_no_deaths
 from bitebyte_e2e.node_process import NodeProcess, NodeSpec
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S, WaitExpired, pause, wait_until
@@ -165,7 +166,8 @@ class Cluster:
             node.reap()
 
     def close(self) -> dict[str, int | None]:
-        """Stops what runs; the exit codes by name. Never leaves a process behind."""
+        """Stops what runs; the exit codes by name. Never leaves a process behind. Raises
+        AssertionError if a node has died unplanned, which also fails benchmarks and the soak."""
         codes: dict[str, int | None] = {}
         problems: list[AssertionError] = []
         for name, node in self.nodes.items():
@@ -174,6 +176,7 @@ class Cluster:
             except AssertionError as problem:
                 problems.append(problem)
         self._http.close()
+        assert_no_deaths()
         if problems:
             raise problems[0]
         return codes

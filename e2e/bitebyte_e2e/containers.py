@@ -1,6 +1,7 @@
 """Runs `docker compose` commands against Podman."""
 
 import contextlib
+import json
 import os
 import resource
 import shutil
@@ -10,6 +11,7 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.node_deaths import last_lines, report_death
 from bitebyte_e2e.runbook_shell import type_line
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
@@ -29,10 +31,39 @@ class Composer:
 
     def __init__(self, variables: dict[str, str]) -> None:
         self._variables = variables
+        self._reported = set[str]()
 
     def type(self, line: str, **variables: str) -> str:
         """What the line says. It must succeed."""
+        self._report_restarts()
         return type_line(line, exit_code=0, folder=COMPOSE, **(self._variables | variables))
+
+    def _report_restarts(self) -> None:
+        """Podman restarts only a node that has exited by itself. This looks before each line,
+        because the line may kill or remove the container."""
+        own = f"label=com.docker.compose.project.working_dir={COMPOSE}"
+        ids = self._podman("ps", "--all", "--quiet", "--filter", own).split()
+        for found in json.loads(self._podman("container", "inspect", *ids) or "[]"):
+            name, container = found["Config"]["Labels"]["com.docker.compose.service"], found["Id"]
+            if (
+                name.startswith("node")
+                and found["RestartCount"]
+                and container not in self._reported
+            ):
+                self._reported.add(container)
+                said = self._podman("logs", container, stderr=subprocess.STDOUT)
+                report_death(container, f"{name} exited and was restarted:\n{last_lines(said)}")
+
+    def _podman(self, *words: str, stderr: int = subprocess.DEVNULL) -> str:
+        """Ignores the exit code: `inspect` fails without containers, or if one has just gone."""
+        return subprocess.run(
+            ["podman", *words],
+            env=child_environment() | self._variables,
+            stdout=subprocess.PIPE,
+            stderr=stderr,
+            text=True,
+            check=False,
+        ).stdout
 
 
 @contextlib.contextmanager

@@ -4,10 +4,12 @@ import re
 import shlex
 import signal
 import subprocess
+from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
 
 from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.node_deaths import NATIVE_CRASH, WatchedProcess, last_output, report_death
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY
 
@@ -30,15 +32,15 @@ class DemoProcess:
         self.urls = [f"http://127.0.0.1:{ports['http'] + number}" for number in range(3)]
         self.admin_url = f"http://127.0.0.1:{ports['admin']}"
         self.output_path = output
-        with output.open("wb") as out:
-            self._process = subprocess.Popen(
-                [*shlex.split(line), "--data", str(data_dir)],
-                cwd=REPOSITORY,
-                stdin=subprocess.DEVNULL,
-                stdout=out,
-                stderr=subprocess.STDOUT,
-                env=child_environment(),
-            )
+        self._expected_exits: list[tuple[str, str]] = []
+        output.write_bytes(b"")
+        self._process = WatchedProcess(
+            [*shlex.split(line), "--data", str(data_dir)],
+            name="the demo",
+            output=output,
+            cwd=REPOSITORY,
+            env=child_environment(),
+        )
 
     @property
     def output(self) -> str:
@@ -80,9 +82,13 @@ class DemoProcess:
         self._process.send_signal(signal.SIGINT)
         return self._process.wait(DEADLINE_S)
 
-    def wait_exit(self, timeout_s: float) -> int:
-        """For a demo that is expected to end by itself."""
-        return self._process.wait(timeout_s)
+    def wait_exit(self, code: int) -> None:
+        """For a demo that is expected to end by itself, with that exit code."""
+        self._process.wait_exit(code)
+
+    def expect_kill(self, name: str) -> None:
+        """Allows one `kill -9` of that node."""
+        self._expected_exits.append((name, "was killed by signal 9"))
 
     def close(self) -> None:
         """Ends it whatever state it is in: in order, and by force if that takes too long."""
@@ -93,3 +99,14 @@ class DemoProcess:
             except subprocess.TimeoutExpired:
                 self._process.kill()
                 self._process.wait()
+        self._report_deaths()
+
+    def _report_deaths(self) -> None:
+        """The demo announces each node that it restarts, but not one that crashes as it stops."""
+        exits = Counter(re.findall(r"^(node-\d) (.+); restarting in", self.output, re.MULTILINE))
+        deaths = dict((exits - Counter(self._expected_exits)).keys())
+        for log in sorted(self.data_dir.glob("node-*/node.log")):
+            name, said = log.parent.name, last_output(log)
+            if name in deaths or NATIVE_CRASH in said:
+                how = deaths.get(name, "crashed")
+                report_death(log, f"The demo's {name} {how}. The end of {log}:\n{said}")

@@ -17,6 +17,7 @@ from typing import Final
 
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.http_client import is_ready
+from bitebyte_e2e.node_deaths import WatchedProcess
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 NETWORK: Final = "10.213.47"
@@ -30,13 +31,14 @@ with zeroconf.Zeroconf(interfaces=[sys.argv[2]]) as asking:
     print(*name.parsed_addresses())'"""
 _WITHOUT_IPV6: Final = ("addrgenmode", "none")
 """A card with an IPv6 address multicasts by itself."""
+_RUNS_A_NODE: Final = re.compile(r"bitebyte (serve|join|node)\b")
 _AS: Final = 'echo "$0" > /proc/sys/kernel/hostname; exec "$@"'
 
 
 class RunningCommand:
     """A command that runs, and what it has said so far."""
 
-    def __init__(self, process: subprocess.Popen[bytes], output: Path) -> None:
+    def __init__(self, process: WatchedProcess, output: Path) -> None:
         self.process = process
         self._output = output
 
@@ -93,23 +95,24 @@ class Machine:
     def start(self, line: str, **variables: str) -> RunningCommand:
         """Types the line; the command goes on."""
         output = self.home / f"typed-{len(self.typed)}.txt"
-        with output.open("wb") as out:
-            process = subprocess.Popen(
-                self._inside("bash", "-c", f"exec {line}"),
-                cwd=self.home,
-                env=self._environment() | variables,
-                stdin=subprocess.DEVNULL,
-                stdout=out,
-                stderr=subprocess.STDOUT,
-                # Linux divides CPU time between sessions, and machines must not share one.
-                start_new_session=True,
-            )
+        process = WatchedProcess(
+            self._inside("bash", "-c", f"exec {line}"),
+            name=f"a command on {self.name}",
+            output=output,
+            cwd=self.home,
+            env=self._environment() | variables,
+            # Linux divides CPU time between sessions, and machines must not share one.
+            start_new_session=True,
+        )
+        if not _RUNS_A_NODE.search(line):
+            process.expect_exit(0)
         self.typed.append(RunningCommand(process, output))
         return self.typed[-1]
 
     def type(self, line: str, *, exit_code: int = 0) -> str:
         """What the line says. It must end with that code."""
         typed = self.start(line)
+        typed.process.expect_exit(exit_code)
         ended = typed.process.wait(DEADLINE_S)
         assert ended == exit_code, f"{self.name}: {line}: exit {ended}\n{typed.said}"
         return typed.said
@@ -170,13 +173,6 @@ class HomeNetwork:
             machine.end()
             _ip("netns", "del", machine.namespace)
 
-    def assert_no_crash(self) -> None:
-        """Fails if a command crashed. A test would otherwise show only the outage that follows."""
-        for machine in self.machines.values():
-            for typed in machine.typed:
-                _, crashed, stacks = typed.said.partition("Fatal Python error")
-                assert not crashed, f"{machine.name} crashed{stacks}"
-
     def move(self, machine: Machine, number: int) -> None:
         """The router gives it another address."""
         _ip("-n", machine.namespace, "addr", "flush", "dev", "eth0")
@@ -205,7 +201,6 @@ def running_home_network(folder: Path) -> Generator[HomeNetwork]:
         _ip("addr", "add", f"{NETWORK}.1/24", "dev", name)
         _ip("link", "set", name, "up")
         undoing.callback(made.end)
-        undoing.callback(made.assert_no_crash)
         yield made
 
 

@@ -5,9 +5,9 @@ import subprocess
 import sys
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO
 
 from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.node_deaths import WatchedProcess
 from bitebyte_e2e.waiting import DEADLINE_S
 
 
@@ -55,7 +55,7 @@ class NodeProcess:
     program: Path | None = None
     """The sources of another version (`released_program`), from the next start on. None: those that
     are checked out."""
-    _process: subprocess.Popen[bytes] | None = None
+    _process: WatchedProcess | None = None
 
     @property
     def is_running(self) -> bool:
@@ -79,16 +79,23 @@ class NodeProcess:
         if self.program is not None:
             environment["PYTHONPATH"] = str(self.program / "app")
         command = [*self.spec.launcher, sys.executable, "-m", "bitebyte", "node"]
-        log: IO[bytes]
-        with self.log_path.open("ab") as log:
-            self._process = subprocess.Popen(
-                [*command, *self.arguments, *extra_arguments],
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=subprocess.STDOUT,
-                env=environment,
-                start_new_session=True,
-            )
+        self._process = WatchedProcess(
+            [*command, *self.arguments, *extra_arguments],
+            name=self.spec.name,
+            output=self.log_path,
+            env=environment,
+            start_new_session=True,
+        )
+
+    def expect_exit(self, *codes: int) -> None:
+        """Allows the process that was started last to exit by itself with one of these codes."""
+        assert self._process is not None
+        self._process.expect_exit(*codes)
+
+    def send_stop(self) -> None:
+        """SIGTERM without waiting."""
+        assert self._process is not None
+        self._process.terminate()
 
     def kill(self) -> None:
         """kill -9, and waits until the kernel has ended it."""

@@ -4,7 +4,6 @@ Addresses, paths and the database are local; all other settings are as the opera
 """
 
 import base64
-import subprocess
 import sys
 import tempfile
 import time
@@ -17,6 +16,7 @@ from bitebyte_e2e.database_template import make_data_dir
 from bitebyte_e2e.environment import child_environment
 from bitebyte_e2e.fake_kubelets import FakeKubelets, Manifest
 from bitebyte_e2e.http_client import PROBE_TIMEOUT_S
+from bitebyte_e2e.node_deaths import WatchedProcess
 
 SYNC_S = 1.0
 _OF_A_CLUSTER = ("DATABASE_DSN_FILE", "DATABASE_VOLUME", "LEADER_ENDPOINTSLICE", "POD_IP")
@@ -30,8 +30,10 @@ class ProcessKubelets(FakeKubelets):
         self._root = folder
         self._synced_s = 0.0
         self._http = httpx.Client(timeout=PROBE_TIMEOUT_S)
-        self.processes: dict[str, subprocess.Popen[bytes]] = {}
+        self.processes: dict[str, WatchedProcess] = {}
         """By pod. One that ends is started again."""
+        self.expected_exits: set[int] = set()
+        """The codes with which its nodes may exit by themselves."""
         self.late: set[str] = set()
         """Pods whose kubelet brings them no new Secrets."""
 
@@ -118,9 +120,9 @@ class ProcessKubelets(FakeKubelets):
             "BITEBYTE_DATA_DIR": str(root / "data"),
             "BITEBYTE_PEER_ADVERTISE": f"{ip}:7080",
         }
-        with (self._root / f"{name}.out").open("ab") as log:
-            command = [sys.executable, "-m", "bitebyte", "node"]
-            self.processes[name] = subprocess.Popen(command, env=variables, stdout=log, stderr=log)
+        command, output = [sys.executable, "-m", "bitebyte", "node"], self._root / f"{name}.out"
+        self.processes[name] = WatchedProcess(command, name=name, output=output, env=variables)
+        self.processes[name].expect_exit(*self.expected_exits)
 
     def _report(self, name: str, pod: Manifest) -> None:
         is_ready = self.is_ready(name)

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import httpx
 
+from bitebyte_e2e.node_deaths import WatchedProcess
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
@@ -21,7 +22,7 @@ class ServedBar:
         self._ports = free_ports(3)
         self.url = f"http://127.0.0.1:{self._ports[0]}"
         self.output_path = folder.with_suffix(".out")
-        self._process: subprocess.Popen[bytes] | None = None
+        self._process: WatchedProcess | None = None
 
     @property
     def output(self) -> str:
@@ -30,20 +31,29 @@ class ServedBar:
 
     def start(self, *options: str, password: str = "", stdin: int = subprocess.DEVNULL) -> None:
         """Starts it and waits until it says that the bar is open. `stdin` may be a terminal."""
+        self._launch(options, password, stdin)
+        wait_until(self._is_open, what="the bar is open")
+
+    def refusal(self, exit_code: int) -> str:
+        """Starts it, expects it to exit with that code, and returns its output."""
+        self._launch((), "", subprocess.DEVNULL).wait_exit(exit_code)
+        return self.output
+
+    def _launch(self, options: tuple[str, ...], password: str, stdin: int) -> WatchedProcess:
         http, peer, admin = self._ports
         ports = [f"--listen=127.0.0.1:{http}", f"--peer-port={peer}", f"--admin-port={admin}"]
-        with self.output_path.open("wb") as out:
-            self._process = subprocess.Popen(
-                [self._program, "serve", "--data=bar", *ports, *options],
-                cwd=self._folder,
-                stdin=stdin,
-                stdout=out,
-                stderr=subprocess.STDOUT,
-                # Else password prompts would go to the terminal in which the tests run.
-                start_new_session=stdin != subprocess.DEVNULL,
-                env={"PATH": os.environ["PATH"], "BITEBYTE_PASSWORD": password},
-            )
-        wait_until(self._is_open, what="the bar is open")
+        self.output_path.write_bytes(b"")
+        self._process = WatchedProcess(
+            [self._program, "serve", "--data=bar", *ports, *options],
+            name="bitebyte serve",
+            output=self.output_path,
+            cwd=self._folder,
+            stdin=stdin,
+            # Else password prompts would go to the terminal in which the tests run.
+            start_new_session=stdin != subprocess.DEVNULL,
+            env={"PATH": os.environ["PATH"], "BITEBYTE_PASSWORD": password},
+        )
+        return self._process
 
     def _is_open(self) -> bool:
         assert self._process is not None

@@ -1,7 +1,6 @@
 """Fixtures of the end-to-end suites: where things are, and a cluster that is cleaned up."""
 
 import os
-import signal
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager
 from pathlib import Path
@@ -76,7 +75,6 @@ def cluster(request: pytest.FixtureRequest, start_cluster: StartCluster) -> Iter
     for node in shared.nodes.values():
         if not node.is_running:
             # A test that fails after killing a node must not fail the following files.
-            assert node.exit_code == -signal.SIGKILL, node.log_tail()
             node.start()
     shared.wait_ready()
     yield shared

@@ -25,6 +25,7 @@ from bitebyte.main.restore_cleanup import clean_up_restore
 from bitebyte.repository.maintenance.backup_source import BackupSource
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres, server_of
 from bitebyte.repository.types import Identity
+from bitebyte_e2e.node_deaths import watch_member
 from bitebyte_e2e.waiting import DEADLINE_S
 
 PASSWORD = "four horses in a barn"
@@ -123,6 +124,7 @@ async def restored_bar(
             **settings,
         )
         async with open_member(config, dsn=server.dsn, webhook_pace=FAST) as member:
+            watch_member(member.node)
             await until(lambda: member.node.is_caught_up, "the bar to open")
             transport = httpx.ASGITransport(member.app)
             async with httpx.AsyncClient(transport=transport, base_url="http://bar/api/v1") as door:

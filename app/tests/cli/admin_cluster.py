@@ -23,6 +23,7 @@ from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember, open_member
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte_e2e.database_template import make_data_dir
+from bitebyte_e2e.node_deaths import watch_member
 from bitebyte_e2e.ports import free_ports
 
 CLUSTER_ID = 815
@@ -84,6 +85,7 @@ class AdminCluster:
         config = self.config(number, await self.new_database(number), **changes)
         stack = contextlib.AsyncExitStack()
         member = await stack.enter_async_context(open_member(config))
+        watch_member(member.node)
         admin = create_admin_app(member.node, member.database.log, is_tls=False)
         port = await stack.enter_async_context(
             serving_admin(admin, host="127.0.0.1", port=0, tls=None)

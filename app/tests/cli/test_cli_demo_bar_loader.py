@@ -2,7 +2,6 @@
 
 import contextlib
 import random
-import subprocess
 import sys
 import threading
 from collections.abc import Generator
@@ -25,6 +24,7 @@ from bitebyte.demo.sample_data import ROUNDS, TABLES, load_sample_data, table_pa
 from bitebyte.demo.stock_file import menu_csv, parse_stock, stock_csv
 from bitebyte.domain.kernel.units import parse_quantity
 from bitebyte.service.kernel.clock import SystemClock, time_text
+from bitebyte_e2e.node_deaths import WatchedProcess
 from bitebyte_e2e.waiting import DEADLINE_S
 
 STOCK = parse_stock(stock_csv())
@@ -57,13 +57,12 @@ def node_url(tmp_path: Path, clock: HistoryClock) -> Generator[str]:
         entry=StartMode.BOOTSTRAP,
         follows_history_clock=clock.is_set,
     )
-    with plan.log_path.open("wb") as log:
-        node = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
-        try:
-            yield plan.url
-        finally:
-            node.terminate()
-            node.wait(DEADLINE_S)
+    node = WatchedProcess(command, name=plan.name, output=plan.log_path)
+    try:
+        yield plan.url
+    finally:
+        node.terminate()
+        node.wait(DEADLINE_S)
 
 
 class InterruptedApi(PublicApi):

@@ -185,7 +185,7 @@ async def test_killed_before_it_answered_it_has_founded_and_says_so(
             order = {"cluster_id": str(CLUSTER_ID), "member_id": own_id}
             with pytest.raises(httpx.TransportError):
                 await admin.post("/bootstrap", json=order)
-        assert await asyncio.to_thread(process.wait, 10) == -9
+        await asyncio.to_thread(process.wait_exit, -9)
     finally:
         process.kill()
         process.wait()

@@ -19,6 +19,7 @@ from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.types import ConfState, Entry
 from bitebyte.repository.types import AppliedEntry, FlushBatch, Identity
 from bitebyte.transport.frames import Messages, StatusReport, encode_frame
+from bitebyte_e2e.node_deaths import expected_failure, watch_member
 from bitebyte_simulation.disk import Disk
 
 
@@ -129,13 +130,14 @@ class LoneNode:
     async def failure(self) -> BaseException:
         """Why it cannot go on, once it says so."""
         await until(self.node.failed.done, "the member to fail")
-        return self.node.failed.result()
+        return await expected_failure(self.node)
 
 
 @contextlib.asynccontextmanager
 async def lone_node(voters: tuple[int, ...] = (1,), **parts: Any) -> AsyncGenerator[LoneNode]:
     """Runs it; as the only voter it leads. `parts`: more of what a node is built from."""
     lone = LoneNode(voters, **parts)
+    watch_member(lone.node)
     lone.node.start(lone.links)
     try:
         if voters == (1,):

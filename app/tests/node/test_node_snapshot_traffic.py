@@ -18,6 +18,7 @@ from bitebyte.node.snapshot.install import SnapshotCoordinator
 from bitebyte.node.snapshot.transfer import STOPPING, SnapshotReceiver, SnapshotSender, begin_of
 from bitebyte.raft.messages import MsgApp, MsgAppResp, MsgHeartbeat, SnapshotRequest, SnapshotStatus
 from bitebyte.raft.types import Entry, EntryKind
+from bitebyte_e2e.node_deaths import take_deaths
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_simulation.mutation import Edit, mutated
 
@@ -338,3 +339,4 @@ CAUGHT_BY: dict[Callable[[], Awaitable[None]], tuple[Edit, ...]] = {
 async def test_a_planted_bug_is_caught(test: Callable[[], Awaitable[None]], edit: Edit) -> None:
     with mutated(edit), pytest.raises(AssertionError):
         await test()
+    take_deaths()  # A planted bug may stop the member.

@@ -13,6 +13,7 @@ from bitebyte.node.node import Node
 from bitebyte.node.types import NodeOptions
 from bitebyte.service.outbound.retry_policy import RetryPolicy
 from bitebyte_e2e.database_template import make_data_dir
+from bitebyte_e2e.node_deaths import watch_member
 from bitebyte_e2e.ports import free_ports
 
 CLUSTER_ID = 4711
@@ -61,6 +62,7 @@ class Cluster:
             make_data_dir(config.data_dir, migrated=True)
         member = open_member(config, options or self.options, webhook_pace=self.webhook_pace)
         self.members[number] = await stack.enter_async_context(member)
+        watch_member(self.members[number].node)
         self._stacks[number] = stack
         return self.members[number].node
 

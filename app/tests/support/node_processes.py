@@ -3,8 +3,6 @@ that can be killed."""
 
 import asyncio
 import contextlib
-import os
-import subprocess
 import sys
 from collections.abc import AsyncGenerator, Iterator, Sequence
 from pathlib import Path
@@ -15,6 +13,7 @@ import httpx
 from bitebyte.config import NodeConfig, load_node_config
 from bitebyte.main.certificates import LOOK_EVERY_S
 from bitebyte.main.process import NodeProcess
+from bitebyte_e2e.node_deaths import WatchedProcess
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S
 
@@ -111,12 +110,6 @@ def command_line(options: dict[str, Any]) -> list[str]:
 
 def start_process(
     arguments: Sequence[str], log_file: Path, program: Sequence[str] = ("-m", "bitebyte")
-) -> subprocess.Popen[bytes]:
+) -> WatchedProcess:
     """A real process; its lines go to `log_file`."""
-    with log_file.open("ab") as log:
-        return subprocess.Popen(
-            [sys.executable, *program, *arguments],
-            stdout=log,
-            stderr=log,
-            env=dict(os.environ),
-        )
+    return WatchedProcess([sys.executable, *program, *arguments], name="the node", output=log_file)

@@ -100,6 +100,15 @@ class Api:
         params = {"labelSelector": selector} if selector else {}
         return self._call("GET", _collection(kind, namespace), params=params)["items"]
 
+    def watch(self, kind: str, selector: str, *, seconds: int) -> Iterator[Json]:
+        """Yields the matching objects of all namespaces, then each change for that long. Raises
+        httpx.HTTPError."""
+        params = {"labelSelector": selector, "watch": "true", "timeoutSeconds": str(seconds)}
+        with self._http.stream("GET", _collection(kind, None), params=params) as response:
+            for event in map(json.loads, response.raise_for_status().iter_lines()):
+                if event["type"] != "ERROR":
+                    yield event["object"]
+
     def create(self, manifest: Json) -> Json:
         namespace = manifest["metadata"].get("namespace")
         return self._call("POST", _collection(manifest["kind"], namespace), body=manifest)

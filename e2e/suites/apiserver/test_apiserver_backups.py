@@ -155,6 +155,7 @@ def test_a_bar_of_another_name_begins_as_a_backup_shows_it(
     both = "\n---\n".join(text for text in texts if text.startswith("apiVersion"))
     (tmp_path / "backup.yaml").write_text(both.replace("night-owl", "kept"))
     copy = ProcessKubelets(api, "copy", tmp_path, network=44)
+    copy.expected_exits = {3}  # The first restore is refused.
     with (
         running_operator(kept.kubeconfig, tmp_path / "operator.log"),
         running_fake_s3() as own,

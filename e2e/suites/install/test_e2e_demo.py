@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 
+from bitebyte.demo.bar_loader import BAR_SLUG, MERCHANT
 from bitebyte_e2e.client import Client, Json
 from bitebyte_e2e.demo_process import DemoProcess
 from bitebyte_e2e.environment import child_environment
@@ -19,7 +20,7 @@ from bitebyte_e2e.http_client import is_ready
 from bitebyte_e2e.ports import free_port_block
 from bitebyte_e2e.prometheus import Prometheus
 from bitebyte_e2e.runbook_shell import of_message, of_page, type_line
-from bitebyte_e2e.waiting import DEADLINE_S, wait_until
+from bitebyte_e2e.waiting import wait_until
 from bitebyte_e2e.walkthrough import REPOSITORY, commands
 from bitebyte_monitoring.alerts import ALERTS
 
@@ -48,7 +49,7 @@ def refusal(folder: Path, *, taken: int) -> str:
     )
     squatter = socket.create_server(("127.0.0.1", first + taken))
     with contextlib.closing(squatter), demo(folder, line, 0) as refused:
-        assert refused.wait_exit(DEADLINE_S) == 1
+        refused.wait_exit(1)
     assert str(first + taken) in refused.output
     return refused.output
 
@@ -75,8 +76,18 @@ def order_first_available(client: Client, bar: Json, key: str) -> Json:
     return answer.body
 
 
+def see_it_open_when_ready(running: DemoProcess) -> None:
+    """A script that waits for `/readyz` finds the whole bar."""
+    wait_until(lambda: is_ready(running.urls[0]), what="it is ready")
+    with Client(running.urls[0]) as owner:
+        owner.sign_in(email=MERCHANT.email, password=MERCHANT.password)
+        assert list(owner.every(f"/bars/{BAR_SLUG}/orders", status="placed"))
+        assert len(list(owner.every(f"/bars/{BAR_SLUG}/till/reports"))) == 14
+
+
 def kill_node_and_see_it_heal(running: DemoProcess) -> None:
     [first] = running.node_pids("node-2")
+    running.expect_kill("node-2")
     type_line(of_page(DEMO, "kill -9 5121").replace("5121", str(first)))
     wait_until(lambda: not is_ready(running.urls[1]), what="node-2 is gone")
     wait_until(lambda: is_ready(running.urls[1]), what="node-2 is back")
@@ -150,6 +161,7 @@ def remove_node_3(running: DemoProcess) -> None:
 def test_demo_sells_heals_stops_and_remembers(tmp_path: Path) -> None:
     advised = of_message(refusal(tmp_path, taken=1), ".venv/bin/bitebyte demo")
     with demo(tmp_path, f"{advised} --monitoring {RULES}", 1) as running:
+        see_it_open_when_ready(running)
         running.wait_open()
         see_it_monitored(running)
         assert all(url in running.output for url in running.urls)

@@ -77,5 +77,4 @@ def test_a_folder_without_its_database_is_no_new_bar(bar: ServedBar, tmp_path: P
     bar.start("--bar=Zur Eule", "--email=olga@eule.example", password=PASSWORD)
     bar.end()
     (tmp_path / "counter" / "bar" / "node-1" / "postgres").rename(tmp_path / "elsewhere")
-    with pytest.raises(AssertionError, match="this bar's database is missing"):
-        bar.start()
+    assert "this bar's database is missing" in bar.refusal(exit_code=1)

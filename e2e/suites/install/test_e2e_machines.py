@@ -65,7 +65,7 @@ def invite(
     inviting = host.start(of_page(REPLACE if "--replace" in line else AT_HOME, line))
     joining = guest.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
     inviting.wait_said(promise)
-    assert inviting.process.wait(10) == 0
+    inviting.process.wait_exit(0)
     joining.wait_said(OPEN)
     print(f"{guest.name} counts after {(time.monotonic_ns() - begun_ns) / 1e9:.1f} s")
     return joining
@@ -94,7 +94,7 @@ def test_one_becomes_three_becomes_one(home: HomeNetwork) -> None:
 
     with workload:
         orders_go_on(workload)
-        invite(counter, kitchen, "Two machines: each order is on both; the bar needs both")
+        second = invite(counter, kitchen, "Two machines: each order is on both; the bar needs both")
         open_at["kitchen"] = kitchen.url
         orders_go_on(workload)
         attic = home.machine("attic")
@@ -104,10 +104,11 @@ def test_one_becomes_three_becomes_one(home: HomeNetwork) -> None:
         cellar = lose_and_replace(home, counter, attic, open_at, workload)
         open_at.pop("counter")
         assert "Two machines" in kitchen.type("bitebyte machine remove node-1")
-        assert serving.process.wait(30) == 5
+        serving.process.wait_exit(5)
         assert "was removed from its bar" in serving.said
         orders_go_on(workload)
         open_at.pop("kitchen")
+        second.process.expect_exit(5)
         assert "One machine" in cellar.type(of_page(SCALING, "bitebyte machine remove kitchen"))
         orders_go_on(workload)
     state = node_state("cellar", cellar.url, bar, token=merchant, at_least=0)
@@ -195,7 +196,7 @@ def test_a_removed_machine_says_how_it_comes_back(home: HomeNetwork) -> None:
     serving.wait_said(OPEN)
     joining = invite(counter, kitchen, "Two machines")
     assert "has left the bar" in kitchen.type("bitebyte machine remove kitchen")
-    assert joining.process.wait(30) == 5
+    joining.process.wait_exit(5)
     told = kitchen.type("bitebyte serve", exit_code=5)
     inviting = counter.start(of_message(told, "bitebyte invite"))
     line = inviting.wait_said(r"\n  (\S*bitebyte join .*)\n")
@@ -210,7 +211,7 @@ def test_a_machine_that_nobody_has_let_in_says_so_and_can_try_again(home: HomeNe
     joining = kitchen.start(inviting.wait_said(r"\n  (\S*bitebyte join .*)\n"))
     joining.wait_said("Creating its database")
     joining.end(signal.SIGKILL)
-    assert inviting.process.wait(30) == 1
+    inviting.process.wait_exit(1)
     waiting = kitchen.start("bitebyte serve")
     waiting.wait_said("has not finished joining")
     waiting.end()

@@ -22,6 +22,7 @@ from bitebyte_e2e.k8s.api import Api
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, POSTGRES_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.operator_install import IMAGE, OperatorInstall, ensure_namespace
+from bitebyte_e2e.k8s.pod_watch import PodWatch, watching_pods
 from bitebyte_e2e.k8s.session import ARTIFACTS, INGRESS_HOST, REPOSITORY, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.shared_cluster import setup_lock, shared_cluster
 from bitebyte_e2e.k8s.steps import step
@@ -162,6 +163,18 @@ def ingress_address(kubernetes: Kubernetes) -> str:
     """Where the ingress listens, on 80 and 443; requests must be for INGRESS_HOST."""
     assert not isinstance(kubernetes.machines, kind.KindMachines), "by kind there is no ingress"
     return in_url(kubernetes.paths.network.address_of(CONTROL_PLANE))
+
+
+@pytest.fixture(scope="session")
+def pod_watch(kubernetes: Kubernetes) -> Iterator[PodWatch]:
+    with watching_pods(kubernetes.paths.kubeconfig, kubernetes.namespaces.__contains__) as watch:
+        yield watch
+
+
+@pytest.fixture(autouse=True)
+def no_node_exits(pod_watch: PodWatch) -> None:
+    """A test whose nodes exit by themselves sets `pod_watch.expected_exits`."""
+    pod_watch.expected_exits = ()
 
 
 @pytest.fixture(autouse=True)

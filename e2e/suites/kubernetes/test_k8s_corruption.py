@@ -9,6 +9,7 @@ import pytest
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
+from bitebyte_e2e.k8s.pod_watch import PodWatch
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
@@ -38,8 +39,14 @@ MISHAPS = {
 
 @pytest.mark.parametrize("mishap", MISHAPS)
 def test_a_damaged_member_is_replaced_its_data_is_kept_and_no_order_is_lost(
-    kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, tmp_path: Path, mishap: str
+    kubernetes: Kubernetes,
+    new_cluster: NewCluster,
+    pod_watch: PodWatch,
+    figures: Figures,
+    tmp_path: Path,
+    mishap: str,
 ) -> None:
+    pod_watch.expected_exits = (3, 4)  # A node may give up on the damaged database.
     cluster = new_cluster(mishap)
     with step("a bar of three is Ready"):
         cluster.apply(replicas=3)

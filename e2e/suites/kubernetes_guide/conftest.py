@@ -17,6 +17,7 @@ from bitebyte_cluster.programs import find_programs
 from bitebyte_deploy.images import COMPONENTS, repository
 from bitebyte_e2e.k8s.api import Api
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
+from bitebyte_e2e.k8s.pod_watch import watching_pods
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.walkthrough import REPOSITORY
@@ -32,7 +33,8 @@ def machines() -> Iterator[Machines]:
         if Machines(paths).names:
             lifecycle.down(paths)
         lifecycle.up(paths, level="ingress", node_count=NODES)
-    yield Machines(paths)
+    with watching_pods(paths.kubeconfig, lambda _: True):
+        yield Machines(paths)
     if os.environ.get("BITEBYTE_K8S_KEEP") != "1":
         lifecycle.down(paths)
 

@@ -113,6 +113,7 @@ def test_a_member_that_lost_its_disk_gets_its_place_back(cluster: Cluster) -> No
     reader, node = RunbookShell(cluster, lost), cluster.nodes[lost]
     lose_disk(cluster, lost)
     node.start()
+    node.expect_exit(3)
     wait_until(lambda: not node.is_running, what="it refuses to start")
     told = of_message(node.log_tail(1), "bitebyte member replace")
 

@@ -34,7 +34,7 @@ def home(tmp_path: Path) -> Iterator[HomeNetwork]:
 
 
 def finish(typed: RunningCommand) -> None:
-    assert typed.process.wait(120) == 0, typed.said
+    typed.process.wait_exit(0)
 
 
 @pytest.mark.timeout(600)

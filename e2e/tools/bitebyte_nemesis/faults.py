@@ -55,8 +55,7 @@ def restart(stage: SupervisedCluster, names: list[str], _: random.Random) -> Ite
     node = stage.cluster.nodes[name]
     is_upgrade, node.program = node.program != stage.program, stage.program
     with stage.held_down(names):
-        if node.is_running:
-            send(node.pid, signal.SIGTERM)
+        node.send_stop()
         yield "an upgrade" if is_upgrade else ""
         node.kill()  # its grace period is over
 

@@ -1,6 +1,7 @@
 """A cluster on isolated machines, with a supervisor that restarts members that exit."""
 
 import contextlib
+import signal
 import time
 from collections import Counter
 from collections.abc import Callable, Generator, Iterable, Sequence
@@ -25,6 +26,8 @@ _LOG_ENTRIES_KEPT: Final = 100
 """So few that a member which was away for seconds needs a snapshot."""
 _GLANCE_S_MAX: Final = 0.2
 _TICK_S: Final = 0.05
+_GIVING_UP_CODES: Final = (2, 3, 4, 5)
+"""The exit codes of a node that cannot start or continue. No fault excuses a crash."""
 
 
 class SupervisedCluster:
@@ -53,12 +56,9 @@ class SupervisedCluster:
         self.may_be_damaged: set[str] = set()
         self.chores: list[Callable[[], None]] = []
         """Done at every tick."""
-        self.surprises: dict[str, str] = {}
-        """Of each member, the first time that it ended without such a reason."""
         self.machines_cut = 0
         """How often one has lost power."""
         self.pages_torn = Counter[str]()
-        self._excused_pids: set[int] = set()
         self._held_down = Counter[str]()
         self._stopped: set[str] = set()
         self._began_s = time.monotonic()
@@ -99,7 +99,9 @@ class SupervisedCluster:
 
     @contextlib.contextmanager
     def held_down(self, names: Sequence[str]) -> Generator[None]:
-        """Whoever ends them in this context: they are started again after it."""
+        """They may be killed in this context, and are started again after it."""
+        for name in names:
+            self.cluster.nodes[name].expect_exit(-signal.SIGKILL)
         self._held_down.update(names)
         self._stopped.update(names)
         try:
@@ -110,6 +112,8 @@ class SupervisedCluster:
     def retire(self, name: str) -> None:
         """Its machine is gone for good, with the disk. What its database said is kept."""
         if name in self.cluster.nodes:
+            self._excuse_exits()
+            self.cluster.nodes[name].expect_exit(-signal.SIGKILL)
             self.machines[name].switch_off()
             self.cluster.nodes[name].reap()
             self.cluster.dismiss(name)
@@ -131,23 +135,25 @@ class SupervisedCluster:
 
     def end_episode(self) -> None:
         """A process that has met a fault may notice that later; the next one has no reason."""
-        nodes = self.cluster.nodes
-        self._excused_pids |= {nodes[name].pid for name in self.may_end & nodes.keys()}
+        self._excuse_exits()
         self.may_end.clear()
         reap_databases()
         self.say("healed")
+
+    def _excuse_exits(self) -> None:
+        for name in self.may_end & self.cluster.nodes.keys():
+            self.cluster.nodes[name].expect_exit(*_GIVING_UP_CODES)
 
     def tick(self) -> None:
         """Starts what has ended and is not held down, as systemd or a kubelet would."""
         for chore in self.chores:
             chore()
+        self._excuse_exits()
         for name, node in self.cluster.nodes.items():
             if node.is_running or self._held_down[name]:
                 continue
             if name not in self._stopped:
                 self.say(f"{name} has ended with exit code {node.exit_code}")
-                if name not in self.may_end and node.pid not in self._excused_pids:
-                    self.surprises.setdefault(name, f"{name} ended by itself; {node.log_tail(1)}")
             self._stopped.discard(name)
             node.start()
 

@@ -9,6 +9,7 @@ import httpx
 
 from bitebyte_e2e import checks, member_commands
 from bitebyte_e2e.client import UnexpectedAnswer
+from bitebyte_e2e.node_deaths import take_deaths
 from bitebyte_e2e.node_states import node_state
 from bitebyte_e2e.rounds import REPLAYS, Evidence, broken_promises
 from bitebyte_nemesis.scarce_stock import ScarceStock
@@ -79,7 +80,7 @@ def judge_story(stage: SupervisedCluster, played: Evidence, limes: ScarceStock) 
         for judgement in check_history(limes.operations)
         if judgement.verdict is not Verdict.OK
     ]
-    broken += limes.wrong_answers + list(stage.surprises.values())
+    broken += limes.wrong_answers + take_deaths()
     broken += checks.check_refusals(played.history)
     broken += {
         f"{attempt.node} answered an order with 500"

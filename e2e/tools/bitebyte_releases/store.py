@@ -21,6 +21,7 @@ from bitebyte.repository.postgres.launch import find_launch
 from bitebyte.repository.types import Identity
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.outbound.retry_policy import RetryPolicy
+from bitebyte_e2e.node_deaths import watch_member
 from bitebyte_e2e.waiting import DEADLINE_S
 
 CLUSTER_ID: Final = 4242
@@ -78,6 +79,7 @@ async def opened(
         webhooks_to_loopback=True,
     )
     async with open_member(config, webhook_pace=PROMPT) as member:
+        watch_member(member.node)
         await member.node.read_barrier(timeout_s=DEADLINE_S)
         admin = create_admin_app(
             member.node,
