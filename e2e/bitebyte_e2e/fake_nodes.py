@@ -270,6 +270,7 @@ class AdminServer:
                 del request, client_address
 
         self._server = Server(address, Handler)
+        self.address = (address[0], self._server.server_address[1])
         self._server.socket = context.wrap_socket(
             self._server.socket, server_side=True, do_handshake_on_connect=False
         )

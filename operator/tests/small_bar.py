@@ -5,7 +5,8 @@ import asyncio
 import base64
 import contextlib
 import datetime
-import os
+import errno
+import socket
 import tempfile
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable
@@ -26,8 +27,20 @@ from bitebyte_operator.resources import Naming, OperatorEnvironment
 from bitebyte_operator.resources.naming import ADMIN_PORT
 
 SURROUNDINGS = OperatorEnvironment(operator_namespace="operators")
-NETWORK = f"127.{100 + os.getpid() % 100}.{os.getpid() // 100 % 250}"
-"""Loopback, and of this process alone: the port is fixed."""
+POD_NETWORK = "127.100.0."
+
+
+class _PodNetworkLoop(asyncio.SelectorEventLoop):
+    """Routes each pod's address to a port of 127.0.0.1, the only loopback address of macOS."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.routes: dict[tuple[str, int], tuple[str, int]] = {}
+
+    async def sock_connect(self, sock: socket.socket, address: Any) -> None:
+        if address[0].startswith(POD_NETWORK) and address not in self.routes:
+            raise ConnectionRefusedError(errno.ECONNREFUSED, f"nothing listens on {address}")
+        await super().sock_connect(sock, self.routes.get(address, address))
 
 
 class CountingBar(FakeCluster):
@@ -55,6 +68,9 @@ class Scene:
         self.clock_s = 0.0
         self._folder = folder
         self._listening: dict[str, AdminServer] = {}
+        loop = asyncio.get_running_loop()
+        assert isinstance(loop, _PodNetworkLoop)
+        self._routes = loop.routes
         self.observer = Observer(
             kube, SURROUNDINGS, monotonic=lambda: self.clock_s, utc_now=utc_now
         )
@@ -103,13 +119,14 @@ class Scene:
         self.members.nodes[name] = node
         if state != "outsider":
             self.members.states[node.member_id] = state
-        ip = f"{NETWORK}.{ordinal + 1}"
-        self._listening[name] = AdminServer(self.members, name, (ip, ADMIN_PORT), self._tls())
-        return self.server.put(_pod(name, ip))
+        self._listening[name] = AdminServer(self.members, name, ("127.0.0.1", 0), self._tls())
+        self._routes[_pod_ip(ordinal), ADMIN_PORT] = self._listening[name].address
+        return self.server.put(_pod(name, _pod_ip(ordinal)))
 
     def stop_node(self, ordinal: int) -> None:
         """Its process is gone; the pod is still there."""
         self.members.nodes[f"night-owl-{ordinal}"].is_up = False
+        del self._routes[_pod_ip(ordinal), ADMIN_PORT]
         self._listening.pop(f"night-owl-{ordinal}").close()
 
     def close(self) -> None:
@@ -131,7 +148,8 @@ def play(told: Callable[[Scene], Awaitable[None]]) -> None:
         async with _scene() as scene:
             await told(scene)
 
-    asyncio.run(once())
+    with asyncio.Runner(loop_factory=_PodNetworkLoop) as runner:
+        runner.run(once())
 
 
 @contextlib.asynccontextmanager
@@ -149,6 +167,10 @@ async def _scene() -> AsyncGenerator[Scene]:
 def utc_now() -> datetime.datetime:
     """The machine's own time: TLS checks it."""
     return datetime.datetime.fromtimestamp(time.time(), datetime.UTC)
+
+
+def _pod_ip(ordinal: int) -> str:
+    return f"{POD_NETWORK}{ordinal + 1}"
 
 
 def _pod(name: str, ip: str) -> Manifest:

@@ -1,5 +1,6 @@
 """The data folder belongs to one demo at a time, and its logs stay bounded."""
 
+import errno
 import os
 import socket
 from pathlib import Path
@@ -76,8 +77,11 @@ def test_a_running_node_goes_on_writing_after_its_log_has_moved(tmp_path: Path) 
 def test_a_long_log_becomes_short_on_a_full_disk_too(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(data_folder, "LOGS_KEPT_MAX", 1)  # or the device would move on to .2
-    (tmp_path / "node.log.1").symlink_to("/dev/full")
+    def copy_until_full(source: Path, target: Path) -> None:
+        target.write_bytes(source.read_bytes()[:10])
+        raise OSError(errno.ENOSPC, "No space left on device")
+
+    monkeypatch.setattr(data_folder.shutil, "copyfile", copy_until_full)
     log_path = tmp_path / "node.log"
     log_path.write_text("line\n" * 20)
     assert data_folder.rotate_log(log_path, bytes_max=50)

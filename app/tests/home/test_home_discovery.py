@@ -1,5 +1,5 @@
-"""Machines that have lost each other say where they are, and believe nobody else. On loopback,
-where a second address is a second machine."""
+"""Machines that have lost each other say where they are, and believe nobody else. All machines
+share the address 127.0.0.1 and the port here, so one socket receives for all of them."""
 
 import socket
 from collections.abc import Iterator
@@ -28,19 +28,19 @@ def counter(port: int) -> Iterator[DiscoverySocket]:
 
 
 def test_whoever_calls_is_heard_and_answered_once(counter: DiscoverySocket, port: int) -> None:
-    with DiscoverySocket(KEY, "127.0.0.2", port) as kitchen:
-        counter.call(COUNTER, "127.0.0.2")
-        assert kitchen.hear(KITCHEN, timeout_s=PATIENCE_S) == COUNTER
-        answer = counter.hear(COUNTER, timeout_s=PATIENCE_S)
-        assert answer == DiscoveryMessage(2, "kitchen", "127.0.0.2:7080", asks=False)
-        assert kitchen.hear(KITCHEN, timeout_s=0.05) is None
+    with DiscoverySocket(KEY, "127.0.0.1", port) as kitchen:
+        kitchen.call(KITCHEN, "127.0.0.1")
+    assert counter.hear(COUNTER, timeout_s=PATIENCE_S) == KITCHEN
+    answer = counter.hear(KITCHEN, timeout_s=PATIENCE_S)
+    assert answer == DiscoveryMessage(1, "counter", "127.0.0.1:7080", asks=False)
+    assert counter.hear(COUNTER, timeout_s=0.05) is None
 
 
 @pytest.mark.parametrize("key", [b"of another bar", KEY])
 def test_neither_other_bars_nor_oneself_are_heard(
     counter: DiscoverySocket, port: int, key: bytes
 ) -> None:
-    with DiscoverySocket(key, "127.0.0.2", port) as stranger:
+    with DiscoverySocket(key, "127.0.0.1", port) as stranger:
         stranger.call(COUNTER if key == KEY else KITCHEN, "127.0.0.1")
         assert counter.hear(COUNTER, timeout_s=PATIENCE_S) is None
 

@@ -8,8 +8,10 @@ from typing import Any
 from unittest.mock import patch
 
 import uvicorn
+from api_scene import ADDRESS_HEADER
 from databases import create_database, drop_database
 from member_waiting import until
+from starlette.types import ASGIApp, Receive, Scope, Send
 from webhook_receiver import FAST
 
 from bitebyte.config import Member, NodeConfig
@@ -89,12 +91,23 @@ def _site(folder: Path) -> Path:
     return site
 
 
+def _with_device_addresses(app: ASGIApp) -> ASGIApp:
+    """Makes each request of an `api_scene.device` come from that device's address."""
+
+    async def serve(scope: Scope, receive: Receive, send: Send) -> None:
+        if address := dict(scope["headers"]).get(ADDRESS_HEADER.encode()):
+            scope["client"] = (address.decode(), scope["client"][1])
+        await app(scope, receive, send)
+
+    return serve
+
+
 @contextlib.asynccontextmanager
 async def serving(member: OpenMember) -> AsyncGenerator[str]:
     """Where the member is served, for the length of a `with`."""
     server = uvicorn.Server(
         uvicorn.Config(
-            member.app,
+            _with_device_addresses(member.app),
             port=0,
             loop="none",
             **member.app.server_options(),

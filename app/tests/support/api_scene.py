@@ -9,6 +9,9 @@ from typing import Any
 import httpx
 
 PASSWORD = "a long enough pass phrase"
+ADDRESS_HEADER = "x-test-device-address"
+"""`api_member.serving` takes this header for the connection's address. Real source addresses
+would not work on macOS, whose loopback interface has only 127.0.0.1."""
 
 _numbers = itertools.count(1)
 
@@ -25,10 +28,10 @@ def new_address() -> str:
 
 
 def device(base_url: str, *, address: str | None = None) -> httpx.AsyncClient:
-    """A client at a loopback address of its own, so that the guesses of one test never close the
-    server to the next."""
-    transport = httpx.AsyncHTTPTransport(local_address=address or new_address())
-    return httpx.AsyncClient(base_url=base_url, timeout=15, transport=transport)
+    """A client with an address of its own, so that one test's failed sign-ins do not throttle the
+    next test."""
+    headers = {ADDRESS_HEADER: address or new_address()}
+    return httpx.AsyncClient(base_url=base_url, headers=headers, trust_env=False)
 
 
 class Http:

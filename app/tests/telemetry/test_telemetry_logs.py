@@ -1,6 +1,7 @@
 """Whatever a process has to say, and whoever says it, is one line in one form."""
 
 import json
+import os
 import signal
 import subprocess
 import sys
@@ -139,10 +140,10 @@ DEAF = """
 
 
 def test_who_has_something_to_say_goes_on_when_it_cannot_be_written() -> None:
-    with Path("/dev/full").open("w") as full:
+    with Path(os.devnull).open() as unwritable:
         program = [sys.executable, "-c", dedent(DEAF)]
         ended = subprocess.run(
-            program, stdout=subprocess.PIPE, stderr=full, text=True, timeout=60, check=False
+            program, stdout=subprocess.PIPE, stderr=unwritable, text=True, timeout=60, check=False
         )
     assert ended.stdout.strip() == "4"
 
