@@ -7,11 +7,14 @@ from collections.abc import Iterator
 import pytest
 
 from bitebyte.home.discovery import DiscoveryMessage, DiscoverySocket
+from bitebyte_e2e.waiting import DEADLINE_S
 
 COUNTER = DiscoveryMessage(1, "counter", "127.0.0.1:7080", asks=True)
 KITCHEN = DiscoveryMessage(2, "kitchen", "127.0.0.2:7080", asks=True)
-PATIENCE_S = 10.0
 KEY = b"of the bar"
+
+SILENCE_S = 0.05
+"""How long a test listens for a message that must not come."""
 
 
 @pytest.fixture
@@ -30,10 +33,10 @@ def counter(port: int) -> Iterator[DiscoverySocket]:
 def test_whoever_calls_is_heard_and_answered_once(counter: DiscoverySocket, port: int) -> None:
     with DiscoverySocket(KEY, "127.0.0.1", port) as kitchen:
         kitchen.call(KITCHEN, "127.0.0.1")
-    assert counter.hear(COUNTER, timeout_s=PATIENCE_S) == KITCHEN
-    answer = counter.hear(KITCHEN, timeout_s=PATIENCE_S)
+    assert counter.hear(COUNTER, timeout_s=DEADLINE_S) == KITCHEN
+    answer = counter.hear(KITCHEN, timeout_s=DEADLINE_S)
     assert answer == DiscoveryMessage(1, "counter", "127.0.0.1:7080", asks=False)
-    assert counter.hear(COUNTER, timeout_s=0.05) is None
+    assert counter.hear(COUNTER, timeout_s=SILENCE_S) is None
 
 
 @pytest.mark.parametrize("key", [b"of another bar", KEY])
@@ -42,11 +45,11 @@ def test_neither_other_bars_nor_oneself_are_heard(
 ) -> None:
     with DiscoverySocket(key, "127.0.0.1", port) as stranger:
         stranger.call(COUNTER if key == KEY else KITCHEN, "127.0.0.1")
-        assert counter.hear(COUNTER, timeout_s=PATIENCE_S) is None
+        assert counter.hear(COUNTER, timeout_s=DEADLINE_S) is None
 
 
 def test_noise_is_not_heard(counter: DiscoverySocket, port: int) -> None:
     with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as noise:
         for content in (b"", b"x" * 2000):
             noise.sendto(content, ("127.0.0.1", port))
-            assert counter.hear(COUNTER, timeout_s=PATIENCE_S) is None
+            assert counter.hear(COUNTER, timeout_s=DEADLINE_S) is None

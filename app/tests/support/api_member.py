@@ -21,6 +21,7 @@ from bitebyte.node.node import Node
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.accounts import passwords
 from bitebyte.service.kernel.clock import Clock
+from bitebyte_e2e.waiting import DEADLINE_S
 
 DATABASE = "only_member"
 
@@ -72,7 +73,7 @@ async def _lead_at_newest_level(node: Node) -> None:
     loop = node._loop
     loop.raw.campaign()
     loop.schedule_turn()
-    await node.read_barrier(timeout_s=10)
+    await node.read_barrier(timeout_s=DEADLINE_S)
 
     def is_newest() -> bool:
         loop.keeper.keep(applied_term=loop._applied_term)
@@ -121,7 +122,7 @@ async def serving(member: OpenMember) -> AsyncGenerator[str]:
     )
     server.capture_signals = contextlib.nullcontext  # pyright: ignore - pytest keeps its signals
     serving = asyncio.create_task(server.serve())
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         while not server.started:
             await asyncio.sleep(0.005)
     port = server.servers[0].sockets[0].getsockname()[1]

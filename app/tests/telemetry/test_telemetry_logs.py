@@ -11,6 +11,7 @@ from typing import Any
 
 from bitebyte.telemetry.brief_log import render_brief
 from bitebyte.telemetry.logs import ERRORS_MAX, FRAMES_MAX, TEXT_CHARACTERS_MAX
+from bitebyte_e2e.waiting import DEADLINE_S
 
 PROGRAM = """
     import asyncio, gc, logging, sys, threading, warnings
@@ -57,7 +58,7 @@ PROGRAM = """
 def said(log_format: str) -> tuple[list[str], str]:
     """The log of the program, and what else it had to say."""
     program = [sys.executable, "-c", dedent(PROGRAM), log_format]
-    ended = subprocess.run(program, capture_output=True, text=True, timeout=60, check=False)
+    ended = subprocess.run(program, capture_output=True, text=True, timeout=DEADLINE_S, check=False)
     return ended.stderr.splitlines(), ended.stdout
 
 
@@ -143,7 +144,12 @@ def test_who_has_something_to_say_goes_on_when_it_cannot_be_written() -> None:
     with Path(os.devnull).open() as unwritable:
         program = [sys.executable, "-c", dedent(DEAF)]
         ended = subprocess.run(
-            program, stdout=subprocess.PIPE, stderr=unwritable, text=True, timeout=60, check=False
+            program,
+            stdout=subprocess.PIPE,
+            stderr=unwritable,
+            text=True,
+            timeout=DEADLINE_S,
+            check=False,
         )
     assert ended.stdout.strip() == "4"
 
@@ -161,7 +167,7 @@ def test_a_crash_in_native_code_leaves_a_traceback(tmp_path: Path) -> None:
     """
     program = [sys.executable, "-c", dedent(crashing)]
     ended = subprocess.run(
-        program, cwd=tmp_path, capture_output=True, text=True, timeout=60, check=False
+        program, cwd=tmp_path, capture_output=True, text=True, timeout=DEADLINE_S, check=False
     )
     assert ended.returncode == -signal.SIGSEGV
     assert "Fatal Python error: Segmentation fault" in ended.stderr

@@ -1,0 +1,80 @@
+"""No test of the quick or integration tier has a timeout that a slow machine could reach."""
+
+import re
+import tomllib
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from bitebyte_e2e.project_files import project_files
+
+ROOT = Path(__file__).resolve().parents[2]
+HARNESS = ("e2e/bitebyte_e2e/", "e2e/tools/bitebyte_releases/")
+UNTIMED = ("app/tests/raft/", "app/tests/simulation/test_simulation_loop.py")
+"""These run in simulated time."""
+
+VALUE = r"(?P<value>\d[\d_.]*|[A-Z_]{4,}\b)"
+PYTHON_TIMEOUTS = [
+    re.compile(pattern)
+    for pattern in (
+        rf"timeout(?<![\w?&-]timeout)(?:_s)?(?:=|: float = ){VALUE}(?=[,)\n])",
+        rf"timeout\({VALUE}\)",
+        rf"\.(?:wait|join|result)\({VALUE}\)(?!:)",  # With the colon, it paces a loop.
+        rf"wait_for\(\s*.+,\s+{VALUE},?\s*\)",
+    )
+]
+SITE_TIMEOUT = re.compile(r"[tT]imeout: \d|vi\.wait(?:For|Until)\(|^}, [\d_]+\);", re.MULTILINE)
+
+
+def own_timeouts(source: str) -> Iterator[str]:
+    """Finds timeouts that are a number, or a numeric constant without a docstring."""
+    for pattern in PYTHON_TIMEOUTS:
+        for found in pattern.finditer(source):
+            value = found["value"]
+            if value[0].isdigit():
+                is_own = float(value) > 0
+            else:
+                is_own = re.search(rf'^{value}\b.* = [\d_.]+\n(?!""")', source, re.MULTILINE)
+            if is_own:
+                yield found[0]
+
+
+def is_checked(name: str, tiers: dict[str, str]) -> bool:
+    """Whether the quick or integration tier runs code from this Python file."""
+    if name.startswith(UNTIMED) or Path(name).name.startswith(("measure_", "test_deadlines")):
+        return False
+    owner = next((tiers[str(p)] for p in (name, *Path(name).parents) if str(p) in tiers), "full")
+    singles = (tier for entry, tier in tiers.items() if entry.startswith(f"{name}::"))
+    return name.startswith(HARNESS) or {owner, *singles} != {"full"}
+
+
+def test_every_wait_uses_the_shared_deadline() -> None:
+    parts = tomllib.loads((ROOT / "e2e" / "tiers.toml").read_text())["part"]
+    tiers = {entry: part["tier"] for part in parts for entry in part.get("tests", ())}
+    found: list[str] = []
+    for path in project_files(ROOT):
+        if path.suffix == ".py" and is_checked(path.as_posix(), tiers):
+            found += (f"{path}: {one}" for one in own_timeouts((ROOT / path).read_text()))
+        elif path.name.endswith((".test.ts", ".test.tsx")):
+            found += (f"{path}: {one}" for one in SITE_TIMEOUT.findall((ROOT / path).read_text()))
+    advice = 'use DEADLINE_S, or see "Writing a test" in docs/internals/testing.md'
+    assert not found, "\n".join([advice, *found])
+
+
+@pytest.mark.parametrize(
+    ("source", "is_found"),
+    [
+        ("httpx.get(url, timeout=15)", True),
+        ("def wait(timeout_s: float = 2.0): ...", True),
+        ("@pytest.mark.timeout(30)", True),
+        ("process.wait(10)", True),
+        ("asyncio.wait_for(event.wait(), 5)", True),
+        ("WAIT_S = 20\nasyncio.timeout(WAIT_S)", True),
+        ('POLL_S = 0.1\n"""The reason."""\nasyncio.timeout(POLL_S)', False),
+        ("asyncio.timeout(DEADLINE_S)", False),
+        ("waiters.wait(index, timeout_s=0)", False),
+    ],
+)
+def test_the_check_finds_each_form(source: str, is_found: bool) -> None:
+    assert any(own_timeouts(source)) == is_found
