@@ -7,6 +7,8 @@ import time
 from collections.abc import Callable, Mapping
 from pathlib import Path
 
+from bitebyte_e2e.waiting import DEADLINE_S
+
 POLL_PAUSE_S = 0.1
 
 
@@ -55,14 +57,16 @@ def _environment(more: Mapping[str, str]) -> dict[str, str]:
 def succeeds(*command: str | Path) -> bool:
     """Whether the command ends with 0; what it says is dropped."""
     words = [str(word) for word in command]
-    done = subprocess.run(words, check=False, capture_output=True, timeout=60, env=_environment({}))
+    done = subprocess.run(
+        words, check=False, capture_output=True, timeout=DEADLINE_S, env=_environment({})
+    )
     return done.returncode == 0
 
 
-def wait_for(condition: Callable[[], bool], *, what: str, timeout_s: float) -> None:
+def wait_for(condition: Callable[[], bool], *, what: str) -> None:
     """Polls until it holds. Raises ClusterError, naming `what`."""
-    deadline = time.monotonic() + timeout_s
+    deadline = time.monotonic() + DEADLINE_S
     while not condition():
         if time.monotonic() > deadline:
-            raise ClusterError(f"after {timeout_s:g} s still not: {what}")
+            raise ClusterError(f"after {DEADLINE_S:g} s still not: {what}")
         threading.Event().wait(POLL_PAUSE_S)

@@ -47,7 +47,6 @@ def up(paths: Paths, *, level: str, node_count: int) -> None:
     wait_for(
         lambda: succeeds(*kubectl(paths), "get", "--raw", "/readyz"),
         what=f"the API server is ready (see {paths.machine(CONTROL_PLANE)}/log)",
-        timeout_s=300,
     )
     told("API server ready")
     if nodes:
@@ -128,7 +127,6 @@ def _wait_for_nodes(paths: Paths, nodes: list[str]) -> None:
     wait_for(
         lambda: succeeds(*kubectl(paths), "get", "node", *nodes),
         what=f"{', '.join(nodes)} register (see {paths.state}/NODE/log)",
-        timeout_s=300,
     )
     run(*kubectl(paths), "wait", "--for=condition=Ready", "node", *nodes, "--timeout=300s")
 
@@ -152,7 +150,7 @@ def down(paths: Paths) -> None:
     for name in machines.names:
         machines.power_off(name)
     switch.remove(paths)
-    wait_for(cgroups.remove, what="control groups are gone", timeout_s=30)
+    wait_for(cgroups.remove, what="control groups are gone")
     saved = paths.state / "sysctl.conf"
     if saved.exists():
         run("sysctl", "-q", "-p", saved)

@@ -97,7 +97,7 @@ def _make_mounts_private(name: str, state: Path) -> None:
 
 
 def _bring_network_up(name: str, network: Network) -> None:
-    wait_for(lambda: succeeds("ip", "link", "show", "eth0"), what="a network card", timeout_s=60)
+    wait_for(lambda: succeeds("ip", "link", "show", "eth0"), what="a network card")
     run("sysctl", "-qw", *network.sysctls)
     run("ip", "link", "set", "lo", "up")
     run("ip", "addr", "add", *network.card_of(name), "dev", "eth0")
@@ -110,7 +110,7 @@ def _bring_network_up(name: str, network: Network) -> None:
 
 
 def _import_infra_image() -> None:
-    wait_for(lambda: succeeds("ctr", "version"), what="containerd answers", timeout_s=120)
+    wait_for(lambda: succeeds("ctr", "version"), what="containerd answers")
     if INFRA_IMAGE not in run("ctr", "-n", "k8s.io", "images", "ls", "-q").split():
         run("ctr", "-n", "k8s.io", "images", "import", f"{BIN}/infra.tar")
 

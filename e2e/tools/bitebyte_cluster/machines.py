@@ -16,7 +16,6 @@ from bitebyte_cluster.network import CONTROL_PLANE, NODES_MAX, node_names
 from bitebyte_cluster.paths import PACKAGE, Paths
 from bitebyte_cluster.processes import kill, live_pid, start_detached
 
-_BOOT_TIMEOUT_S = 90.0
 _HEALTHY_FOLDERS = (CONTROL_PLANE, *node_names(NODES_MAX))
 
 
@@ -59,7 +58,6 @@ class Machines:
         wait_for(
             lambda: self.pid(name) is not None,
             what=f"{name} boots (see {folder}/log/init.log)",
-            timeout_s=_BOOT_TIMEOUT_S,
         )
         pid = self.pid(name)
         assert pid is not None
@@ -74,7 +72,7 @@ class Machines:
         switch.pull_out(self._paths, name)
         kill(pid)
         (self._paths.machine(name) / "init.pid").unlink(missing_ok=True)
-        wait_for(lambda: cgroups.remove(name), what=f"{name}'s last process is gone", timeout_s=30)
+        wait_for(lambda: cgroups.remove(name), what=f"{name}'s last process is gone")
 
     def inside(self, name: str, *command: str, stdin: str | None = None) -> str:
         """Runs a command in all of the machine's namespaces."""

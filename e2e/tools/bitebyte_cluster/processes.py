@@ -7,8 +7,6 @@ from pathlib import Path
 
 from bitebyte_cluster.commands import wait_for
 
-_DEATH_TIMEOUT_S = 30.0
-
 
 def start_detached(script: str, *, log: Path, env: dict[str, str] | None = None) -> None:
     """Runs a shell script in a session of its own, as nobody's child, its output to `log`."""
@@ -44,7 +42,7 @@ def kill(pid: int) -> None:
         os.kill(pid, signal.SIGKILL)
     except ProcessLookupError:
         return
-    wait_for(lambda: _is_gone(pid), what=f"process {pid} is gone", timeout_s=_DEATH_TIMEOUT_S)
+    wait_for(lambda: _is_gone(pid), what=f"process {pid} is gone")
 
 
 def _is_gone(pid: int) -> bool:

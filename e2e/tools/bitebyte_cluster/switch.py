@@ -34,9 +34,7 @@ def ensure(paths: Paths) -> None:
             f'echo $$ > "{pid_file}"; exec unshare --net {_MARK}',
             log=folder / "init.log",
         )
-        wait_for(
-            lambda: live_pid(pid_file, _MARK) is not None, what="the switch runs", timeout_s=10
-        )
+        wait_for(lambda: live_pid(pid_file, _MARK) is not None, what="the switch runs")
         inside(paths, "ip", "link", "add", "br0", "type", "bridge")
         inside(paths, "ip", "link", "set", "br0", "up")
         namespace = str(live_pid(pid_file, _MARK))
