@@ -18,6 +18,8 @@ _ENDED_FROM_OUTSIDE: Final = (*STOPPED_CODES, 128, 137, 143, 255)
 does not say whether the test or the kubelet sent a signal."""
 _WATCH_S: Final = 3
 """The length of one watch request, and so the longest wait for the thread to end."""
+_RETRY_S: Final = 1
+"""The pause after a failed watch request."""
 
 
 class PodWatch:
@@ -61,7 +63,7 @@ def watching_pods(kubeconfig: Path, is_own: Callable[[str], bool]) -> Generator[
                 for pod in api.watch("Pod", _SELECTOR, seconds=_WATCH_S):
                     watch.check(api, pod)
             except httpx.HTTPError:  # Some tests stop the API server.
-                stopping.wait(1)
+                stopping.wait(_RETRY_S)
 
     with contextlib.closing(Api(kubeconfig)) as api:
         thread = threading.Thread(target=follow, args=(api,), daemon=True)
