@@ -61,6 +61,8 @@ export default defineConfig({
     hookTimeout: 3 * deadlineMs,
     teardownTimeout: deadlineMs,
     expect: { poll: { timeout: deadlineMs } },
+    // The tier runner reads the report, to say how to rerun what failed.
+    reporters: ["minimal", ["junit", { outputFile: "../build/tests/lint-and-site.xml" }]],
     setupFiles: ["src/test-setup.ts"],
     include: ["src/**/*.test.{ts,tsx}"],
     server: { deps: { inline: [/@tanstack/] } },

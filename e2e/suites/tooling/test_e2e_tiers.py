@@ -164,12 +164,43 @@ def test_wrong(): raise ValueError("two orders")
 def test_unprepared(broken, number): pass
 """
     summary = run("quick", files={"tests/test_two.py": source})[2].partition("== summary")[2]
-    assert "test_two::test_wrong: ValueError: two orders" in summary
-    assert "test_two::test_unprepared[0] and 2 more" in summary
+    assert "test_two.py::test_wrong: ValueError: two orders" in summary
+    assert "test_two.py::test_unprepared[0] and 2 more" in summary
     assert summary.count("no database") == 1
     code, _, output = run("quick", files={"pytest.ini": "[pytest]\naddopts = --unknown"})
     assert code == 1
     assert "two orders" not in output
+
+
+def test_a_failed_run_ends_with_commands_that_rerun_only_what_failed(run, tmp_path):
+    source = """
+import pytest
+
+class TestSizes:
+    @pytest.mark.parametrize("size", ["small", "1.5 l/bottle"])
+    def test_size(self, size): assert size == "small"
+"""
+    site = """<testsuite><testcase classname="src/cart.test.tsx" name="adds up">
+        <failure message="wrong total"/></testcase></testsuite>"""
+    failing = """
+[[part]]
+name = "site"
+tier = "quick"
+command = "cp site.xml build/tests; false"
+rerun = "make test-site FILES={}"
+
+[[part]]
+name = "style"
+tier = "quick"
+command = "false"
+"""
+    files = {"tests/test_two.py": source, "site.xml": site, "e2e/tiers.toml": DECLARATION + failing}
+    output = run("quick", files=files)[2]
+    test, *others = output.partition("== to rerun what failed\n")[2].splitlines()
+    assert others == ["make test-site FILES=src/cart.test.tsx", "make test PARTS=style"]
+    command = test.replace(".venv/bin/pytest", f"{sys.executable} -m pytest")
+    rerun = subprocess.run(command, shell=True, cwd=tmp_path, capture_output=True, text=True)
+    assert re.search(r"= 1 failed in ", rerun.stdout)
 
 
 def test_the_summary_gives_each_part_its_share_and_its_slowest_files(run):

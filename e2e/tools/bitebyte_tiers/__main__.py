@@ -4,6 +4,7 @@ import argparse
 import hashlib
 import json
 import os
+import shlex
 import shutil
 import subprocess
 import sys
@@ -12,11 +13,13 @@ import time
 from collections.abc import Set
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import NamedTuple, TextIO, get_args
+from typing import Final, NamedTuple, TextIO, get_args
 
 from bitebyte_e2e.project_files import project_files
 from bitebyte_tiers.declaration import DECLARATION, Part, Tier, TierError, Tiers, load
-from bitebyte_tiers.junit import cost_lines, failure_lines
+from bitebyte_tiers.junit import cost_lines, failed_tests, failure_lines
+
+_MAKE_TARGETS: Final = {"quick": "test", "integration": "test-integration", "full": "test-full"}
 
 
 class _Result(NamedTuple):
@@ -53,11 +56,20 @@ def _test_commands(part: Part) -> list[list[str]]:
     if part.command:
         return [["bash", "-euo", "pipefail", "-c", part.command]]
     pytest = [sys.executable, "-m", "pytest", "-p", "bitebyte_tiers.plugin", f"--part={part.name}"]
-    pytest += ["--quiet", "--tb=short", f"--junitxml={_report(part)}"]
+    # Without the header, xdist does not print "bringing up nodes...", which reads like ours.
+    pytest += ["--quiet", "--no-header", "--tb=short", f"--junitxml={_report(part)}"]
     if part.workers:
         pytest += [f"--numprocesses={part.workers}", f"--dist={part.dist}"]
         pytest += ["--no-loadscope-reorder"]
     return [pytest]
+
+
+def _rerun_commands(part: Part) -> list[str]:
+    """A command for each failed test, or for the whole part if its report names none."""
+    variables = "".join(f"{name}={shlex.quote(value)} " for name, value in part.environment.items())
+    runner = part.rerun or f"{variables}.venv/bin/pytest {{}}"
+    commands = [runner.format(shlex.quote(test)) for test in failed_tests(_report(part))]
+    return commands or [f"make {_MAKE_TARGETS[part.tier]} PARTS={part.name}"]
 
 
 def _environment(part: Part) -> dict[str, str]:
@@ -112,6 +124,8 @@ def _run_in_background(part: Part, built: Set[str], root: Path) -> tuple[_Result
 def _run_together(part: Part, beside: list[Part], built: Set[str], root: Path) -> list[_Result]:
     """Builds the part's `needs`, then runs it with the parts `beside` it and waits for all."""
     print(f"\n== {part.tier}: {part.name}", flush=True)
+    if part.about:
+        print(part.about, flush=True)
     started_s = time.monotonic()
     is_prepared = _passes(part, _build_commands(part, built), root)
     with ThreadPoolExecutor() as pool:
@@ -158,6 +172,11 @@ def _run(parts: list[Part], root: Path) -> int:
         print(row, *failure_lines(_report(part)), sep="\n    ")
     all_passed = all(passed for _, passed, _ in results)
     print(_row(all_passed, total_s, total_s, "total"))
+    if not all_passed:
+        print("\n== to rerun what failed")
+        for part, passed, _ in results:
+            if not passed:
+                print(*_rerun_commands(part), sep="\n")
     return 0 if all_passed else 1
 
 

@@ -21,6 +21,7 @@ class Part(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 
     name: str
     tier: Tier
+    about: str = ""
     tests: tuple[str, ...] = ()
     command: str = ""
     workers: int = 0
@@ -28,6 +29,7 @@ class Part(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     needs: tuple[str, ...] = ()
     environment: dict[str, str] = {}
     beside: str = ""
+    rerun: str = ""
 
     def __post_init__(self) -> None:
         if self.tests and self.command:

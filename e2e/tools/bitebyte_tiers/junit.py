@@ -11,19 +11,47 @@ SLOWEST_FILES_MAX: Final = 5
 
 
 def _cases(report: Path) -> list[tuple[str, ElementTree.Element]]:
-    """Each test case, with the name of its module."""
+    """Each test case, with the name of its file."""
     try:
         cases = ElementTree.parse(report).iter("testcase")
     except (OSError, ElementTree.ParseError):
         return []  # A shell command writes no report, nor does a pytest that was killed.
-    return [(case.get("classname", "").rpartition(".")[2], case) for case in cases]
+    return [(Path(_file_of(case)).name, case) for case in cases]
+
+
+def _file_of(case: ElementTree.Element) -> str:
+    """Vitest gives the path. pytest gives the dotted module, followed by any class, and gives it
+    as the name if the file failed to import."""
+    classname = case.get("classname") or case.get("name", "")
+    if "/" in classname:
+        return classname
+    return "/".join(part for part in classname.split(".") if not part[:1].isupper()) + ".py"
+
+
+def _failures_of(case: ElementTree.Element) -> list[ElementTree.Element]:
+    return [*case.iter("failure"), *case.iter("error")]
+
+
+def _selector_of(case: ElementTree.Element) -> str:
+    """The test's pytest node id. For a site test, or a file that failed to import, its file."""
+    file, classname = _file_of(case), case.get("classname", "")
+    if not file.endswith(".py") or not classname:
+        return file
+    classes = [part for part in classname.split(".") if part[:1].isupper()]
+    return "::".join([file, *classes, case.get("name", "")])
+
+
+def failed_tests(report: Path) -> list[str]:
+    """Selectors for the first failed tests, as arguments for the program that ran them."""
+    failed = (_selector_of(case) for _, case in _cases(report) if _failures_of(case))
+    return list(dict.fromkeys(failed))[:CAUSES_MAX]
 
 
 def failure_lines(report: Path) -> list[str]:
     """One line per error message in a JUnit report: a broken fixture fails many tests alike."""
     tests_by_message = defaultdict[str, list[str]](list)
     for module, case in _cases(report):
-        for failure in (*case.iter("failure"), *case.iter("error")):
+        for failure in _failures_of(case):
             message = " ".join(failure.get("message", "").split())[:MESSAGE_LENGTH_MAX]
             tests_by_message[message].append(f"{module}::{case.get('name')}")
     lines = [
@@ -46,6 +74,5 @@ def cost_lines(report: Path) -> list[str]:
         return []
     slowest = sorted(seconds, key=seconds.__getitem__, reverse=True)[:SLOWEST_FILES_MAX]
     return [
-        f"{seconds[module]:4.0f} s {seconds[module] / total_s:4.0%}  {module}.py"
-        for module in slowest
+        f"{seconds[module]:4.0f} s {seconds[module] / total_s:4.0%}  {module}" for module in slowest
     ]
