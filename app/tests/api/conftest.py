@@ -20,9 +20,12 @@ async def member(
     anyio_backend: object,
     postgres_server: EmbeddedPostgres,
     tmp_path_factory: pytest.TempPathFactory,
+    request: pytest.FixtureRequest,
 ) -> AsyncIterator[OpenMember]:
-    """The only voter of its cluster, leading."""
-    async with only_member(postgres_server, tmp_path_factory.mktemp("member")) as opened:
+    """The only voter of its cluster, leading. A file that waits for deliveries sets WEBHOOK_PACE;
+    polling that often would slow all the others."""
+    folder, pace = tmp_path_factory.mktemp("member"), getattr(request.module, "WEBHOOK_PACE", None)
+    async with only_member(postgres_server, folder, webhook_pace=pace) as opened:
         yield opened
 
 

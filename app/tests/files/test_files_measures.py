@@ -34,10 +34,11 @@ def entries(groups: dict[str, str]) -> list[tuple[str, str, str]]:
     ]
 
 
-@pytest.mark.parametrize(("typed", "ingredient", "expected"), entries(READ))
-def test_it_is_read(typed: str, ingredient: str, expected: str) -> None:
-    reading = read_measure(typed, ingredient=ingredient)
-    assert f"{reading.quantity.base} {reading.quantity.base_unit}" == expected
+def test_each_measure_of_the_corpus_is_read() -> None:
+    """One test for all, because pytest's own work for a case costs more than the case."""
+    for typed, ingredient, expected in entries(READ):
+        quantity = read_measure(typed, ingredient=ingredient).quantity
+        assert f"{quantity.base} {quantity.base_unit}" == expected, (typed, ingredient)
 
 
 @pytest.mark.parametrize(("typed", "ingredient"), spellings(OPTIONAL))
@@ -145,9 +146,9 @@ def test_a_bar_states_sizes_and_a_size_in_the_row_goes_first() -> None:
 # The table
 
 
-@pytest.mark.parametrize("spelling", MEASURES)
-def test_every_spelling_of_the_table_can_be_written(spelling: str) -> None:
-    assert " ".join(token.text for token in tokenize(spelling)) == spelling
+def test_every_spelling_of_the_table_can_be_written() -> None:
+    for spelling in MEASURES:
+        assert " ".join(token.text for token in tokenize(spelling)) == spelling
 
 
 def test_every_measure_is_sized_in_a_unit_that_the_bar_has() -> None:

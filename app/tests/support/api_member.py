@@ -12,7 +12,6 @@ from api_scene import ADDRESS_HEADER
 from databases import create_database, drop_database
 from member_waiting import until
 from starlette.types import ASGIApp, Receive, Scope, Send
-from webhook_receiver import FAST
 
 from bitebyte.config import Member, NodeConfig
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
@@ -21,6 +20,7 @@ from bitebyte.node.node import Node
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.accounts import passwords
 from bitebyte.service.kernel.clock import Clock
+from bitebyte.service.outbound.retry_policy import RetryPolicy
 from bitebyte_e2e.waiting import DEADLINE_S
 
 DATABASE = "only_member"
@@ -28,12 +28,17 @@ DATABASE = "only_member"
 
 @contextlib.asynccontextmanager
 async def only_member(
-    postgres_server: EmbeddedPostgres, folder: Path, *, clock: Clock | None = None, **settings: Any
+    postgres_server: EmbeddedPostgres,
+    folder: Path,
+    *,
+    clock: Clock | None = None,
+    webhook_pace: RetryPolicy | None = None,
+    **settings: Any,
 ) -> AsyncGenerator[OpenMember]:
     """The only voter of its cluster, leading, with a database of its own that goes with it."""
     dsn = await create_database(postgres_server, DATABASE, migrated=True)
     try:
-        async with _open(dsn, folder, clock, settings) as opened:
+        async with _open(dsn, folder, clock, webhook_pace, settings) as opened:
             yield opened
     finally:
         await drop_database(postgres_server, DATABASE)
@@ -41,7 +46,11 @@ async def only_member(
 
 @contextlib.asynccontextmanager
 async def _open(
-    dsn: str, folder: Path, clock: Clock | None, settings: dict[str, Any]
+    dsn: str,
+    folder: Path,
+    clock: Clock | None,
+    webhook_pace: RetryPolicy | None,
+    settings: dict[str, Any],
 ) -> AsyncGenerator[OpenMember]:
     dsn_file = folder / "dsn"
     dsn_file.write_text(dsn)
@@ -62,7 +71,7 @@ async def _open(
         # test_service_sign_in.py checks the default, and clusters use it.
         with patch.multiple(passwords, MEMORY_KIB=8, PASSES=1):
             opened = await stack.enter_async_context(
-                open_member(config, webhook_pace=FAST, clock=clock)
+                open_member(config, webhook_pace=webhook_pace, clock=clock)
             )
         await _lead_at_newest_level(opened.node)
         yield opened

@@ -17,7 +17,7 @@ from push_browser import Browser
 from stripe_double import SECRET, stripe_double
 from structlog.testing import capture_logs
 from tab_counter import Counter, open_counter
-from webhook_receiver import Receiver, receiving
+from webhook_receiver import FAST, Receiver, receiving
 
 from bitebyte.domain.admin.stored_secrets import SEALING_LEVEL
 from bitebyte.domain.bars.tables import FloorPlan, code_at
@@ -44,7 +44,9 @@ def file(tmp_path_factory: pytest.TempPathFactory) -> Path:
 async def member(
     anyio_backend: object, postgres_server: EmbeddedPostgres, file: Path
 ) -> AsyncIterator[OpenMember]:
-    async with only_member(postgres_server, file.parent, sealing_keys_file=file) as opened:
+    async with only_member(
+        postgres_server, file.parent, webhook_pace=FAST, sealing_keys_file=file
+    ) as opened:
         yield opened
 
 

@@ -18,7 +18,7 @@ from member_waiting import until
 from push_browser import Browser
 from smtp_server import SmtpServer, smtp_server
 from tab_counter import open_counter
-from webhook_receiver import Receiver, receiving
+from webhook_receiver import FAST, Receiver, receiving
 
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
@@ -46,7 +46,9 @@ async def member(
 ) -> AsyncIterator[OpenMember]:
     file = tmp_path_factory.mktemp("member") / "sealing-keys"
     file.write_bytes(format_keys(KEYS))
-    async with only_member(postgres_server, file.parent, sealing_keys_file=file) as opened:
+    async with only_member(
+        postgres_server, file.parent, webhook_pace=FAST, sealing_keys_file=file
+    ) as opened:
         yield opened
 
 

@@ -9,7 +9,7 @@ import pytest
 from api_member import only_member
 from api_scene import Http, open_bar, sign_up
 from push_browser import Browser
-from webhook_receiver import receiving
+from webhook_receiver import FAST, receiving
 
 from bitebyte.config import ConfigProblems, NodeConfig, load_node_config
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
@@ -30,7 +30,9 @@ async def test_webhooks_and_browsers_are_taken_only_at_hosts_of_the_list(
     async with receiving() as listed, receiving() as other:
         hosts = (httpx.URL(listed.url).netloc.decode(),)
         async with (
-            only_member(postgres_server, tmp_path, outbound_host=hosts) as member,
+            only_member(
+                postgres_server, tmp_path, webhook_pace=FAST, outbound_host=hosts
+            ) as member,
             httpx.AsyncClient(
                 transport=httpx.ASGITransport(member.app), base_url="http://bar"
             ) as client,

@@ -6,9 +6,10 @@ import pytest
 from api_scene import BarScene, Http, device, order, set_up_table, sign_in, sign_up, sit_down
 from member_waiting import until
 from push_browser import Browser
-from webhook_receiver import Receiver, receiving
+from webhook_receiver import FAST, Receiver, receiving
 
 pytestmark = pytest.mark.anyio
+WEBHOOK_PACE = FAST
 
 SUBSCRIPTIONS = "/me/push-subscriptions"
 

@@ -10,7 +10,7 @@ import pytest
 from api_scene import Bar, BarScene, Http, open_bar, order, sign_up
 from member_waiting import until
 from structlog.testing import capture_logs
-from webhook_receiver import Receiver, receiving
+from webhook_receiver import FAST, Receiver, receiving
 
 from bitebyte.domain.kernel.limits import WEBHOOKS_MAX
 from bitebyte.service.notifications import webhook_dispatch, webhook_queue, webhooks
@@ -19,6 +19,7 @@ from bitebyte.service.outbound.public_client import RESOLVER_THREADS
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio
+WEBHOOK_PACE = FAST
 
 ORDERS = ["order.placed", "order.rejected"]
 

@@ -5,9 +5,10 @@ from typing import Any
 import httpx
 import pytest
 from api_scene import Bar, Http, open_bar, order, receive, sign_up
-from webhook_receiver import receiving
+from webhook_receiver import FAST, receiving
 
 pytestmark = pytest.mark.anyio
+WEBHOOK_PACE = FAST
 
 
 async def move(owner: Http, placed: Any, *steps: str) -> None:
