@@ -30,7 +30,7 @@ test: installed-version web/dist/index.html ## Run the quick test tier (needs on
 	@$(BIN)/python -m bitebyte_tiers quick $(PARTS)
 
 .PHONY: check
-check: lint ## Check style, types and import rules
+check: lint check-site-static ## Check style, types and import rules, and the site's generated files
 	$(BIN)/basedpyright
 
 .PHONY: format
@@ -56,13 +56,22 @@ lint: .venv/.installed ## Check style and import rules only, which takes seconds
 	$(BIN)/ruff check --quiet .
 	$(BIN)/lint-imports --no-logo | tail -n 3
 
-# Two targets, so that `make --jobs` runs them side by side.
-.PHONY: check-site lint-site test-site
-check-site: lint-site test-site ## Run the site's lint, type check and unit tests
-lint-site: web/dist/index.html
+.PHONY: check-site check-site-static lint-site test-site
+check-site: check-site-static test-site ## Run all checks and unit tests of the site
+check-site-static: web/dist/index.html
 	@$(NPM) run --silent check-static
-test-site: web/node_modules/.installed
-	@$(NPM) run --silent test
+lint-site: web/node_modules/.installed
+	@$(NPM) run --silent lint
+test-site: web/node_modules/.installed ## Run the site's unit tests (FILES=src/lib/money.test.ts)
+	@$(NPM) run --silent test -- $(FILES)
+
+# Otherwise each pytest worker of a new checkout would compile the same modules at the same time.
+# The tests themselves report a module that fails to import.
+.PHONY: bytecode
+bytecode: .venv/.compiled
+.venv/.compiled: .venv/.installed
+	@env -u PYTHONDONTWRITEBYTECODE $(BIN)/pytest --collect-only -p bitebyte_tiers.plugin --part=product > /dev/null || true
+	@touch $@
 
 # Pages are copied with their paths, so that one relative link works in the repository and the site.
 DOCS_BUILD ?= build/docs
