@@ -8,7 +8,7 @@ from typing import TypeVar
 
 T = TypeVar("T")
 
-DEADLINE_S = float(os.environ.get("BITEBYTE_TEST_DEADLINE_S") or 300)
+DEADLINE_S = int(os.environ.get("BITEBYTE_TEST_DEADLINE_S") or 300)
 """The deadline of every client and every wait in the tests. It only catches hangs, so it outlasts
 the product's own timeouts. Lower it with the variable to see a failure sooner."""
 

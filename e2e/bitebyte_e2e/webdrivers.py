@@ -91,7 +91,7 @@ def running_webkit(home: Path) -> Generator[WebDriver]:
         service.start()  # Not through `webdriver.WebKitGTK`, which calls a deprecated API.
         try:
             connection = RemoteConnection(
-                client_config=ClientConfig(service.service_url, timeout=int(DEADLINE_S))
+                client_config=ClientConfig(service.service_url, timeout=DEADLINE_S)
             )
             with webdriver.Remote(connection, options=webdriver.WebKitGTKOptions()) as driver:
                 driver.file_detector = UselessFileDetector()  # It reads our files where they are.
