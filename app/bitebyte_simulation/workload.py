@@ -19,6 +19,7 @@ from bitebyte.domain.bars.business_day_commands import SetDayBegin
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import CreateIngredient
+from bitebyte.domain.inventory.level_commands import CorrectStockLevel
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Accepted, Result
@@ -338,8 +339,22 @@ class Workload:
         call = self.history.invoke(
             operation.client, "restock", self.bar.ingredient_ids[number], operation.quantity
         )
-        await self._repeat(
-            operation, call, lambda: self._restocking(number, operation.quantity, key)
+        # A single pack would mean "a new bottle", which does not simply add to the stock.
+        is_one_tap = operation.quantity > 1 and operation.target % 2 == 1
+        make = self._buying if is_one_tap and not self.world.plan.first_level else self._restocking
+        await self._repeat(operation, call, lambda: make(number, operation.quantity, key))
+
+    def _buying(self, number: int, servings: int, key: str) -> CorrectStockLevel:
+        return CorrectStockLevel(
+            id=self._new_id(),
+            at_ms=self._now_ms(),
+            actor_id=self.bar.merchant_id,
+            ingredient_id=self.bar.ingredient_ids[number],
+            statement="new_bottle",
+            pack_base=SERVING_BASE,
+            packs_bought=servings,
+            idempotency_key=key,
+            request_hash=f"{number}+{servings}",
         )
 
     def _restocking(self, number: int, servings: int, key: str) -> RecordStockMovement:

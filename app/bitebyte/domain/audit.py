@@ -11,6 +11,7 @@ from bitebyte.domain.bars.business_days import BusinessDays
 from bitebyte.domain.bars.guests import Guest
 from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.bars.tables import FloorPlan
+from bitebyte.domain.inventory.level_commands import CorrectStockLevel
 from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity
@@ -38,6 +39,10 @@ _UNLOGGED_FIELDS: Final = (
     "token",
     "updated_at",
     "reserved",
+    "on_hand",
+    "shortfall",
+    "counted_at",
+    "last_correction",
     "position",
     "earlier",
 )
@@ -63,6 +68,8 @@ def audited(
     # A newly created row has the command's id. Any other row is read through the view, whether or
     # not it is cached, because every replica must write the same event.
     before = None if getattr(row, "id", "") == command.id else view.get(row.key)
+    if isinstance(command, CorrectStockLevel) and not _is_edited(before, row):
+        return applied
     if before is None and isinstance(row, _OF_EVERY_BAR):
         before = type(row)(row.bar_id)
     changes = _changes(before, row)
@@ -80,6 +87,11 @@ def audited(
         changes=changes,
     )
     return Applied(applied.result, (*applied.changes, event), applied.events)
+
+
+def _is_edited(before: Entity | None, after: Entity) -> bool:
+    """Returns whether more than the ingredient's level changed, which the stock ledger records."""
+    return getattr(before, "version", 0) != getattr(after, "version", 0)
 
 
 def _count_imported(applied: Applied[Any]) -> tuple[AuditChange, ...]:

@@ -51,6 +51,7 @@ from bitebyte.domain.inventory import (
     batch_recipe_commands,
     delivery_commands,
     ingredient_commands,
+    level_commands,
     movement_commands,
 )
 from bitebyte.domain.kernel.command import Command
@@ -116,6 +117,7 @@ _MODULES: Final = (
         barcode_commands,
         aliases,
         movement_commands,
+        level_commands,
         alert_acknowledgement,
         stocktake_commands,
     ),

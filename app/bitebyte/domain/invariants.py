@@ -97,6 +97,11 @@ def _stock_is_sound(state: _State) -> Iterator[str]:
             )
         if ingredient.tracking == Tracking.EXACT and ingredient.is_out and ingredient.available:
             yield f"ingredient {ingredient.id} is marked as out, but some is available"
+        if ingredient.shortfall < 0 or (ingredient.shortfall and ingredient.available):
+            yield (
+                f"ingredient {ingredient.id}: a shortfall of {ingredient.shortfall}, with"
+                f" {ingredient.available} available"
+            )
         if ingredient.on_hand != moved[ingredient.id]:
             yield (
                 f"ingredient {ingredient.id}: {ingredient.on_hand} on hand, but its movements"
@@ -111,9 +116,9 @@ def _reserved_is_what_active_orders_hold(state: _State) -> Iterator[str]:
     for ingredient_id in held.keys() - state.ingredients.keys():
         yield f"ingredient {ingredient_id} is reserved and does not exist"
     for ingredient in state.ingredients.values():
-        if ingredient.reserved != held[ingredient.id]:
+        if (needed := ingredient.reserved + ingredient.shortfall) != held[ingredient.id]:
             yield (
-                f"ingredient {ingredient.id}: {ingredient.reserved} reserved, but active orders"
+                f"ingredient {ingredient.id}: {needed} reserved, but active orders"
                 f" hold {held[ingredient.id]}"
             )
 

@@ -219,6 +219,10 @@ class Scenario:
         pisco = await self.ask("POST", f"{BAR}/ingredients", untracked)
         for level in ({"packs": "1"}, {"correction": "empty"}, {"correction": "new_bottle"}):
             await self.ask("POST", f"/api/v1/ingredients/{pisco['id']}/level", level)
+        # The 18 Martinis are short of gin until the last of these.
+        for level in ({"packs": "0.25"}, {"correction": "some_left"}, {"packs": "4"}):
+            await self.ask("POST", f"/api/v1/ingredients/{self.ingredients['Gin']}/level", level)
+        await self.ask("PATCH", f"/api/v1/ingredients/{pisco['id']}", {"default_threshold": True})
 
     async def _tables(self) -> None:
         limits = {"line_quantity_max": 4, "guest_quantity_max": 8}

@@ -2749,7 +2749,8 @@ export const declareContents = <ThrowOnError extends boolean = false>(options: O
 /**
  * Correct a stock level
  *
- * Open orders keep their reservations. `some_left` and `empty` also acknowledge the alert.
+ * Open orders stay, even if too little is left for them. `some_left` and `empty` also
+ * acknowledge the alert.
  */
 export const correctStockLevel = <ThrowOnError extends boolean = false>(options: Options<CorrectStockLevelData, ThrowOnError>): RequestResult<CorrectStockLevelResponses, CorrectStockLevelErrors, ThrowOnError> => (options.client ?? client).post<CorrectStockLevelResponses, CorrectStockLevelErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

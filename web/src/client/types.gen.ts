@@ -1107,7 +1107,7 @@ export type ConversionRequest = {
 /**
  * CorrectedLevelAnswer
  *
- * `order_numbers` lists the open orders that still need an ingredient that is now empty.
+ * `order_numbers` lists the open orders that need the ingredient, if it has a shortfall.
  */
 export type CorrectedLevelAnswer = {
     alert: AlertAnswer | null;
@@ -1145,6 +1145,7 @@ export type CorrectedLevelAnswer = {
      * Shelf Kind
      */
     shelf_kind: string | null;
+    shortfall: QuantityAnswer;
     /**
      * State
      */
@@ -2577,6 +2578,22 @@ export type LabelAnswer = {
 };
 
 /**
+ * LackingIngredientAnswer
+ *
+ * An ingredient of which too little is left for an order.
+ */
+export type LackingIngredientAnswer = {
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
  * LastChangeAnswer
  *
  * The last movement before the requested time, made by `actor_name`.
@@ -2686,7 +2703,8 @@ export type LedgerLineAnswer = {
  * bottle. `packs` also starts tracking an untracked ingredient.
  *
  * `new_bottle` makes one full bottle available, or adds `count` of a pack that is bought several
- * at a time. `some_left` makes at least a quarter of that available. After `empty` nothing is
+ * at a time. `some_left` makes at least a quarter of that available. Both cover a shortfall first,
+ * and repeating one changes nothing until the stock has changed. After `empty` nothing is
  * available until stock is added, even if an order is cancelled.
  */
 export type LevelRequest = {
@@ -5612,7 +5630,8 @@ export type QuantityRequest = {
  *
  * Open orders in preparation order. With more than 200, the list is marked incomplete and holds
  * the oldest. `expires_at` is present if orders expire within five minutes unless staff work on
- * the queue, and gives the times by order id.
+ * the queue, and gives the times by order id. `shortfalls` is present if stock does not cover
+ * all orders, and gives what each affected order lacks, by order id.
  */
 export type QueueAnswer = {
     /**
@@ -5629,6 +5648,12 @@ export type QueueAnswer = {
      * Items
      */
     items: Array<OrderAnswer>;
+    /**
+     * Shortfalls
+     */
+    shortfalls?: {
+        [key: string]: Array<LackingIngredientAnswer>;
+    };
 };
 
 /**
@@ -7375,12 +7400,14 @@ export type StateAnswer = {
 /**
  * StockAnswer
  *
- * Stock levels: available = on_hand - reserved.
+ * Stock levels: available = on_hand - reserved. `shortfall` is what open orders need and the
+ * bar lacks. Incoming stock covers it before any becomes available.
  */
 export type StockAnswer = {
     available: QuantityAnswer;
     on_hand: QuantityAnswer;
     reserved: QuantityAnswer;
+    shortfall: QuantityAnswer;
 };
 
 /**
@@ -7527,6 +7554,7 @@ export type StockFileLineAnswer = {
  * staff said so. `drinks` names the first five of the `drink_count` drinks that use it.
  * `drinks_left` is null if it is untracked or unused. `pack` is the bar's own or else the usual
  * one. `shelf_kind` is the kind by which the shelf can track it. `alert` is its unresolved alert.
+ * `shortfall` is what open orders need and the bar lacks.
  */
 export type StockLevelAnswer = {
     alert: AlertAnswer | null;
@@ -7560,6 +7588,7 @@ export type StockLevelAnswer = {
      * Shelf Kind
      */
     shelf_kind: string | null;
+    shortfall: QuantityAnswer;
     /**
      * State
      */

@@ -1,9 +1,13 @@
 """The `Ingredient` row and its tracking modes."""
 
 import enum
-from typing import ClassVar
+from typing import Annotated, ClassVar, Final
 
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.optional_fields import Since
+
+SHORTFALL_LEVEL: Final = 11
+"""The command level from which orders can need more than is on hand."""
 
 
 class Tracking(enum.StrEnum):
@@ -31,6 +35,7 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     tracking: str
     on_hand: int
     reserved: int
+    """The part of `on_hand` that open orders need. The rest of their need is the `shortfall`."""
     threshold_base: int | None
     """The low-stock threshold, or None for no threshold alerts."""
     threshold_amount: str | None
@@ -43,6 +48,12 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     created_at_ms: int
     version: int = 1
     """Incremented by edits but not by stock changes, so that an order cannot make an edit stale."""
+    shortfall: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
+    """What open orders need beyond the stock on hand. Incoming stock covers it first."""
+    counted_at_ms: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
+    """When the level was last counted or known to be zero. Earlier pours cannot be returned."""
+    last_correction: Annotated[str, Since(SHORTFALL_LEVEL)] = ""
+    """`new_bottle` or `some_left` until the stock changes again, so that a repeat adds nothing."""
 
     @property
     def key(self) -> Key:
@@ -52,3 +63,11 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     def available(self) -> int:
         """The quantity that new orders can still reserve, in base units."""
         return self.on_hand - self.reserved
+
+    @property
+    def missing(self) -> int:
+        """The quantity that open orders need and the bar lacks. Show this instead of `shortfall`:
+        it includes the reservations that an empty mark kept below `SHORTFALL_LEVEL`."""
+        if self.is_out:
+            return self.reserved + self.shortfall
+        return self.shortfall if self.tracking == Tracking.EXACT else 0

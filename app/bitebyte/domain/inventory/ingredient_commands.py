@@ -1,24 +1,33 @@
 """Commands that create and update ingredients."""
 
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
 import msgspec
 
 from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member
-from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import (
     IngredientDetails,
     UnitConversion,
+    pack_to_repeat,
     revise_details,
 )
-from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, open_alert_keys, settle_alert
+from bitebyte.domain.inventory.stock import (
+    EXACT,
+    emit_stock_changed,
+    open_alert_keys,
+    settle_alert,
+    without_missing_stock,
+)
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.units import UNITS, QuantityError, find_unit
 from bitebyte.domain.kernel.view import View, find, find_or
 
@@ -66,6 +75,8 @@ class UpdateIngredient(
     pack_unit: str | None = None
     pack_price_minor: int | None = None
     clears_pack: bool = False
+    is_default_threshold: Annotated[bool, Since(SHORTFALL_LEVEL)] = False
+    """The threshold applies only if the ingredient has none."""
 
 
 TRACKINGS: Final = frozenset(tracking.value for tracking in Tracking)
@@ -153,13 +164,16 @@ def _redescribe_details(
     clears_pack: bool,
 ) -> Applied[Any] | None:
     """Stores the ingredient's details if they changed. Returns a refusal if they are invalid."""
+    pack = command.pack_unit, command.pack_price_minor
+    if command.pack_unit is None and has_level(changes, SHORTFALL_LEVEL):
+        pack = pack_to_repeat(before) or pack
     try:
         after = revise_details(
             before,
             base_unit=ingredient.base_unit,
             conversions=command.conversions,
-            pack_unit=command.pack_unit,
-            pack_price_minor=command.pack_price_minor,
+            pack_unit=pack[0],
+            pack_price_minor=pack[1],
             clears_pack=clears_pack,
         )
     except QuantityError as error:
@@ -254,7 +268,8 @@ Threshold = tuple[int | None, str | None, str | None]
 def _updated_threshold(command: UpdateIngredient, before: Ingredient) -> Threshold:
     if command.clears_threshold:
         return (None, None, None)
-    if command.threshold_base is not None:
+    keeps_own = command.is_default_threshold and before.threshold_base is not None
+    if command.threshold_base is not None and not keeps_own:
         return (command.threshold_base, command.threshold_amount, command.threshold_unit)
     return (before.threshold_base, before.threshold_amount, before.threshold_unit)
 
@@ -302,6 +317,17 @@ def put_edited_ingredient(
 ) -> Ingredient:
     """Stores an edited ingredient with the next version. The alert is re-evaluated only if its
     inputs changed, so that renaming a never-stocked ingredient does not raise an alert."""
+    if before.tracking != after.tracking:
+        real = without_missing_stock(changes, before, at_ms)
+        after = msgspec.structs.replace(
+            after,
+            on_hand=real.on_hand,
+            reserved=real.reserved,
+            shortfall=real.shortfall,
+            counted_at_ms=real.counted_at_ms,
+            open_alert_id=real.open_alert_id,
+            last_correction="",
+        )
     if (before.tracking, before.is_out, before.threshold_base) != (
         after.tracking,
         after.is_out,

@@ -48,7 +48,7 @@ class RecordStockMovement(
     starts_tracking: Annotated[bool, Since(10)] = False
     """This is the opening stock of an untracked ingredient. Refusal: stale_version, if tracked."""
     marks_empty: Annotated[bool, Since(10)] = False
-    """Keeps only what orders have reserved, and writes that off as they release it."""
+    """Marks the ingredient as empty. `CorrectStockLevel` supersedes this and `starts_tracking`."""
 
 
 def record_stock_movement(view: View, command: RecordStockMovement) -> Applied[StockMovement]:
@@ -110,6 +110,7 @@ def _record_stock_movement(view: View, command: RecordStockMovement) -> Applied[
         ingredient.reserved,
         command.at_ms,
         may_refill=True,
+        is_count=command.kind == MovementKind.COUNT.value and not command.marks_empty,
     )
     emit_stock_changed(changes, command.bar_id, [after])
     return changes.close(movement)

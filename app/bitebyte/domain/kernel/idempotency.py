@@ -44,6 +44,7 @@ _NAMES: Final = {
     "stock_movement": "movement",
     "product": "product",
     "delivery": "delivery",
+    "ingredient": "ingredient",
 }
 """The key under which a stored result holds its row, by kind of row."""
 

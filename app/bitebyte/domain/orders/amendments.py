@@ -8,13 +8,14 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from bitebyte.domain.billing.tab_writer import Refusal, TabWriter, expect
-from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, set_stock
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.limits import ORDER_LINES_MAX
 from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.orders.guest_orders import charge_guest, give_back_to_guest
 from bitebyte.domain.orders.order import (
@@ -130,7 +131,10 @@ class Amendment:
         """Returns a view of stock with the changes so far, so a swap can use what it released."""
         view = Changeset(self.changes, self.command.id)
         for one, reserved, consumed, wasted in self._stock_deltas(self._amended()):
-            view.put(replace(one, reserved=one.reserved + reserved + consumed + wasted))
+            taken = one.reserved + reserved + consumed + wasted
+            if one.missing and has_level(view, SHORTFALL_LEVEL):
+                taken = min(taken + one.missing, one.on_hand)  # Only real stock is released.
+            view.put(replace(one, reserved=taken))
         return view
 
     def take_off_tabs(self, kind: str) -> None:

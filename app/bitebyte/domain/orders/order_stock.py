@@ -8,7 +8,8 @@ from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.results import Refused, Shortage
-from bitebyte.domain.orders.order import Order, ReservationLine, ReservationState
+from bitebyte.domain.orders.order import LineChangeKind, Order, ReservationLine, ReservationState
+from bitebyte.domain.orders.status import OrderStatus
 
 
 def by_ingredient(lines: Iterable[ReservationLine]) -> Counter[str]:
@@ -29,6 +30,16 @@ def consumed_by(order: Order) -> Counter[str]:
     """Returns the quantity of each ingredient that the order has consumed, excluding waste."""
     is_made = order.reservation_state == ReservationState.CONSUMED
     return by_ingredient(order.reservation) - by_ingredient(() if is_made else order.unserved)
+
+
+def first_poured_at_ms(order: Order) -> int:
+    """Returns when the order first consumed stock, or its last change if it never did."""
+    served_ms = [
+        step.at_ms
+        for step in order.history
+        if step.edit and any(one.kind == LineChangeKind.SERVED for one in step.edit.changes)
+    ]
+    return min([*served_ms, order.reached_at_ms(OrderStatus.READY) or order.updated_at_ms])
 
 
 def insufficient_stock(shortages: Sequence[Shortage]) -> Refused:

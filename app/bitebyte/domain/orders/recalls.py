@@ -51,6 +51,7 @@ def recall_order(view: View, command: RecallOrder) -> Applied[Order]:
     """Undoes the order's last status change, keeping both steps in its history.
 
     Consumed ingredients return to stock and are reserved again, so available stock is unchanged.
+    One that was counted or empty since then is only reserved again.
     The mistake was the bar's, so the order does not count towards the open order limit again.
     """
     order = order_for_staff(view, command.order_id, command.actor_id, command.expected_version)
@@ -139,6 +140,7 @@ def _give_back(
                 ingredient.on_hand + quantity,
                 ingredient.reserved + quantity,
                 command.at_ms,
+                poured_at_ms=order.reached_at_ms(OrderStatus.READY),
             )
         )
     return changed

@@ -268,6 +268,7 @@ def _count(
         ingredient.reserved,
         command.at_ms,
         may_refill=True,
+        is_count=True,
     )
     line = StocktakeLine(
         ingredient.id,

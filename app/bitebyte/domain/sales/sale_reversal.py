@@ -27,7 +27,12 @@ from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import uncount_order
 from bitebyte.domain.orders.order import Order, OrderEdit, OrderHistory, ReservationState
-from bitebyte.domain.orders.order_stock import consumed_by, record_movement, reserved_by
+from bitebyte.domain.orders.order_stock import (
+    consumed_by,
+    first_poured_at_ms,
+    record_movement,
+    reserved_by,
+)
 from bitebyte.domain.orders.placement import order_event_payload
 from bitebyte.domain.orders.status import OrderStatus, Phase
 from bitebyte.domain.orders.tab_charges import take_off_tabs
@@ -170,7 +175,14 @@ def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
             detail = f"No more than {in_unit(one, ON_HAND_BASE_MAX)} can be on hand."
             raise Refusal("stock_limit_exceeded", detail)
         changed.append(
-            set_stock(changes, one, on_hand, one.reserved - reserved[key], command.at_ms)
+            set_stock(
+                changes,
+                one,
+                on_hand,
+                one.reserved - reserved[key],
+                command.at_ms,
+                poured_at_ms=first_poured_at_ms(order),
+            )
         )
     emit_stock_changed(changes, order.bar_id, changed)
 

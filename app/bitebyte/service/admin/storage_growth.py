@@ -11,6 +11,7 @@ from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, S
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
+from bitebyte.domain.inventory.level_commands import CorrectStockLevel
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity
@@ -34,6 +35,7 @@ _STOCK_ENTRIES: Final = (
     MakeBatch,
     ReceiveDelivery,
     RecordStockMovement,
+    CorrectStockLevel,
     SetIngredientAlias,
     StartStocktake,
 )

@@ -8,7 +8,7 @@ from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.barcode_commands import SaveIngredient
 from bitebyte.domain.inventory.barcodes import barcode_scope
-from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_commands import CreateIngredient, UpdateIngredient
 from bitebyte.domain.inventory.ingredient_details import (
     IngredientDetails,
@@ -163,6 +163,8 @@ class Inventory:
         `unit_mismatch` or `validation_failed`."""
         kept_in = None if update.unit is None else convert(TypedQuantity("1", update.unit))
         conversions = pack_price = limit = None
+        # From this level on, the handler keeps the ingredient's own pack and threshold.
+        is_upgraded = self._backend.node.cluster.cluster_version >= SHORTFALL_LEVEL
         details = await self._backend.row(IngredientDetails, (ingredient_id,), intent)
         if (
             update.threshold is not None
@@ -178,12 +180,12 @@ class Inventory:
             stored = () if details is None else details.conversions
             own = stored if conversions is None else conversions
             limit = update.threshold and convert_threshold(update.threshold, before.unit, own)
-            has_none = limit is None and before.threshold_base is None
+            has_none = limit is None and (is_upgraded or before.threshold_base is None)
             is_tracked = (update.tracking or before.tracking) == Tracking.EXACT
             if update.wants_threshold and has_none and is_tracked:
                 limit = default_threshold(before.name, before.unit, details, bar.timezone)
         pack_unit = None if update.pack is None else update.pack.unit
-        if update.pack is None and not update.clears_pack:
+        if update.pack is None and not update.clears_pack and not is_upgraded:
             pack_unit, pack_price = pack_to_repeat(details) or (None, None)
         updated = await self._save(
             caller,
@@ -203,6 +205,7 @@ class Inventory:
                 pack_unit=pack_unit,
                 pack_price_minor=pack_price,
                 clears_pack=update.clears_pack,
+                is_default_threshold=is_upgraded and limit is not None and not update.threshold,
             ),
             update.barcodes,
         )

@@ -10,23 +10,18 @@ from bitebyte.classics.library import Kind, library
 from bitebyte.classics.packs import JUICES, Pack, usual_pack
 from bitebyte.classics.shelf import identify_ingredient, is_counted
 from bitebyte.domain.bars.bar import Bar
-from bitebyte.domain.inventory.alert_acknowledgement import AcknowledgeAlert
 from bitebyte.domain.inventory.ingredient import Ingredient
-from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.ingredient_details import (
     IngredientDetails,
     UnitConversion,
-    pack_to_repeat,
     parse_conversion,
 )
-from bitebyte.domain.inventory.ledger import Alert, MovementKind, StockMovement
-from bitebyte.domain.inventory.movement_commands import RecordStockMovement
-from bitebyte.domain.kernel.results import FieldError
+from bitebyte.domain.inventory.ledger import Alert, StockMovement
+from bitebyte.domain.inventory.level_commands import CorrectStockLevel, Statement, TrackingDefaults
 from bitebyte.domain.kernel.units import (
     KNOWN_UNITS,
     MILLIONTHS,
     UNITS,
-    divide_half_up,
     format_amount,
 )
 from bitebyte.node.types import NotYetSupported
@@ -35,10 +30,11 @@ from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.affected_orders import orders_holding
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
 from bitebyte.service.inventory.ingredients import Inventory
+from bitebyte.service.inventory.older_levels import correct_with_older_commands
 from bitebyte.service.inventory.stock_defaults import default_threshold, own_pack, pack_of
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import AffectedOrder, Denied
+from bitebyte.service.kernel.errors import AffectedOrder
 from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
 from bitebyte.service.kernel.request_hashes import request_hash
 from bitebyte.service.kernel.staff_idempotency import StaffRequest, already_done, staff_request
@@ -64,7 +60,7 @@ class StockLevel(msgspec.Struct, frozen=True):
 class Corrected(msgspec.Struct, frozen=True):
     level: StockLevel
     orders: tuple[AffectedOrder, ...]
-    """The open orders that still need an ingredient that is now empty."""
+    """The open orders that need the ingredient, if there is too little for all of them."""
 
 
 @dataclass(frozen=True)
@@ -89,27 +85,24 @@ class StockLevels:
     async def correct(
         self, caller: Caller, ingredient_id: str, correction: Correction | int, idempotency_key: str
     ) -> At[Corrected]:
-        """Applies a correction, or sets the level to a number of packs, in millionths. Never takes
-        stock from an open order. Raises Denied `ingredient_not_found`, `validation_failed`,
-        `stock_below_reserved` or `idempotency_key_reused`."""
+        """Applies a correction, or sets the level to a number of packs, in millionths. A retry gets
+        the first level. Raises Denied `ingredient_not_found`, `validation_failed`,
+        `stock_limit_exceeded` or `idempotency_key_reused`."""
         bar, kept, level = await self._read(caller, ingredient_id, _LATEST)
         hash_for = partial(request_hash, target_id=ingredient_id, typed=correction)
         request = staff_request(self._backend, bar.id, caller.account_id, idempotency_key, hash_for)
-        if await already_done(self._backend, request, StockMovement) is None:
-            if is_counted(kept.ingredient):
-                await self._correct_tracked(caller, level, correction, request)
-            elif isinstance(correction, int):
-                await self.start_tracking(caller, bar, kept, correction, request)
-            else:
-                marked = UpdateIngredient(ingredient_id=ingredient_id, is_out=correction == "empty")
-                await self._backend.propose(caller, _keeping_pack(marked, kept.details))
-        after = (await self._inventory.ingredient(caller, ingredient_id, _LATEST)).value.ingredient
-        if after.open_alert_id is not None and correction in {"some_left", "empty"}:
-            await self._backend.propose(caller, AcknowledgeAlert(alert_id=after.open_alert_id))
+        if await already_done(self._backend, request, StockMovement) is not None:
+            after = kept.ingredient  # It was first sent before the upgrade, with an older command.
+        else:
+            statement, packs = (
+                ("packs", correction) if isinstance(correction, int) else (correction, 0)
+            )
+            command = _command(kept, bar, statement, packs, request)
+            command = msgspec.structs.replace(command, pour_base=level.use.usual_pour_base)
+            after = (await self._propose(caller, command, kept)).value
         index = await self._backend.settle_flushed(ReadIntent())
         (level,) = await self._levels(bar, [after])
-        is_needed = after.is_out and after.reserved > 0
-        orders = await orders_holding(self._backend, bar.id, {after.id}) if is_needed else ()
+        orders = await orders_holding(self._backend, bar.id, {after.id}) if after.missing else ()
         return At(Corrected(level, orders), index)
 
     def require_tracking_support(self) -> None:
@@ -126,45 +119,31 @@ class StockLevels:
         request: StaffRequest | None = None,
     ) -> int:
         """Gives an untracked ingredient a pack, an alert level and its opening stock, by default
-        what is usually bought at once. It stays untracked until the last step, so its drinks stay
-        on sale if the request is interrupted. Returns the log index."""
-        ingredient = kept.ingredient
-        pack = _required(_pack_of(kept, bar), "/packs")
-        self.require_tracking_support()
-        await self._backend.propose(caller, _with_defaults(kept, pack, bar))
-        packs = pack.bought * MILLIONTHS if packs_millionths is None else packs_millionths
-        on_hand = max(divide_half_up(packs * pack.size_base, MILLIONTHS), ingredient.reserved)
-        # A first count would show as a gain in the variance report.
-        kind = MovementKind.COUNT if ingredient.on_hand or not on_hand else MovementKind.RECEIVE
-        opening = _movement(ingredient, kind, on_hand, request)
-        try:
-            return await self._record(
-                caller, msgspec.structs.replace(opening, starts_tracking=True)
-            )
-        except Denied as denied:
-            if denied.code != "stale_version":
-                raise
-            return denied.index or 0  # Another request has started tracking it.
+        what is usually bought at once. A tracked one stays as it is. Returns the log index."""
+        if packs_millionths is None:
+            pack = _pack_of(kept, bar)
+            packs_millionths = MILLIONTHS * (1 if pack is None else pack.bought)
+        command = _command(kept, bar, "start_tracking", packs_millionths, request)
+        return (await self._propose(caller, command, kept)).index
 
-    async def _correct_tracked(
-        self, caller: Caller, level: StockLevel, correction: Correction | int, request: StaffRequest
-    ) -> None:
-        ingredient = level.ingredient
-        on_hand = _corrected_on_hand(level, correction)
-        if on_hand <= ingredient.reserved:
-            emptied = _movement(ingredient, MovementKind.COUNT, 0, request)
-            await self._record(caller, msgspec.structs.replace(emptied, marks_empty=True))
-        elif correction == "new_bottle" and on_hand > ingredient.on_hand:
-            added = on_hand - ingredient.on_hand
-            await self._record(caller, _movement(ingredient, MovementKind.RECEIVE, added, request))
-        else:
-            await self._record(caller, _movement(ingredient, MovementKind.COUNT, on_hand, request))
-
-    async def _record(self, caller: Caller, movement: RecordStockMovement) -> int:
-        recorded = await self._backend.propose(caller, movement)
-        if not recorded.is_replay:
-            self._metrics.movements.at(movement.kind).inc()
-        return recorded.index
+    async def _propose(
+        self, caller: Caller, command: CorrectStockLevel, kept: IngredientView
+    ) -> At[Ingredient]:
+        backend = self._backend
+        if not backend.supports(CorrectStockLevel):
+            if command.sets_packs and not is_counted(kept.ingredient):
+                self.require_tracking_support()
+            recorded = await correct_with_older_commands(backend, caller, command, kept)
+            if recorded is not None and not recorded.is_replay:
+                self._metrics.movements.at(recorded.value.kind).inc()
+            after = await self._inventory.ingredient(caller, command.ingredient_id, _LATEST)
+            return after.to(lambda view: view.ingredient)
+        command = msgspec.structs.replace(command, id=backend.ids.new_id(backend.now_ms()))
+        done = await backend.propose(caller, command)
+        for movement in (await backend.rows([StockMovement.at(command.id)])).values():
+            if isinstance(movement, StockMovement):
+                self._metrics.movements.at(movement.kind).inc()
+        return done
 
     async def _read(
         self, caller: Caller, ingredient_id: str, intent: ReadIntent
@@ -206,70 +185,40 @@ def _pack_of(kept: IngredientView, bar: Bar) -> Pack | None:
     return pack_of(kept.ingredient.name, kept.ingredient.base_unit, kept.details, bar.timezone)
 
 
-def _corrected_on_hand(level: StockLevel, correction: Correction | int) -> int:
-    """Except for `empty`, a correction never lowers the estimate. It assumes that open orders are
-    served from the old bottle, unless staff have said that it was empty."""
-    ingredient, pack = level.ingredient, level.pack
-    if isinstance(correction, int):
-        return divide_half_up(correction * _required(pack, "/packs").size_base, MILLIONTHS)
-    if correction == "empty":
-        return 0
-    if correction == "some_left":
-        quarter = 0 if pack is None else pack.size_base * pack.bought // 4
-        available = max(quarter, level.use.usual_pour_base)
-    elif (pack := _required(pack, "/correction")) and ingredient.is_out:
-        return pack.bought * pack.size_base
-    elif pack.bought > 1:
-        available = ingredient.available + pack.bought * pack.size_base
-    else:
-        # The old bottle's remainder is dropped, so that errors do not add up from one to the next.
-        available = pack.size_base
-    return ingredient.reserved + max(available, ingredient.available)
-
-
-def _required(pack: Pack | None, pointer: str) -> Pack:
-    if pack is None:
-        message = "needs the ingredient's pack size: enter it, or record a quantity instead"
-        raise Denied(
-            "validation_failed", f"`{pointer}` {message}.", errors=(FieldError(pointer, message),)
-        )
-    return pack
-
-
-def _movement(
-    ingredient: Ingredient, kind: MovementKind, quantity_base: int, request: StaffRequest | None
-) -> RecordStockMovement:
-    return RecordStockMovement(
-        bar_id=ingredient.bar_id,
-        ingredient_id=ingredient.id,
-        kind=kind.value,
-        quantity_base=quantity_base,
-        amount=format_amount(quantity_base, ingredient.unit),
-        unit=ingredient.unit,
+def _command(
+    kept: IngredientView,
+    bar: Bar,
+    statement: Statement,
+    packs_millionths: int,
+    request: StaffRequest | None,
+) -> CorrectStockLevel:
+    """Adds the sizes that give the statement its meaning. None of them depends on the level."""
+    pack = _pack_of(kept, bar)
+    command = CorrectStockLevel(
+        ingredient_id=kept.ingredient.id,
+        statement=statement,
+        packs_millionths=packs_millionths,
+        pack_base=0 if pack is None else pack.size_base,
+        packs_bought=1 if pack is None else pack.bought,
         idempotency_key="" if request is None else request.idempotency_key,
         request_hash="" if request is None else request.request_hash,
     )
+    if pack is None or not command.sets_packs:
+        return command
+    return msgspec.structs.replace(command, defaults=_defaults(kept, pack, bar))
 
 
-def _with_defaults(kept: IngredientView, pack: Pack, bar: Bar) -> UpdateIngredient:
-    """Returns the edit that fills in the pack and alert level, where the bar has entered none."""
+def _defaults(kept: IngredientView, pack: Pack, bar: Bar) -> TrackingDefaults:
     ingredient = kept.ingredient
     details = kept.details or IngredientDetails(ingredient.id)
-    conversions = {
-        one.unit: one for one in (*_usual_conversions(kept, pack, bar), *details.conversions)
-    }
-    update = UpdateIngredient(ingredient_id=ingredient.id, conversions=tuple(conversions.values()))
-    if ingredient.threshold_base is None:
-        threshold = default_threshold(ingredient.name, ingredient.unit, details, bar.timezone)
-        update = msgspec.structs.replace(
-            update,
-            threshold_base=threshold.base,
-            threshold_amount=threshold.amount,
-            threshold_unit=threshold.unit,
-        )
-    if own_pack(details) is None:
-        return msgspec.structs.replace(update, pack_unit=pack.unit)
-    return _keeping_pack(update, details)
+    threshold = default_threshold(ingredient.name, ingredient.unit, details, bar.timezone)
+    return TrackingDefaults(
+        conversions=tuple(_usual_conversions(kept, pack, bar)),
+        pack_unit=pack.unit if own_pack(details) is None else None,
+        threshold_base=threshold.base,
+        threshold_amount=threshold.amount,
+        threshold_unit=threshold.unit,
+    )
 
 
 def _usual_conversions(kept: IngredientView, pack: Pack, bar: Bar) -> list[UnitConversion]:
@@ -297,8 +246,3 @@ def juice_per_piece(kept: IngredientView) -> int | None:
             volume = one.amount_millionths * UNITS[one.unit].base_units
             return volume * UNITS["piece"].base_units // (one.base * MILLIONTHS)
     return None
-
-
-def _keeping_pack(update: UpdateIngredient, details: IngredientDetails | None) -> UpdateIngredient:
-    unit, price_minor = pack_to_repeat(details) or (None, None)
-    return msgspec.structs.replace(update, pack_unit=unit, pack_price_minor=price_minor)

@@ -7,6 +7,7 @@ series of ordinary commands, and a retry completes an interrupted one.
 import asyncio
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import Final
 
 import msgspec
 
@@ -48,6 +49,12 @@ from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.branding import BarLooks
 from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.translations import Translations
+
+ATTEMPTS_MAX: Final = 8
+"""Each failed attempt means that another save has taken one of its few steps for a bottle."""
+
+_OVERTAKEN: Final = frozenset({"name_taken", "stale_version"})
+"""The refusals that mean that the shelf has changed since it was read."""
 
 
 class ShelfQuestion(msgspec.Struct, frozen=True):
@@ -160,6 +167,18 @@ class Shelves:
     ) -> At[list[str]]:
         """Applies the change and returns the kinds that are then in stock. A new kind becomes an
         ingredient with its typical ABV. Also raises Denied `barcode_taken`."""
+        for _ in range(ATTEMPTS_MAX - 1):
+            try:
+                return await self._change(caller, bar_ref, intent, change)
+            except Denied as denied:
+                if denied.code not in _OVERTAKEN:
+                    raise
+                intent = msgspec.structs.replace(intent, min_index=self._backend.node.applied_index)
+        return await self._change(caller, bar_ref, intent, change)
+
+    async def _change(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, change: ShelfChange
+    ) -> At[list[str]]:
         found = await self._stocked(caller, bar_ref, intent)
         stocked, index = found.value, found.index
         _refuse_unusable(stocked, change.add, change.remove)
@@ -294,7 +313,8 @@ class Shelves:
         held = {code for one in kept for code in one.barcodes}
         if new := [code for code in change.barcodes.get(kind.name, ()) if code not in held]:
             barcodes = (*first.barcodes, *dict.fromkeys(new))
-            index = (await self._update(caller, intent, first, barcodes=barcodes)).index
+            updated = await self._update(caller, intent, first, barcodes=barcodes)
+            there[0], index = updated.value, updated.index
         for one in there:
             is_checked = kind.name in change.allergens_checked
             index = max(index, await self._declare(caller, one, kind, is_checked=is_checked))
@@ -338,7 +358,7 @@ class Shelves:
         barcodes: tuple[str, ...] | None = None,
     ) -> At[IngredientView]:
         update = IngredientUpdate(
-            expected_version=None,
+            expected_version=kept.ingredient.version,
             name=None,
             unit=None,
             tracking=None,
@@ -362,7 +382,11 @@ class Shelves:
         if (abv, allergens) == before:
             return 0
         declared = await self._inventory.declare_contents(
-            caller, kept.ingredient.id, abv_permille=abv, allergens=allergens, expected_version=None
+            caller,
+            kept.ingredient.id,
+            abv_permille=abv,
+            allergens=allergens,
+            expected_version=kept.ingredient.version,
         )
         return declared.index
 
@@ -378,7 +402,15 @@ class Shelves:
         )
         for kind in kinds:
             for kept in stocked.kinds[kind.name]:
-                await self._declare(caller, kept, kind, is_checked=False)
+                try:
+                    await self._declare(caller, kept, kind, is_checked=False)
+                except Denied as denied:
+                    if denied.code != "stale_version":
+                        raise
+                    fresh = await self._inventory.ingredient(
+                        caller, kept.ingredient.id, ReadIntent()
+                    )
+                    await self._declare(caller, fresh.value, kind, is_checked=False)
 
     async def _translate(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, texts: Iterable[TranslatedText]

@@ -7,10 +7,12 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.bars.staff import Staff
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.orders.expired_restore import is_restorable
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.status import OrderStatus, Phase, statuses_in
 from bitebyte.read_models.order_queue import Place, fair_queue, pace_of, place_in_queue
+from bitebyte.read_models.shortfalls import short_orders
 from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.kernel.backend import Backend
@@ -43,6 +45,8 @@ class OpenQueue(msgspec.Struct, frozen=True):
     """False if there may be more open orders than fit on one page."""
     expires_at_ms: dict[str, int] = {}
     """The expiry times of orders that are about to expire, by order id."""
+    shortfalls: dict[str, list[Ingredient]] = {}
+    """The ingredients that orders lack, by order id."""
 
 
 @dataclass(frozen=True)
@@ -60,7 +64,14 @@ class Queueing:
         page = await open_orders(self._backend, bar.value.id)
         queue, deadlines = await self.arrange(bar.value.id, page)
         orders = await self._ordering.named(queue)
-        return At(OpenQueue(orders, len(page) < PAGE_ITEMS_MAX, deadlines), index)
+        shortfalls = await self.shortfalls(queue)
+        return At(OpenQueue(orders, len(page) < PAGE_ITEMS_MAX, deadlines, shortfalls), index)
+
+    async def shortfalls(self, queue: Sequence[Order]) -> dict[str, list[Ingredient]]:
+        """Returns the `short_orders` of a queue that `arrange` has sorted."""
+        ids = {line.ingredient_id for order in queue for line in order.reservation}
+        rows = (await self._backend.rows([Ingredient.at(one) for one in ids])).values()
+        return short_orders(queue, [row for row in rows if isinstance(row, Ingredient)])
 
     async def arrange(
         self, bar_id: str, orders: Sequence[Order]

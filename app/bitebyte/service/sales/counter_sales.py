@@ -15,8 +15,8 @@ from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row, live
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.kernel.view import Rows
-from bitebyte.domain.orders.order import LineChangeKind, Order
-from bitebyte.domain.orders.status import OrderStatus
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.order_stock import first_poured_at_ms
 from bitebyte.domain.sales.counter_sales import RingUp, SaleQuote, quote_sale
 from bitebyte.domain.sales.sale_reversal import UndoSale
 from bitebyte.domain.sales.till_retries import copy_key
@@ -91,13 +91,7 @@ class Sales:
         if order is None:
             return ()
         ids = {line.ingredient_id for line in order.reservation}
-        served_ms = [
-            step.at_ms
-            for step in order.history
-            if step.edit and any(one.kind == LineChangeKind.SERVED for one in step.edit.changes)
-        ]
-        since_ms = min([*served_ms, order.reached_at_ms(OrderStatus.READY) or order.updated_at_ms])
-        names = await self._backend.queries.corrected_since(ids, since_ms)
+        names = await self._backend.queries.corrected_since(ids, first_poured_at_ms(order))
         rows = (await self._backend.rows({Ingredient.at(one) for one in ids})).values()
         return tuple(sorted(r.id for r in rows if isinstance(r, Ingredient) and r.name in names))
 

@@ -1,5 +1,6 @@
 """The shelf as stock: usual bottles, default alert levels and one-tap corrections."""
 
+import asyncio
 from typing import Any
 
 import pytest
@@ -126,9 +127,21 @@ async def test_a_bartender_corrects_the_estimate_while_orders_hold_stock(http: H
     assert await correct("c", correction="new_bottle") == ("ok", "700", [])
     assert await correct("double-tap", correction="new_bottle") == ("ok", "700", [])
     await order(shelf.owner, shelf.slug, martini)
-    assert await correct("c", correction="new_bottle") == ("ok", "640", []), "a retry"
+    assert await correct("c", correction="new_bottle") == ("ok", "700", []), "the first result"
+    assert (await shelf.levels())["Gin"]["available"]["amount"] == "640"
     assert await correct("d", packs="2") == ("ok", "680", [])
     assert await correct("e", packs="0.25") == ("out", "0", [1, 2, 3])
+
+
+async def test_identical_saves_and_taps_at_once_count_once(http: Http) -> None:
+    shelf = await new_shelf(http)
+    kinds, half = ("Gin", "Lime", "Lime juice", "Mint"), [{"id": "Gin", "packs": "0.5"}]
+    await asyncio.gather(*(shelf.tick(*kinds, levels=half) for _ in range(3)))
+    assert await shelf.stock() == {"Gin": ("350", "175"), "Lime": ("6", "2"), "Mint": None}
+    path = f"/ingredients/{(await shelf.levels())['Gin']['ingredient_id']}/level"
+    taps = (shelf.owner.post(path, {"correction": "new_bottle"}, status=200) for _ in range(2))
+    await asyncio.gather(*taps)
+    assert (await shelf.stock())["Gin"] == ("700", "175")
 
 
 async def test_after_an_empty_bottle_open_orders_come_out_of_the_new_one(http: Http) -> None:
@@ -140,6 +153,9 @@ async def test_after_an_empty_bottle_open_orders_come_out_of_the_new_one(http: H
     for correction, left, waiting in (("empty", 0, [1]), ("new_bottle", 6, [])):
         level = await shelf.owner.post(path, {"correction": correction}, status=200)
         assert (level["drinks_left"], level["order_numbers"]) == (left, waiting)
+        assert level["shortfall"]["amount"] == ("300" if waiting else "0")
+        shortfalls = (await shelf.owner.get(f"{shelf.path}/queue")).get("shortfalls", {})
+        assert [one["name"] for (one,) in shortfalls.values()] == ["Gin"] * len(waiting)
     assert (await shelf.stock())["Gin"] == ("700", "175")
 
 
@@ -155,6 +171,34 @@ async def test_during_an_upgrade_a_tick_that_cannot_be_tracked_changes_nothing(
         "PATCH", f"{shelf.path}/shelf", {"add": ["Gin"], "track": True}
     )
     assert (refused.json()["code"], await shelf.stock()) == ("not_yet_supported", {})
+
+
+async def test_corrections_work_during_an_upgrade_and_their_keys_outlast_it(
+    http: Http, member: OpenMember, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    shelf, key = await new_shelf(http), {"Idempotency-Key": "bottle"}
+    with monkeypatch.context() as patch:
+        patch.setattr(
+            type(member.node), "cluster", replace(member.node.cluster, cluster_version=10)
+        )
+        patch.setattr("bitebyte.node.node.LEVEL_WAIT_S_MAX", 0)  # The level will never rise.
+        await shelf.tick("Gin", "Mint")
+        levels = await shelf.levels()
+        gin, mint = (f"/ingredients/{levels[one]['ingredient_id']}/level" for one in levels)
+        assert (await shelf.owner.post(mint, {"correction": "empty"}, status=200))["marked_empty"]
+        for correction, left in (
+            ("empty", "0"),
+            ("new_bottle", "700"),
+            ("empty", "0"),
+            ("some_left", "175"),
+        ):
+            headers = key if correction == "new_bottle" else {}
+            level = await shelf.owner.post(
+                gin, {"correction": correction}, status=200, headers=headers
+            )
+            assert level["available"]["amount"] == left
+    await shelf.owner.post(gin, {"correction": "new_bottle"}, status=200, headers=key)
+    assert await shelf.stock() == {"Gin": ("175", "175"), "Mint": None}
 
 
 async def test_a_bad_level_names_its_field(http: Http) -> None:

@@ -357,7 +357,8 @@ def test_an_ingredient_that_makes_no_sense_is_refused(
 def test_an_empty_bottle_keeps_open_orders_but_never_resells_what_they_release(
     scene: BarScene,
 ) -> None:
-    scene.upgrade()
+    """Level 10, which old logs replay. `test_domain_levels.py` has the rules from level 11."""
+    scene.upgrade(10)
     gin = scene.ingredient("Gin", "700", threshold="175")
     drink = scene.product(takes(gin, "50"))
     poured, rejected = scene.order((drink, 1)), scene.order((drink, 2))

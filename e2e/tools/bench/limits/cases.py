@@ -68,6 +68,7 @@ from bitebyte.domain.inventory import (
     batch_recipe_commands,
     delivery_commands,
     ingredient_commands,
+    level_commands,
     movement_commands,
 )
 from bitebyte.domain.inventory.delivery import DELIVERY_LINES_MAX, DeliveryLine
@@ -197,6 +198,13 @@ def _goods(bar: FullBar) -> Steps:
         allergen_commands.DeclareContents, ingredient_id=made.id, abv_permille=1, allergens=()
     )
     yield bar.say(movement_commands.RecordStockMovement, **bar.movement(1, "count", 0))
+    yield bar.say(
+        level_commands.CorrectStockLevel,
+        ingredient_id=made.id,
+        statement="empty",
+        idempotency_key=bar.new_id(),
+        request_hash="0" * 64,
+    )
 
 
 def _delivery(bar: FullBar) -> Steps:

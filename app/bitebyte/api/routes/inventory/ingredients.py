@@ -151,11 +151,13 @@ class DeclarationRequest(RequestModel):
 
 
 class StockAnswer(TypedDict):
-    """Stock levels: available = on_hand - reserved."""
+    """Stock levels: available = on_hand - reserved. `shortfall` is what open orders need and the
+    bar lacks. Incoming stock covers it before any becomes available."""
 
     on_hand: QuantityAnswer
     reserved: QuantityAnswer
     available: QuantityAnswer
+    shortfall: QuantityAnswer
 
 
 class ConversionAnswer(TypedDict):
@@ -359,6 +361,7 @@ def ingredient_answer(kept: IngredientView) -> IngredientAnswer:
             "on_hand": quantity_answer(ingredient.on_hand, base_unit, unit),
             "reserved": quantity_answer(ingredient.reserved, base_unit, unit),
             "available": quantity_answer(ingredient.available, base_unit, unit),
+            "shortfall": quantity_answer(ingredient.missing, base_unit, unit),
         },
         "conversions": [
             {

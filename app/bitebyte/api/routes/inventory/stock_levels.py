@@ -45,7 +45,8 @@ class LevelRequest(RequestModel):
     bottle. `packs` also starts tracking an untracked ingredient.
 
     `new_bottle` makes one full bottle available, or adds `count` of a pack that is bought several
-    at a time. `some_left` makes at least a quarter of that available. After `empty` nothing is
+    at a time. `some_left` makes at least a quarter of that available. Both cover a shortfall first,
+    and repeating one changes nothing until the stock has changed. After `empty` nothing is
     available until stock is added, even if an order is cancelled."""
 
     correction: Correction | None = None
@@ -66,7 +67,7 @@ class StockLevelAnswer(TypedDict):
     staff said so. `drinks` names the first five of the `drink_count` drinks that use it.
     `drinks_left` is null if it is untracked or unused. `pack` is the bar's own or else the usual
     one. `shelf_kind` is the kind by which the shelf can track it. `alert` is its unresolved alert.
-    """
+    `shortfall` is what open orders need and the bar lacks."""
 
     ingredient_id: str
     name: str
@@ -74,6 +75,7 @@ class StockLevelAnswer(TypedDict):
     state: Literal["ok", "low", "out"]
     marked_empty: bool
     available: QuantityAnswer
+    shortfall: QuantityAnswer
     drinks_left: int | None
     drinks: list[str]
     drink_count: int
@@ -89,7 +91,7 @@ class StockLevelList(TypedDict):
 
 
 class CorrectedLevelAnswer(StockLevelAnswer):
-    """`order_numbers` lists the open orders that still need an ingredient that is now empty."""
+    """`order_numbers` lists the open orders that need the ingredient, if it has a shortfall."""
 
     order_numbers: list[int]
 
@@ -115,7 +117,8 @@ async def correct_stock_level(
     services: WithServices,
     idempotency_key: OptionalKey,
 ) -> At[CorrectedLevelAnswer]:
-    """Open orders keep their reservations. `some_left` and `empty` also acknowledge the alert."""
+    """Open orders stay, even if too little is left for them. `some_left` and `empty` also
+    acknowledge the alert."""
     corrected = await services.stock_levels.correct(
         caller, ingredient_id, _correction(body), idempotency_key
     )
@@ -154,6 +157,7 @@ def _level_answer(level: StockLevel) -> StockLevelAnswer:
         "state": state_of(ingredient, use),
         "marked_empty": ingredient.is_out,
         "available": quantity_answer(ingredient.available, ingredient.base_unit, ingredient.unit),
+        "shortfall": quantity_answer(ingredient.missing, ingredient.base_unit, ingredient.unit),
         "drinks_left": drinks_left(ingredient, use),
         "drinks": list(use.drinks[:DRINKS_NAMED_MAX]),
         "drink_count": len(use.drinks),

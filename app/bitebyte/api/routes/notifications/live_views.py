@@ -9,7 +9,7 @@ from typing_extensions import override
 from bitebyte.api.http.view_hub import PROMPT_S, View
 from bitebyte.api.routes.cluster.status import cluster_answer
 from bitebyte.api.routes.orders.lifecycle import OrderAnswer, seen_order_answer
-from bitebyte.api.routes.orders.queue import place_answer
+from bitebyte.api.routes.orders.queue import place_answer, shortfalls_answer
 from bitebyte.api.schemas.billing.tabs import shown_tab
 from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX
@@ -157,7 +157,7 @@ def _limits(is_available: bool, servings_left: int | None, needs_choice: bool) -
 
 @dataclass
 class BoardView(View):
-    """The open and ready orders by id, their `sequence`, and the expiry times of some."""
+    """The open and ready orders by id, their `sequence`, and some expiry times and shortfalls."""
 
     _services: Services
     _bar_id: str
@@ -173,6 +173,8 @@ class BoardView(View):
             self._has_moved = True
         elif event.kind == _PUBLISHED:
             self._is_relabelled = True
+        elif event.kind == STOCK_CHANGED:
+            self._has_moved = True  # A shortfall may have begun or ended. No label changes.
         else:
             return None
         return PROMPT_S
@@ -188,8 +190,10 @@ class BoardView(View):
         for seen in await self._services.ordering.named(set(orders.values()) - shown.keys()):
             shown[seen.order] = seen_order_answer(seen)
         self._shown = {one: shown[one] for one in orders.values()}
+        shortfalls = await self._services.queueing.shortfalls(queue)
         return {
             "sequence": list(orders),
+            **({"shortfalls": shortfalls_answer(shortfalls)} if shortfalls else {}),
             "expires_at": {one: time_answer(at_ms) for one, at_ms in deadlines.items()},
             **{one.id: answer for one, answer in self._shown.items()},
         }

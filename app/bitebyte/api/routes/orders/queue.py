@@ -1,5 +1,6 @@
 """Routes for the preparation queue, the pickup screen and wait estimates."""
 
+from collections.abc import Mapping, Sequence
 from typing import NotRequired
 
 from typing_extensions import TypedDict
@@ -9,20 +10,30 @@ from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.routes.orders.lifecycle import OrderAnswer, OrderId, seen_order_answer
 from bitebyte.api.schemas.quantities import time_answer
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.read_models.order_queue import Place
 from bitebyte.service.kernel.reads import At
 
 router = Routes("orders")
 
 
+class LackingIngredientAnswer(TypedDict):
+    """An ingredient of which too little is left for an order."""
+
+    ingredient_id: str
+    name: str
+
+
 class QueueAnswer(TypedDict):
     """Open orders in preparation order. With more than 200, the list is marked incomplete and holds
     the oldest. `expires_at` is present if orders expire within five minutes unless staff work on
-    the queue, and gives the times by order id."""
+    the queue, and gives the times by order id. `shortfalls` is present if stock does not cover
+    all orders, and gives what each affected order lacks, by order id."""
 
     items: list[OrderAnswer]
     is_complete: bool
     expires_at: NotRequired[dict[str, str]]
+    shortfalls: NotRequired[dict[str, list[LackingIngredientAnswer]]]
 
 
 class RestorableAnswer(TypedDict):
@@ -71,6 +82,8 @@ async def get_queue(
     }
     if deadlines := found.value.expires_at_ms:
         answer["expires_at"] = {one: time_answer(at_ms) for one, at_ms in deadlines.items()}
+    if found.value.shortfalls:
+        answer["shortfalls"] = shortfalls_answer(found.value.shortfalls)
     return At(answer, found.index)
 
 
@@ -106,6 +119,15 @@ async def get_place_in_queue(
     """Available to the customer who placed the order and to staff."""
     found = await services.queueing.place(caller, order_id, intent)
     return found.to(place_answer)
+
+
+def shortfalls_answer(
+    shortfalls: Mapping[str, Sequence[Ingredient]],
+) -> dict[str, list[LackingIngredientAnswer]]:
+    return {
+        order_id: [{"ingredient_id": one.id, "name": one.name} for one in lacking]
+        for order_id, lacking in shortfalls.items()
+    }
 
 
 def place_answer(place: Place | None) -> PlaceAnswer:

@@ -1,0 +1,251 @@
+"""One-tap stock corrections. The command holds what staff said, and the handler finds the level."""
+
+from typing import Any, Final, Literal
+
+import msgspec
+
+from bitebyte.domain.bars.membership import BarMember, is_member
+from bitebyte.domain.inventory.alert_acknowledgement import AcknowledgeAlert, acknowledge_alert
+from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient
+from bitebyte.domain.inventory.ingredient_commands import (
+    UpdateIngredient,
+    put_edited_ingredient,
+    update_ingredient,
+)
+from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion
+from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
+from bitebyte.domain.inventory.stock import (
+    EXACT,
+    emit_stock_changed,
+    in_unit,
+    open_alert_keys,
+    set_stock,
+    without_missing_stock,
+)
+from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
+from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.handlers import ReadSet, handles
+from bitebyte.domain.kernel.idempotency import apply_once, record_keys
+from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
+from bitebyte.domain.kernel.results import Applied, FieldError, Refused
+from bitebyte.domain.kernel.units import MILLIONTHS, divide_half_up, format_amount
+from bitebyte.domain.kernel.view import View, find, find_or, require
+
+Statement = Literal["new_bottle", "some_left", "empty", "packs", "start_tracking"]
+
+ACKNOWLEDGING: Final = frozenset({"some_left", "empty"})
+"""The statements that also acknowledge the ingredient's alert."""
+
+_COUNTS: Final = frozenset({"empty", "packs", "start_tracking"})
+"""The statements that give the whole level. The others are relative to the stock on hand."""
+
+
+class TrackingDefaults(msgspec.Struct, frozen=True, gc=False, kw_only=True):
+    """The settings that an ingredient gets when tracking starts, unless it has its own."""
+
+    conversions: tuple[UnitConversion, ...]
+    pack_unit: str | None
+    threshold_base: int
+    threshold_amount: str
+    threshold_unit: str
+
+
+class CorrectStockLevel(
+    Command[Ingredient], frozen=True, gc=False, tag="correct_stock_level", kw_only=True
+):
+    """Corrects a stock level, once per idempotency key, and returns the ingredient.
+
+    `packs` sets the level, and starts tracking if need be. `start_tracking` does the same, but
+    leaves a tracked ingredient as it is. The other statements only mark an untracked ingredient as
+    in or out of stock. Refusals: ingredient_not_found, validation_failed, invalid_ingredient,
+    stock_limit_exceeded, idempotency_key_reused.
+    """
+
+    ingredient_id: str
+    statement: Statement
+    packs_millionths: int = 0
+    pack_base: int = 0
+    """The size of the bottle or fruit that staff were shown, or 0 if there is none."""
+    packs_bought: int = 1
+    """If this is more than 1, `new_bottle` means that so many were bought."""
+    pour_base: int = 1
+    """The usual pour, which is the least that `some_left` makes available."""
+    defaults: TrackingDefaults | None = None
+    idempotency_key: str = ""
+    request_hash: str = ""
+
+    @property
+    def sets_packs(self) -> bool:
+        return self.statement in {"packs", "start_tracking"}
+
+
+def correct_stock_level(view: View, command: CorrectStockLevel) -> Applied[Ingredient]:
+    if command.idempotency_key:
+        return apply_once(view, command, _correct, Ingredient)
+    return _correct(view, command)
+
+
+def _correct(view: View, command: CorrectStockLevel) -> Applied[Ingredient]:
+    before = find(view, Ingredient, command.ingredient_id)
+    if before is None or not is_member(view, before.bar_id, command.actor_id):
+        return refuse("ingredient_not_found", "This ingredient does not exist.")
+    if before.tracking == EXACT and command.statement == "start_tracking":
+        return accept(before)
+    if (unsized := refuse_unsized(command, before)) is not None:
+        return Applied(unsized)
+    changes, refusal = Changeset(view, command.id), None
+    if before.tracking == EXACT:
+        refusal = _set_level(changes, command, before)
+    elif command.sets_packs:
+        refusal = _start_tracking(changes, command, before)
+    elif before.is_out != (command.statement == "empty"):
+        marked = msgspec.structs.replace(before, is_out=not before.is_out)
+        put_edited_ingredient(changes, before, marked, command.at_ms)
+    if refusal is not None:
+        return refusal
+    after = require(changes, Ingredient, before.id)
+    if after != before:
+        emit_stock_changed(changes, after.bar_id, [after])
+    if after.open_alert_id is not None and command.statement in ACKNOWLEDGING:
+        seen = AcknowledgeAlert(
+            at_ms=command.at_ms, actor_id=command.actor_id, alert_id=after.open_alert_id
+        )
+        changes.take_over(acknowledge_alert(changes, seen))
+    return changes.close(after)
+
+
+def refuse_unsized(command: CorrectStockLevel, ingredient: Ingredient) -> Refused | None:
+    """Returns a refusal if the statement is about packs, and their size is unknown."""
+    opens_pack = command.statement == "new_bottle" and ingredient.tracking == EXACT
+    if command.pack_base > 0 or not (command.sets_packs or opens_pack):
+        return None
+    pointer = "/correction" if opens_pack else "/packs"
+    message = "needs the ingredient's pack size: enter it, or record a quantity instead"
+    return Refused("validation_failed", f"`{pointer}` {message}.", (FieldError(pointer, message),))
+
+
+def stated_on_hand(command: CorrectStockLevel, ingredient: Ingredient) -> int:
+    """Returns the stock on hand after the statement. `new_bottle` and `some_left` never lower it,
+    and assume that the old bottle still holds what orders have reserved from it."""
+    if command.sets_packs:
+        return max(divide_half_up(command.packs_millionths * command.pack_base, MILLIONTHS), 0)
+    if command.statement == "empty":
+        return 0
+    purchase = command.pack_base * command.packs_bought
+    if command.statement == "some_left":
+        available = max(purchase // 4, command.pour_base)
+    elif command.packs_bought > 1:
+        available = ingredient.available + purchase
+    else:
+        # The old bottle's remainder is dropped, so that errors do not add up from one to the next.
+        available = purchase
+    return ingredient.reserved + max(available, ingredient.available)
+
+
+def defaults_edit(
+    command: CorrectStockLevel, ingredient: Ingredient, details: IngredientDetails
+) -> UpdateIngredient:
+    """Returns the edit that fills in the pack and alert level, where the bar has entered none."""
+    edit = UpdateIngredient(ingredient_id=ingredient.id)
+    if (defaults := command.defaults) is None:
+        return edit
+    conversions = {one.unit: one for one in (*defaults.conversions, *details.conversions)}
+    edit = msgspec.structs.replace(
+        edit,
+        conversions=tuple(conversions.values()),
+        pack_unit=defaults.pack_unit if details.pack_unit is None else None,
+    )
+    if ingredient.threshold_base is not None:
+        return edit
+    return msgspec.structs.replace(
+        edit,
+        threshold_base=defaults.threshold_base,
+        threshold_amount=defaults.threshold_amount,
+        threshold_unit=defaults.threshold_unit,
+    )
+
+
+def _start_tracking(
+    changes: Changeset, command: CorrectStockLevel, before: Ingredient
+) -> Applied[Any] | None:
+    edit = msgspec.structs.replace(
+        defaults_edit(command, before, find_or(changes, IngredientDetails(before.id))),
+        id=changes.next_id(),
+        at_ms=command.at_ms,
+        actor_id=command.actor_id,
+    )
+    edited = update_ingredient(changes, edit)
+    if isinstance(edited.result, Refused):
+        return edited
+    changes.take_over(edited)
+    tracked = msgspec.structs.replace(
+        edited.result.answer, tracking=EXACT, is_out=False, version=before.version + 1
+    )
+    # A first count would show as a gain in the variance report.
+    return _set_level(changes, command, tracked, is_received=tracked.on_hand == 0)
+
+
+def _set_level(
+    changes: Changeset, command: CorrectStockLevel, before: Ingredient, *, is_received: bool = False
+) -> Applied[Any] | None:
+    """Stores the level of a tracked ingredient, with its ledger entry."""
+    is_count = command.statement in _COUNTS
+    is_purchase = command.statement == "new_bottle" and command.packs_bought > 1
+    if before.last_correction == command.statement:
+        return None
+    before = without_missing_stock(changes, before, command.at_ms)
+    on_hand = stated_on_hand(command, before)
+    if on_hand > ON_HAND_BASE_MAX:
+        most = in_unit(before, ON_HAND_BASE_MAX)
+        return refuse("stock_limit_exceeded", f"No more than {most} can be on hand.")
+    delta = on_hand - before.on_hand
+    is_received = delta > 0 and (is_received or command.statement == "new_bottle")
+    if delta or is_count:
+        changes.put(
+            StockMovement(
+                id=command.id,
+                bar_id=before.bar_id,
+                ingredient_id=before.id,
+                kind=(MovementKind.RECEIVE if is_received else MovementKind.COUNT).value,
+                delta_base=delta,
+                amount=format_amount(delta if is_received else on_hand, before.unit),
+                unit=before.unit,
+                reason="",
+                actor_id=command.actor_id,
+                order_id=None,
+                at_ms=command.at_ms,
+            )
+        )
+    if on_hand == 0:
+        before = msgspec.structs.replace(before, is_out=True)
+    after = set_stock(
+        changes, before, on_hand, before.reserved, command.at_ms, may_refill=True, is_count=is_count
+    )
+    if not is_count and not is_purchase:
+        changes.put(msgspec.structs.replace(after, last_correction=command.statement))
+    return None
+
+
+def _reads_correct_stock_level(view: View, command: CorrectStockLevel) -> ReadSet:
+    yield [
+        Ingredient.at(command.ingredient_id),
+        IngredientDetails.at(command.ingredient_id),
+        *(record_keys(command) if command.idempotency_key else ()),
+    ]
+    ingredient = find(view, Ingredient, command.ingredient_id)
+    if ingredient is not None:
+        member = BarMember.at(ingredient.bar_id, command.actor_id)
+        yield [member, *open_alert_keys(view, [ingredient.id])]
+
+
+HANDLERS: Final = (
+    handles(
+        CorrectStockLevel,
+        correct_stock_level,
+        reads=_reads_correct_stock_level,
+        area="stock",
+        audit=Ingredient,
+        level=SHORTFALL_LEVEL,
+        action="update_ingredient",
+    ),
+)

@@ -1,0 +1,201 @@
+"""One-tap corrections, and the shortfall that they can leave for open orders."""
+
+from typing import Any
+
+import pytest
+from bar_scene import DAY, BarScene, takes
+
+from bitebyte.domain.billing.till_requests import TillRequest
+from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
+from bitebyte.domain.inventory.level_commands import CorrectStockLevel, TrackingDefaults
+from bitebyte.domain.kernel.audit_event import AuditEvent
+from bitebyte.domain.orders.edits import EditOrder, LineEdit
+from bitebyte.domain.orders.order import OrderLineInput
+from bitebyte.domain.orders.recalls import RecallOrder
+from bitebyte.domain.orders.transitions import ExpireUnclaimedOrder
+from bitebyte.read_models.shortfalls import short_orders
+
+MADE = ("accepted", "preparing", "ready")
+QUARTER = {"packs_millionths": 250_000}
+
+
+class Bottle(BarScene):
+    """A 700 ml bottle of gin, and an open order for six drinks of 50 ml."""
+
+    def __init__(self, level: int = 11) -> None:
+        super().__init__()
+        self.upgrade(level)
+        self.gin = self.ingredient("Gin", "700", threshold="100")
+        self.drink = self.product(takes(self.gin, "50"))
+        self.open = self.order((self.drink, 6)).id
+
+    def saying(self, statement: str, **fields: Any) -> CorrectStockLevel:
+        fields = {"ingredient_id": self.gin, "pack_base": 700_000} | fields
+        return self.say(CorrectStockLevel, statement=statement, **fields)
+
+    def tap(self, statement: str, **fields: Any) -> tuple[int, int, int]:
+        self.accepted(self.saying(statement, **fields))
+        return self.level()
+
+    def level(self) -> tuple[int, int, int]:
+        """Returns the millilitres on hand, available and missing."""
+        gin = self.the_ingredient(self.gin)
+        return gin.on_hand // 1000, gin.available // 1000, gin.missing // 1000
+
+    def receive(self) -> tuple[int, int, int]:
+        self.accepted(self.movement(self.gin, "receive", "700"))
+        return self.level()
+
+    def step(self, *path: str) -> tuple[int, int, int]:
+        self.move(self.open, *path)
+        return self.level()
+
+    def recall(self) -> tuple[int, int, int]:
+        version = self.the_order(self.open).version
+        self.accepted(self.say(RecallOrder, order_id=self.open, expected_version=version))
+        return self.level()
+
+    def editing(self, edit: LineEdit) -> EditOrder:
+        request = TillRequest(self.bar_id, DAY)
+        return self.say(
+            EditOrder, request=request, order_id=self.open, expected_version=None, changes=(edit,)
+        )
+
+
+@pytest.mark.parametrize(
+    ("statement", "level"), [("new_bottle", (700, 400, 0)), ("some_left", (175, 0, 125))]
+)
+def test_a_second_tap_after_an_empty_bottle_adds_nothing(
+    statement: str, level: tuple[int, int, int]
+) -> None:
+    bar = Bottle()
+    assert bar.tap("empty") == (0, 0, 300)
+    assert [bar.tap(statement), bar.tap(statement)] == [level, level]
+
+
+def test_a_new_bottle_counts_again_once_the_stock_has_changed() -> None:
+    bar = Bottle()
+    assert bar.tap("new_bottle") == (1000, 700, 0)
+    assert bar.step(*MADE) == (700, 700, 0)
+    bar.order((bar.drink, 14))
+    assert bar.tap("new_bottle") == (1400, 700, 0)
+
+
+def test_a_delivery_covers_the_shortfall_first() -> None:
+    bar = Bottle()
+    bar.tap("empty")
+    assert bar.receive() == (700, 400, 0)
+    assert bar.step("rejected") == (700, 700, 0)
+
+
+def test_every_purchase_of_several_packs_adds_to_the_stock() -> None:
+    bar, limes = Bottle(), {"pack_base": 50_000, "packs_bought": 6}
+    bar.tap("empty")
+    assert bar.tap("new_bottle", **limes) == (300, 0, 0)
+    assert bar.tap("new_bottle", **limes) == (600, 300, 0)
+    assert bar.step("rejected") == (600, 600, 0)
+
+
+@pytest.mark.parametrize("end", ["rejected", "expired"])
+def test_a_level_below_the_reservations_is_kept(end: str) -> None:
+    bar = Bottle()
+    assert bar.tap("packs", **QUARTER) == (175, 0, 125)
+    assert bar.refused(bar.placing((bar.drink, 1))).code == "insufficient_stock"
+    if end == "expired":
+        bar.at_ms += 24 * 3_600_000
+        bar.accepted(bar.say(ExpireUnclaimedOrder, order_id=bar.open))
+    else:
+        bar.step(end)
+    assert bar.level() == (175, 175, 0)
+
+
+def test_an_order_that_is_made_anyway_uses_up_the_rest_and_its_recall_invents_nothing() -> None:
+    bar = Bottle()
+    bar.tap("packs", **QUARTER)
+    assert bar.step(*MADE) == (0, 0, 0)
+    bar.receive()
+    assert bar.recall() == (700, 400, 0)
+
+
+def test_a_recall_returns_only_what_was_poured_since_the_last_count() -> None:
+    bar = Bottle()
+    bar.tap("packs", packs_millionths=1_000_000)
+    bar.step(*MADE)
+    assert bar.recall() == (700, 400, 0)
+    bar.step("ready")
+    bar.tap("empty")
+    assert bar.recall() == (0, 0, 300)
+
+
+def test_an_edit_can_shrink_or_serve_a_short_order_but_not_sell_missing_stock() -> None:
+    bar = Bottle()
+    other = bar.product(takes(bar.gin, "50"))
+    bar.tap("packs", **QUARTER)
+    swap = LineEdit(0, "swap", 1, replacement=OrderLineInput(other, 1))
+    for edit in (LineEdit(0, "set_quantity", 7), LineEdit(0, "remake", 1), swap):
+        assert bar.refused(bar.editing(edit)).code == "insufficient_stock"
+    bar.accepted(bar.editing(LineEdit(0, "serve", 1)))
+    assert bar.level() == (125, 0, 125)
+    bar.accepted(bar.editing(LineEdit(0, "void", 3)))
+    assert bar.level() == (125, 25, 0)
+
+
+@pytest.mark.parametrize("way", ["delivery", "new_bottle", "count", "tracking", "made"])
+def test_an_empty_mark_from_level_10_becomes_a_shortfall(way: str) -> None:
+    bar = Bottle(level=10)
+    bar.accepted(bar.movement(bar.gin, "count", "0", marks_empty=True))
+    bar.upgrade()
+    assert bar.level() == (300, 0, 300)
+    if way == "tracking":
+        for fields in ({"tracking": "ample"}, {"is_out": False}, {"tracking": "exact"}):
+            bar.accepted(bar.say(UpdateIngredient, ingredient_id=bar.gin, **fields))
+    elif way == "made":
+        bar.step(*MADE)
+        bar.recall()
+    if way == "new_bottle":
+        bar.tap(way)
+    else:
+        bar.accepted(bar.movement(bar.gin, "count" if way == "count" else "receive", "700"))
+    assert bar.level() == (700, 400, 0)
+
+
+def test_a_late_retry_returns_the_first_result_and_leaves_an_untracked_ingredient_out() -> None:
+    bar = Bottle()
+    mint = {"ingredient_id": bar.ingredient("Mint", tracking="ample")}
+    once = {"idempotency_key": "back", "request_hash": "same", **mint}
+    bar.tap("empty", **mint)
+    first = bar.accepted(bar.saying("new_bottle", **once)).answer
+    bar.tap("empty", **mint)
+    retried = bar.do(bar.saying("new_bottle", **once))
+    assert (retried.result.answer, first.is_out, retried.changes) == (first, False, ())
+
+
+def test_tracking_starts_once_and_defaults_never_replace_the_bars_own_alert_level() -> None:
+    bar = Bottle()
+    bar.gin = bar.ingredient("Rum", threshold="50", tracking="ample")
+    threshold: dict[str, Any] = {
+        "threshold_base": 175_000, "threshold_amount": "175", "threshold_unit": "ml",
+    }  # fmt: skip
+    defaults = TrackingDefaults(conversions=(), pack_unit=None, **threshold)
+    assert bar.tap("start_tracking", defaults=defaults, **QUARTER) == (175, 175, 0)
+    assert bar.tap("start_tracking", packs_millionths=1_000_000) == (175, 175, 0)
+    edit = bar.say(UpdateIngredient, ingredient_id=bar.gin, is_default_threshold=True, **threshold)
+    assert bar.accepted(edit).answer.threshold_base == 50_000
+
+
+def test_only_a_correction_without_a_ledger_entry_is_in_the_audit_log() -> None:
+    bar = Bottle()
+    logged = [
+        [row.changes for row in applied.changes if isinstance(row, AuditEvent)]
+        for one in (bar.gin, bar.ingredient("Mint", tracking="ample"))
+        for applied in [bar.do(bar.saying("empty", ingredient_id=one))]
+    ]
+    assert [[change.field for (change,) in one] for one in logged] == [[], ["is_out"]]
+
+
+def test_a_shortfall_affects_the_orders_that_the_stock_cannot_cover_in_turn() -> None:
+    bar = Bottle()
+    queue = [bar.the_order(bar.open), *(bar.order((bar.drink, count)) for count in (2, 2, 1))]
+    bar.tap("packs", **QUARTER)
+    affected = short_orders(queue, [bar.the_ingredient(bar.gin)])
+    assert [order.id in affected for order in queue] == [True, False, True, False]
