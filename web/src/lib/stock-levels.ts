@@ -85,11 +85,17 @@ export function describeAffected({ drinks, drink_count: count }: Level): string 
   return count === 0 ? "" : t`Affects ${names}.`;
 }
 
+/** "300 ml short for open orders". Empty if the stock covers them. */
+export function describeShortfall({ shortfall }: Pick<Level, "shortfall">): string {
+  const quantity = formatQuantity(shortfall);
+  return shortfall.base > 0 ? t`${quantity} short for open orders` : "";
+}
+
 export function describeLevel(level: Level): string {
   return `${describeState(level)} ${describeAffected(level)}`.trim();
 }
 
-/** The new state, or the open orders that need an empty ingredient. */
+/** The new state, or the open orders that need an ingredient of which too little is left. */
 export function describeCorrected(level: CorrectedLevelAnswer): string {
   const { name, order_numbers: numbers } = level;
   if (numbers.length === 0) return describeState(level);
@@ -97,7 +103,7 @@ export function describeCorrected(level: CorrectedLevelAnswer): string {
     numbers.map((number) => `#${number}`),
     5,
   );
-  return t`${name} has run out, but open orders need it: ${orders}. Reject any that you can’t make.`;
+  return t`There isn’t enough ${name} for these open orders: ${orders}. Reject any that you can’t make.`;
 }
 
 /** Sorts what has run out first, then what has the fewest drinks left. */

@@ -14,6 +14,7 @@ import {
   describeCorrected,
   describeDrinksLeft,
   describePacks,
+  describeShortfall,
   useCorrectLevel,
   useStockLevels,
   type Level,
@@ -78,7 +79,7 @@ function sortLevels(all: readonly Level[]): Level[] {
 }
 
 function describeDetail(level: Level): string {
-  if (level.state === "out") return describeAffected(level);
+  if (level.state === "out") return describeShortfall(level) || describeAffected(level);
   return level.drinks_left === null ? "" : describeDrinksLeft(level.drinks_left);
 }
 

@@ -1,6 +1,6 @@
 import { useMutation, useMutationState, useQuery, useQueryClient, type QueryClient } from "@tanstack/react-query";
 import { getQueue, listBarOrders, listRestorableOrders, moveOrder, recallOrder, restoreOrder } from "~/client/sdk.gen";
-import type { OrderAnswer } from "~/client/types.gen";
+import type { LackingIngredientAnswer, OrderAnswer, QueueAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { noteNews, readNotOlder } from "~/lib/bar-news";
 import { useTopic } from "~/lib/live";
@@ -8,15 +8,16 @@ import { hasEnded, wayTo } from "~/lib/order-status";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { refreshQueries, showPushed } from "~/lib/refresh-queries";
 
-/** `expires_at` only shortly before it does. */
-export type Order = OrderAnswer & { expires_at?: string | undefined };
+/** `expires_at` only shortly before it does, and `lacks` only if the stock does not cover it. */
+export type Order = OrderAnswer & { expires_at?: string | undefined; lacks?: LackingIngredientAnswer[] | undefined };
 export type Disposition = "release" | "waste";
 
 const PAGE_SIZE = 100;
 const PAGES_MAX = 2; // 200 orders that wait to be picked up: more than any bar can look at.
 const RESTORABLE_POLL_MS = 30_000; // They leave the list after an hour, without an event.
 
-type BoardItems = { sequence: string[]; expires_at: Record<string, string> } & Record<string, OrderAnswer>;
+type BoardItems = { sequence: string[]; expires_at: Record<string, string> } & Pick<QueueAnswer, "shortfalls"> &
+  Record<string, OrderAnswer>;
 
 /** By id, orders as this page has changed them, until the stream has caught up. */
 const ahead = new Map<string, Order>();
@@ -40,7 +41,10 @@ function readOrders(bar: string): Promise<Order[]> {
     // An order may have become ready between the two answers.
     const readyIds = new Set(ready.map(({ id }) => id));
     const open: Order[] = queue.items.filter(({ id }) => !readyIds.has(id));
-    for (const order of open) order.expires_at = queue.expires_at?.[order.id];
+    for (const order of open) {
+      order.expires_at = queue.expires_at?.[order.id];
+      order.lacks = queue.shortfalls?.[order.id];
+    }
     return [...open, ...ready];
   });
 }
@@ -58,7 +62,8 @@ export function useWorkingOrders(bar: string) {
       for (const { id, version } of ahead.values())
         if (updates === 0 || (items[id]?.version ?? version) >= version) ahead.delete(id);
       // An earlier update must not put a ticket back where the bartender has just taken it from.
-      const orderOf = (id: string) => ahead.get(id) ?? { ...(items[id] as Order), expires_at: items.expires_at[id] };
+      const orderOf = (id: string) =>
+        ahead.get(id) ?? { ...(items[id] as Order), expires_at: items.expires_at[id], lacks: items.shortfalls?.[id] };
       showPushed(queryClient, queryKey, () =>
         items.sequence.map(orderOf).filter(({ id, status }) => !ahead.has(id) || !hasEnded(status)),
       );

@@ -17,8 +17,9 @@ interface CancelFormProps {
 
 /** Why an order is not made; and, once it was begun, what became of what was in the shaker. */
 export function CancelForm({ order, onMove, onClose }: CancelFormProps) {
-  const [reason, setReason] = useState("");
-  const [disposition, setDisposition] = useState<Disposition>("waste");
+  const isShort = order.lacks !== undefined;
+  const [reason, setReason] = useState(isShort ? t`We ran out of something` : "");
+  const [disposition, setDisposition] = useState<Disposition>(isShort ? "release" : "waste");
   const { number, status } = order;
   const exit = exitOf(status);
   const verb = textsOf(exit).button;

@@ -4,8 +4,9 @@ import { Button } from "~/components/button";
 import { Icon, type IconName } from "~/components/icon";
 import { describeChoices } from "~/lib/choices";
 import type { OrderNames } from "~/lib/order-names";
-import { nextOf, textsOf } from "~/lib/order-status";
+import { exitOf, nextOf, textsOf } from "~/lib/order-status";
 import { describeLabel } from "~/lib/label";
+import { joinNames } from "~/lib/lists";
 import { describeSubstitutions } from "~/lib/substitutions";
 import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
@@ -14,6 +15,8 @@ import { OrderDialog } from "./order-dialog";
 import type { Recipes } from "./recipes-api";
 import { TicketRecipe } from "./ticket-recipe";
 import styles from "./card.module.css";
+
+const LACKING_NAMED_MAX = 3;
 
 /** What all cards of the board know of it. */
 export interface OnBoard {
@@ -43,7 +46,7 @@ interface OrderCardProps {
 
 /** What a bartender needs of an order from two metres away; the rest is behind its number. */
 export function OrderCard({ order, column, board }: OrderCardProps) {
-  const [isOpen, setIsOpen] = useState(false);
+  const [dialog, setDialog] = useState<"details" | "cancel" | null>(null);
   const { id, number, status } = order;
   const { arrivals, marked, isTight, now, onMove, onPrint } = board;
   const urgency = urgencyOf(order, now);
@@ -54,6 +57,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
       data-order-id={id}
       data-status={status}
       data-urgency={urgency}
+      data-short={order.lacks !== undefined}
       data-arrival={arrivals.has(id)}
       data-marked={marked.includes(order)}
       aria-label={t`Order ${number}`}
@@ -65,7 +69,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
             aria-label={t`Details for order ${number}`}
             aria-haspopup="dialog"
             data-key="o"
-            onClick={() => setIsOpen(true)}
+            onClick={() => setDialog("details")}
           >
             {number}
           </button>
@@ -78,17 +82,19 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
       {order.expires_at !== undefined && <Expiry at={order.expires_at} />}
       <Round order={order} heldBack={board.heldBack} />
       <Drinks order={order} board={board} />
+      <Shortfall order={order} names={board.names} onCancel={() => setDialog("cancel")} />
       <Steps order={order} column={column} board={board} />
       {/* A key without a button in sight: the dialog has it. */}
       <button type="button" hidden aria-label={t`Print ticket`} data-key="p" onClick={() => onPrint(order)} />
-      {isOpen && (
+      {dialog !== null && (
         <OrderDialog
           order={order}
           follows={board.heldBack.get(order)?.number}
           names={board.names}
+          startsCancelling={dialog === "cancel"}
           onMove={onMove}
           onPrint={onPrint}
-          onClose={() => setIsOpen(false)}
+          onClose={() => setDialog(null)}
         />
       )}
     </li>
@@ -137,6 +143,24 @@ function Who({ order: { customer_name: name, table_name: table, status }, isHome
 function Expiry({ at }: { at: string }) {
   const time = formatClock(at);
   return <p className={styles.expiry}>{t`Expires at ${time}`}</p>;
+}
+
+function Shortfall({ order, names, onCancel }: { order: Order; names: OrderNames; onCancel(): void }) {
+  const { number, status, lacks } = order;
+  if (lacks === undefined) return null;
+  const ingredients = joinNames(
+    lacks.map(({ name }) => names.ingredient(name).text),
+    LACKING_NAMED_MAX,
+  );
+  const exit = textsOf(exitOf(status)).button;
+  return (
+    <div className={styles.shortfall} data-testid="shortfall">
+      <strong>{t`Not enough: ${ingredients}`}</strong>
+      <Button look="danger" aria-haspopup="dialog" aria-label={t`${exit} order ${number}`} onClick={onCancel}>
+        {exit}
+      </Button>
+    </div>
+  );
 }
 
 /** Names a held-back order on the earlier ticket too, because its own may be far down the column. */

@@ -18,14 +18,16 @@ interface OrderDialogProps {
   /** The number of the guest's earlier order, if the queue holds this one back for it. */
   follows: number | undefined;
   names: OrderNames;
+  /** Opens at the form that rejects or cancels the order. */
+  startsCancelling: boolean;
   onMove(move: Move): void;
   onPrint(order: Order): void;
   onClose(): void;
 }
 
 /** What is rarely done with an order, in buttons that a wet hand hits. */
-export function OrderDialog({ order, follows, names, onMove, onPrint, onClose }: OrderDialogProps) {
-  const [isCancelling, setIsCancelling] = useState(false);
+export function OrderDialog({ order, follows, names, startsCancelling, onMove, onPrint, onClose }: OrderDialogProps) {
+  const [isCancelling, setIsCancelling] = useState(startsCancelling);
   const [isEditing, setIsEditing] = useState(false);
   const { number, status, lines } = order;
   const exit = textsOf(exitOf(status)).button;

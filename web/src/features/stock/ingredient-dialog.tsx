@@ -6,6 +6,7 @@ import { Form } from "~/components/staff/form";
 import { Loaded } from "~/components/staff/section";
 import { useBar } from "~/lib/bar";
 import { formatQuantity } from "~/lib/quantity";
+import { describeShortfall } from "~/lib/stock-levels";
 import { useIsOwner } from "~/lib/session";
 import { useCreateIngredient, type Ingredient } from "./api";
 import { BatchForm } from "./batch-form";
@@ -63,6 +64,7 @@ function describeStock({ tracking, stock }: Ingredient): string {
   if (tracking !== "exact")
     return t`This ingredient isn’t tracked. While it’s out of stock, drinks that need it can’t be ordered.`;
   const [there, promised] = [formatQuantity(stock.on_hand), formatQuantity(stock.reserved)];
+  if (stock.shortfall.base > 0) return [t`${there} on hand`, describeShortfall(stock)].join(" · ");
   return stock.reserved.base > 0 ? t`${there} on hand, ${promised} reserved` : t`${there} on hand`;
 }
 

@@ -3,7 +3,12 @@ import type { ProductAnswer } from "~/client/types.gen";
 import { countDrinksLeft, formatPacks, levelOf, levelRatio, usualPours } from "./level";
 
 const ml = (amount: number) => ({ amount: String(amount), unit: "ml", base: amount * 1000, base_unit: "ul" });
-const stock = (available: number) => ({ on_hand: ml(available), reserved: ml(0), available: ml(available) });
+const stock = (available: number) => ({
+  on_hand: ml(available),
+  reserved: ml(0),
+  available: ml(available),
+  shortfall: ml(0),
+});
 
 it.each([
   ["exact", false, false, 500, "fine"],

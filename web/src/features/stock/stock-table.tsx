@@ -4,6 +4,7 @@ import { Table } from "~/components/staff/table";
 import { Pill } from "~/components/states";
 import { formatLocale } from "~/lib/language";
 import { formatQuantity } from "~/lib/quantity";
+import { describeShortfall } from "~/lib/stock-levels";
 import { useProducts, type Ingredient } from "./api";
 import {
   countDrinksLeft,
@@ -98,7 +99,7 @@ function showAvailable(one: Ingredient) {
   return (
     <>
       <span data-testid="available">{formatQuantity(one.stock.available)}</span>
-      <Hint>{formatPacks(one)}</Hint>
+      <Hint>{describeShortfall(one.stock) || formatPacks(one)}</Hint>
     </>
   );
 }
