@@ -57,6 +57,7 @@ from bitebyte.domain.inventory import (
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import HandlerSpec
 from bitebyte.domain.kernel.optional_fields import field_level
+from bitebyte.domain.kernel.preconditions import with_preconditions
 from bitebyte.domain.legacy import commands as legacy_commands
 from bitebyte.domain.menu import (
     allergen_commands,
@@ -152,7 +153,7 @@ _MODULES: Final = (
 )
 
 HANDLERS: Final[Mapping[type[AnyCommand], HandlerSpec]] = {
-    handling.command: with_first_result(with_set_off(with_accounting(handling)))
+    handling.command: with_preconditions(with_first_result(with_set_off(with_accounting(handling))))
     for modules in _MODULES
     for module in modules
     for handling in module.HANDLERS

@@ -10,12 +10,15 @@ from bitebyte.domain.audit import audited
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.inventory import barcode_commands
 from bitebyte.domain.inventory import ingredient_commands as ingredients
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.preconditions import PRECONDITIONS_LEVEL, with_preconditions
 from bitebyte.domain.kernel.results import Applied, Refused
-from bitebyte.domain.kernel.view import View, find_or
+from bitebyte.domain.kernel.roster import has_level
+from bitebyte.domain.kernel.view import View, find, find_or
 from bitebyte.domain.menu import (
     arrangement,
     import_commands,
@@ -37,7 +40,7 @@ Edit = (
 )
 
 _EDITS: Final = {
-    handling.command: handling
+    handling.command: with_preconditions(handling)
     for module in (
         arrangement,
         product_commands,
@@ -52,12 +55,13 @@ _EDITS: Final = {
 
 class EditWithRenames(Command[Any], frozen=True, gc=False, tag="edit_with_renames", kw_only=True):
     """Applies `edit` and its renames, and returns the result or refusal of `edit`. The proposer
-    computes the renames, because the state machine cannot list a bar's products."""
+    computes the section renames, because the state machine cannot list a bar's products."""
 
     bar_id: str
     edit: Edit
     sections: tuple[Rename, ...] = ()
     ingredients: tuple[Rename, ...] = ()
+    """Ignored from `PRECONDITIONS_LEVEL`, where the handler compares the names itself."""
 
 
 def edit_with_renames(view: View, command: EditWithRenames) -> Applied[Any]:
@@ -70,8 +74,16 @@ def edit_with_renames(view: View, command: EditWithRenames) -> Applied[Any]:
     changes.take_over(applied)
     _follow_in_terms(changes, command.bar_id, command.sections)
     _follow_in_price_rules(changes, command.bar_id, command.sections)
-    _follow_in_translations(changes, command.bar_id, command.sections + command.ingredients)
+    renames = command.sections + _ingredient_renames(view, command, applied.result.answer)
+    _follow_in_translations(changes, command.bar_id, renames)
     return changes.close(applied.result.answer)
+
+
+def _ingredient_renames(view: View, command: EditWithRenames, after: object) -> tuple[Rename, ...]:
+    if not isinstance(after, Ingredient) or not has_level(view, PRECONDITIONS_LEVEL):
+        return command.ingredients
+    before = None if after.id == command.id else find(view, Ingredient, after.id)
+    return () if before is None or before.name == after.name else (Rename(before.name, after.name),)
 
 
 def _edit_of(command: EditWithRenames) -> Edit:

@@ -15,12 +15,16 @@ from bitebyte.domain.billing.refunds import RefundPayment
 from bitebyte.domain.billing.seating_commands import JoinTable, ReplaceTableCode, SendGuestAway
 from bitebyte.domain.codec import decode_command, encode_command
 from bitebyte.domain.commands import level_of
+from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.legacy.downgrade import downgraded
+from bitebyte.domain.menu.arrangement import LayOutMenu
 from bitebyte.domain.menu.choices import Choice
 from bitebyte.domain.menu.import_commands import CreateMenuImport
-from bitebyte.domain.menu.menu_import import NamedChoices
+from bitebyte.domain.menu.menu_import import ImportProduct, NamedChoices
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.domain.orders.transitions import ExpireUnclaimedOrder
+from bitebyte.domain.renames import EditWithRenames
 from bitebyte.service.kernel.request_hashes import command_hash
 
 ORDER = PlaceOrder(bar_id="b", lines=(), idempotency_key="k", request_hash="h", business_day="d")
@@ -29,6 +33,7 @@ LEAVING = ChangeStaffRole(bar_id="b", account_id="a", role="", grant_ids=("g",))
 NEW_CODE = ReplaceTableCode(bar_id="b", table_id="t", code_key="k")
 UPLOAD = CreateMenuImport(bar_id="b", products=(), ingredients=(), errors=())
 REFUND = RefundPayment(receipt_id="r", reason="why", in_cash=True)
+READ = (field_read(Key("bar", ("b",)), "timezone", None),)
 SEAT: Any = dict.fromkeys(("bar_id", "table_id", "code", "display_name", "token_hash"), "x")
 
 
@@ -80,3 +85,16 @@ def test_a_refund_in_cash_keeps_the_request_hash_of_release_3() -> None:
         "is_owed_again": False,
     }  # fmt: skip
     assert command_hash(REFUND) == hashlib.sha256(msgspec.msgpack.encode(released)).hexdigest()
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        replace(NEW_CODE, unchanged=READ),
+        replace(UPLOAD, products=(ImportProduct("s", "n", "", 1, (), kept=("lines",)),)),
+        EditWithRenames(bar_id="b", edit=LayOutMenu(bar_id="b", sections=(), unchanged=READ)),
+    ],
+)
+def test_a_precondition_is_dropped_until_every_member_can_check_it(command: Any) -> None:
+    assert level_of(downgraded(command, 10)) <= 10
+    assert downgraded(command, 11) is command

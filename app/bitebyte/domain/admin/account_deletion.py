@@ -11,6 +11,7 @@ from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet
 from bitebyte.domain.kernel.names import NameClaim, fold
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.favourites import Favourites
@@ -32,6 +33,7 @@ class CloseAccount(Command[Account], frozen=True, gc=False, tag="close_account",
     """The account's version before that lookup, or 0 to skip the check. Joining a bar increments
     the version, so no bar can be missed."""
     grant_ids: tuple[str, ...] = ()
+    unchanged: Unchanged = ()
 
 
 def delete_account(view: View, command: CloseAccount) -> Applied[Account]:

@@ -28,6 +28,7 @@ from bitebyte.domain.kernel.limits import (
 )
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
 from bitebyte.domain.kernel.optional_fields import Since
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, find_or, require
 
@@ -44,6 +45,7 @@ class OpenBar(Command[Bar], frozen=True, gc=False, tag="open_bar", kw_only=True)
     timezone: str
     day_begins_at: str
     kind: Annotated[BarKind, Since(10)] = "venue"
+    unchanged: Unchanged = ()
 
 
 class EditBar(Command[Bar], frozen=True, gc=False, tag="edit_bar", kw_only=True):
@@ -57,6 +59,7 @@ class EditBar(Command[Bar], frozen=True, gc=False, tag="edit_bar", kw_only=True)
     """Required with `timezone`: the first business day that has not begun in either zone."""
     kind: Annotated[BarKind | None, Since(10)] = None
     is_listed: Annotated[bool | None, Since(10)] = None
+    unchanged: Unchanged = ()
 
 
 class SetOrdering(Command[Bar], frozen=True, gc=False, tag="set_ordering", kw_only=True):

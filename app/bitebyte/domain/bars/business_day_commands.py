@@ -8,6 +8,7 @@ from bitebyte.domain.bars.membership import BarMember, refuse_unless_owner
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find_or
 
@@ -22,6 +23,7 @@ class SetDayBegin(Command[BusinessDays], frozen=True, gc=False, tag="set_day_beg
     bar_id: str
     day_begins_at: str
     from_day: str
+    unchanged: Unchanged = ()
 
 
 def set_day_begin(view: View, command: SetDayBegin) -> Applied[BusinessDays]:

@@ -18,6 +18,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import STAFF_MAX
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find, find_or, require
 
@@ -100,6 +101,7 @@ class ChangeStaffRole(
     role: str
     grant_ids: tuple[str, ...] = ()
     replaces_permanent_codes: bool = False
+    unchanged: Unchanged = ()
 
 
 def _reads_staff(view: View, command: InviteStaff | WithdrawInvitation) -> ReadSet:

@@ -27,6 +27,7 @@ from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import GUESTS_PER_DAY_MAX
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Accepted, Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, find_or
 
@@ -45,6 +46,7 @@ class ReplaceTableCode(
     table_id: str
     code_key: str
     is_permanent: bool | None = None
+    unchanged: Unchanged = ()
 
 
 class ClearTable(Command[FloorPlan], frozen=True, gc=False, tag="clear_table", kw_only=True):

@@ -13,10 +13,12 @@ from bitebyte.domain.billing.refunds import RefundPayment
 from bitebyte.domain.billing.seating_commands import JoinTable, ReplaceTableCode, SendGuestAway
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.optional_fields import optional_fields
+from bitebyte.domain.kernel.preconditions import PRECONDITIONS_LEVEL
 from bitebyte.domain.legacy import commands as old
 from bitebyte.domain.menu.import_commands import CreateMenuImport
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.domain.orders.transitions import ExpireUnclaimedOrder
+from bitebyte.domain.renames import EditWithRenames
 
 
 def downgraded(command: Command[Any], level: int) -> Command[Any]:
@@ -25,6 +27,8 @@ def downgraded(command: Command[Any], level: int) -> Command[Any]:
     The result still needs a higher level if no older command can do what was asked. The node then
     waits for that level or refuses.
     """
+    if level < PRECONDITIONS_LEVEL:
+        command = _without_preconditions(command)
     if level >= 10:
         return command
     if level < 5 and type(command) is PlaceOrder and not any(command.choices):
@@ -40,6 +44,16 @@ def downgraded(command: Command[Any], level: int) -> Command[Any]:
     ):
         return command
     return kind(**{name: getattr(command, name) for name in names})
+
+
+def _without_preconditions(command: Command[Any]) -> Command[Any]:
+    """Older members cannot check them, so the command is applied unchecked, as in their release."""
+    if isinstance(command, EditWithRenames):
+        return replace(command, edit=_without_preconditions(command.edit))
+    if isinstance(command, CreateMenuImport) and any(one.kept for one in command.products):
+        products = tuple(replace(one, kept=()) if one.kept else one for one in command.products)
+        return replace(command, products=products)
+    return replace(command, unchanged=()) if getattr(command, "unchanged", ()) else command
 
 
 def _predecessor(command: Command[Any], level: int) -> type[Command[Any]] | None:

@@ -10,6 +10,7 @@ from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.menu.product import Product
@@ -21,6 +22,7 @@ class ArrangeMenu(Command[Bar], frozen=True, gc=False, tag="arrange_menu", kw_on
 
     bar_id: str
     product_ids: tuple[str, ...]
+    unchanged: Unchanged = ()
 
 
 class SectionPlan(msgspec.Struct, frozen=True, array_like=True, gc=False):
@@ -35,6 +37,7 @@ class LayOutMenu(Command[Bar], frozen=True, gc=False, tag="lay_out_menu", kw_onl
 
     bar_id: str
     sections: tuple[SectionPlan, ...]
+    unchanged: Unchanged = ()
 
 
 def arrange_menu(view: View, command: ArrangeMenu) -> Applied[Bar]:

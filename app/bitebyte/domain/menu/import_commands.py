@@ -29,6 +29,7 @@ from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import MENU_IMPORT_WINDOW_MS, PRICE_MINOR_MAX, QUANTITY_BASE_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, holder_ids, name_holder_id
 from bitebyte.domain.kernel.optional_fields import Since
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.units import KNOWN_UNITS, UNITS, QuantityError
 from bitebyte.domain.kernel.view import View, find, find_or, require
@@ -73,6 +74,7 @@ class CommitRecipes(Command[MenuImport], frozen=True, gc=False, tag="commit_reci
 
     bar_id: str
     import_id: str
+    unchanged: Unchanged = ()
 
 
 class CommitMenuImport(
@@ -87,6 +89,7 @@ class CommitMenuImport(
 
     bar_id: str
     import_id: str
+    unchanged: Unchanged = ()
 
 
 COMMITTED: Final = "committed"
@@ -373,11 +376,11 @@ def _take_over_product(
     after = revise(
         before,
         name=wanted.name,
-        section=wanted.section,
-        description=wanted.description,
-        price_minor=wanted.price_minor if is_priced else None,
+        section=None if "section" in wanted.kept else wanted.section,
+        description=None if "description" in wanted.kept else wanted.description,
+        price_minor=wanted.price_minor if is_priced and "price_minor" not in wanted.kept else None,
         status=ProductStatus.ACTIVE.value if is_priced else None,
-        recipe=recipe,
+        recipe=None if "lines" in wanted.kept else recipe,
         details=wanted.details,
     )
     if after != before or position != before.position:

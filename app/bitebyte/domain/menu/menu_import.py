@@ -1,11 +1,12 @@
 """The rows that hold a parsed menu file between its upload and its commit."""
 
-from typing import ClassVar, Final
+from typing import Annotated, ClassVar, Final, Literal
 
 import msgspec
 
 from bitebyte.domain.inventory.ingredient_details import UnitConversion
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.menu.choices import ChoiceGroup, NamedContents
 from bitebyte.domain.menu.product_details import DetailsChange
 
@@ -27,6 +28,9 @@ class ImportRecipeLine(msgspec.Struct, frozen=True, array_like=True, gc=False):
     """The names of ingredients that can replace this one in the same amount."""
 
 
+KeptField = Literal["section", "description", "price_minor", "lines"]
+
+
 class ImportProduct(msgspec.Struct, frozen=True, array_like=True, gc=False):
     section: str
     name: str
@@ -36,6 +40,9 @@ class ImportProduct(msgspec.Struct, frozen=True, array_like=True, gc=False):
     lines: tuple[ImportRecipeLine, ...]
     details: DetailsChange | None = None
     """The details that the file sets. All others stay unchanged."""
+    kept: Annotated[tuple[KeptField, ...], Since(11)] = ()
+    """The fields that the file leaves out, which were copied from the menu at the upload. The
+    commit leaves them as they are by then."""
 
 
 class ImportIngredient(msgspec.Struct, frozen=True, array_like=True, gc=False):

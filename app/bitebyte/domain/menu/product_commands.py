@@ -16,6 +16,7 @@ from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX, QUANTITY_BASE_MAX, RECIPE_LINES_MAX
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
 from bitebyte.domain.kernel.pinned_unicode import quoted
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.menu.product import Product, ProductStatus, RecipeLine, RecipeRevision
@@ -68,6 +69,7 @@ class UpdateProduct(Command[Product], frozen=True, gc=False, tag="update_product
     recipe: tuple[RecipeLineInput, ...] | None = None
     is_eighty_sixed: bool | None = None
     details: DetailsChange | None = None
+    unchanged: Unchanged = ()
 
 
 OPEN_TO_BARTENDERS: Final = frozenset({"status", "is_eighty_sixed"})

@@ -17,6 +17,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.idempotency import apply_once, record_keys
 from bitebyte.domain.kernel.names import NameClaim, fold, holder_ids, name_holder_id
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied, Refused
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.kernel.view import View, find, require
@@ -55,6 +56,7 @@ class SaveProduct(Command[Product], frozen=True, gc=False, tag="save_product", k
     ingredients: tuple[RecipeIngredient, ...] = ()
     idempotency_key: str = ""
     request_hash: str = ""
+    unchanged: Unchanged = ()
 
 
 def save_product(view: View, command: SaveProduct) -> Applied[Product]:

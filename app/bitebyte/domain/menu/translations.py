@@ -18,6 +18,7 @@ from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.languages import is_language_tag
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find_or, require
 from bitebyte.domain.menu.product_details import TRANSLATIONS_MAX
@@ -62,6 +63,7 @@ class TranslateMenu(
 
     bar_id: str
     items: tuple[TranslatedText, ...]
+    unchanged: Unchanged = ()
 
 
 def translate_menu(view: View, command: TranslateMenu) -> Applied[MenuTranslations]:

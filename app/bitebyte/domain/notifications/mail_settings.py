@@ -13,6 +13,7 @@ from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import FOR_OPERATORS, ReadSet, handles
+from bitebyte.domain.kernel.preconditions import Unchanged
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find_or
 
@@ -61,6 +62,7 @@ class SetMailServer(
     """Updates and returns the settings. None disables mail. Refused: administrator_required."""
 
     server: MailServer | None
+    unchanged: Unchanged = ()
 
 
 class RecordMailError(Command[None], frozen=True, gc=False, tag="record_mail_error", kw_only=True):

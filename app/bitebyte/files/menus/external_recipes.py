@@ -143,6 +143,11 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         today.section or plain_text(recipe.section, SECTION_LENGTH_MAX) or SECTION_WITHOUT_A_NAME
     )
     section = reader.section("section", section)
+    reader.keep("section")
+    if not recipe.price:
+        reader.keep("price_minor")
+    if not recipe.description:
+        reader.keep("description")
     if name is not None and section is not None:
         reader.product(reader.row, section, name, description, price_minor, lines, _details(recipe))
 

@@ -3,7 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterable
-from typing import Final
+from typing import Final, get_args
 
 import msgspec
 
@@ -32,6 +32,7 @@ from bitebyte.domain.menu.menu_import import (
     ImportProduct,
     ImportRecipeLine,
     ImportRowError,
+    KeptField,
     NamedChoices,
 )
 from bitebyte.domain.menu.product_details import DetailsChange
@@ -128,6 +129,7 @@ class MenuBuilder:
         self._stock: list[tuple[int, str, int]] = []
         self._options = options
         self._products: list[tuple[int, ImportProduct, list[PendingLine]]] = []
+        self._left_as_is = set[tuple[int, KeptField]]()
         self._ingredients: list[ImportIngredient] = []
         self._choices: dict[int, Groups] = {}
         self._contents: list[NamedContents] = []
@@ -329,6 +331,7 @@ class MenuBuilder:
 
     def lines_of(self, today: ImportProduct) -> list[PendingLine]:
         """Copies the current recipe, so that importing a price list leaves it unchanged."""
+        self.keep("lines")
         return [
             self.recipe_line(
                 line.ingredient,
@@ -340,6 +343,10 @@ class MenuBuilder:
             )
             for line in today.lines
         ]
+
+    def keep(self, field: KeptField) -> None:
+        """Notes that the file leaves this field of the current product out."""
+        self._left_as_is.add((self._product_number, field))
 
     def conversions_of(self, ingredient: str) -> tuple[UnitConversion, ...]:
         return self._kept.get(fold(ingredient), IngredientUnits("", ())).conversions
@@ -362,6 +369,15 @@ class MenuBuilder:
         if len(lines) > RECIPE_LINES_MAX:
             self.fault("recipe", f"must have at most {RECIPE_LINES_MAX} lines", row=row)
         product = ImportProduct(section, name, description, price_minor, (), details)
+        if (today := self.today(name)) is not None:
+            # A parser may have added to the copy, such as a size to the description.
+            kept = tuple(
+                field
+                for field in get_args(KeptField)
+                if (self._product_number, field) in self._left_as_is
+                and (field == "lines" or getattr(product, field) == getattr(today, field))
+            )
+            product = msgspec.structs.replace(product, kept=kept)
         self._products.append((self._product_number, product, lines))
 
     def ingredient(self, ingredient: ImportIngredient) -> None:

@@ -144,6 +144,7 @@ class DrinkReader:
     def _section(self, first: MenuRow, today: ImportProduct | None) -> str:
         if first.get("section") or ("section" in first.cells and not self._mapping.is_export):
             return first.get("section")
+        self._reader.keep("section")
         return SECTION if today is None else today.section
 
     def _description(self, first: MenuRow, sizes: list[Size], today: ImportProduct | None) -> str:
@@ -151,6 +152,7 @@ class DrinkReader:
         text = first.get("description")
         is_said = text or ("description" in first.cells and not self._mapping.is_export)
         if not is_said and today is not None:
+            self._reader.keep("description")
             text = today.description
         size = sizes[0].name if len(sizes) == 1 else ""
         if words_of(size) in _PLAIN_SIZES or size in text or size in first.get("product"):

@@ -15,6 +15,7 @@ from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.names import fold
 from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
+from bitebyte.service.accounts.grants import grants_of
 from bitebyte.service.accounts.passwords import Passwords
 from bitebyte.service.accounts.sessions import Caller, not_authenticated
 from bitebyte.service.accounts.throttle import AttemptThrottle
@@ -130,12 +131,14 @@ class Accounts:
                 " your account.",
             )
         bar_ids = tuple(bar.id for bar in bars)
+        grant_ids, unchanged = await grants_of(self._backend, bar_ids, account.id)
         command = CloseAccount(
             actor_id=account.id,
             verified_password_hash=account.password_hash,
             bar_ids=bar_ids,
             account_version=newest.version,
-            grant_ids=await self._backend.queries.access.grant_ids(bar_ids, account.id),
+            grant_ids=grant_ids,
+            unchanged=unchanged,
         )
         return (await self._backend.propose(None, command)).index
 

@@ -14,10 +14,10 @@ from bitebyte.domain.orders.customer_rule_commands import (
 )
 from bitebyte.domain.orders.customer_rules import OrderingRules
 from bitebyte.service.bars.bars import Bars
-from bitebyte.service.bars.business_days import first_day_to_change
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.preconditions import until_unchanged
 from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
 
 
@@ -47,19 +47,21 @@ class BarSettings:
     ) -> At[Bar]:
         """Changes the bar's name, time zone or kind, or whether it is listed."""
         bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
-        days = await self._bars.business_days(bar.id)
-        from_day = first_day_to_change(
-            self._backend.now_ms(), bar.timezone, days, days.begins_at, new_timezone=timezone
-        )
-        command = EditBar(
-            bar_id=bar.id,
-            name=name,
-            timezone=timezone,
-            from_day=str(from_day),
-            kind=kind,
-            is_listed=is_listed,
-        )
-        return await self._backend.propose(caller, command)
+
+        async def attempt() -> At[Bar]:
+            from_day, unchanged = await self._bars.day_to_change(bar, timezone=timezone)
+            command = EditBar(
+                bar_id=bar.id,
+                name=name,
+                timezone=timezone,
+                from_day=from_day,
+                kind=kind,
+                is_listed=is_listed,
+                unchanged=unchanged,
+            )
+            return await self._backend.propose(caller, command)
+
+        return await until_unchanged(self._backend, attempt)
 
     async def rules(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[ShownRules]:
         bar = await self._bars.find_as_owner(caller, bar_ref, intent)

@@ -1,6 +1,7 @@
 """Opens and finds bars, and checks a caller's role at a bar."""
 
 from collections.abc import Iterable
+from functools import partial
 from typing import Final
 
 from msgspec.structs import replace
@@ -14,6 +15,7 @@ from bitebyte.domain.bars.membership import BarMember, StaffRole
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.ids import is_id
 from bitebyte.domain.kernel.names import NameClaim
+from bitebyte.domain.kernel.preconditions import FieldRead
 from bitebyte.node.types import NotYetSupported
 from bitebyte.repository.types import Page
 from bitebyte.service.bars.business_days import first_day_to_change
@@ -22,6 +24,7 @@ from bitebyte.service.bars.slugs import SlugFinder
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.preconditions import until_unchanged, watch
 from bitebyte.service.kernel.reads import At, ReadIntent
 
 ADDRESS_TRIES_MAX: Final = 5
@@ -61,17 +64,18 @@ class Bars:
         seen = ReadIntent()
         for tries_left in reversed(range(ADDRESS_TRIES_MAX)):
             free = slug or (await self.addresses.propose(name, seen)).value
+            create = partial(
+                self._create,
+                caller,
+                name=name,
+                slug=free,
+                currency=currency,
+                timezone=timezone,
+                day_begins_at=day_begins_at,
+                kind=kind,
+            )
             try:
-                async with self.quotas.opening_bar(caller.account_id):
-                    return await self._create(
-                        caller,
-                        name=name,
-                        slug=free,
-                        currency=currency,
-                        timezone=timezone,
-                        day_begins_at=day_begins_at,
-                        kind=kind,
-                    )
+                return await until_unchanged(self._backend, create)
             except Denied as denied:
                 if slug is not None or denied.code != "slug_taken" or not tries_left:
                     raise
@@ -97,12 +101,13 @@ class Bars:
             day_begins_at=day_begins_at or NEW_BARS_BEGIN_AT,
             kind=kind,
         )
-        try:
-            return await self._backend.propose(caller, command)
-        except NotYetSupported:
-            if day_begins_at or self._backend.supports(OpenBar):
-                raise
-            return await self._backend.propose(caller, replace(command, day_begins_at=MIDNIGHT))
+        async with self.quotas.opening_bar(caller.account_id) as unchanged:
+            try:
+                return await self._backend.propose(caller, replace(command, unchanged=unchanged))
+            except NotYetSupported:
+                if day_begins_at or self._backend.supports(OpenBar):
+                    raise
+                return await self._backend.propose(caller, replace(command, day_begins_at=MIDNIGHT))
 
     async def business_days(self, bar_id: str) -> BusinessDays:
         """Returns the bar's current setting for the start of its business days."""
@@ -121,16 +126,27 @@ class Bars:
         """Starts business days at `begins_at` (HH:MM), from the first day that can still change.
         Raises Denied `bar_not_found` or `owner_required`, or NotYetSupported."""
         bar = (await self.find_as_owner(caller, bar_ref, intent)).value
-        days = await self.business_days(bar.id)
-        now_ms = self._backend.now_ms()
-        return await self._backend.propose(
-            caller,
-            SetDayBegin(
-                bar_id=bar.id,
-                day_begins_at=begins_at,
-                from_day=first_day_to_change(now_ms, bar.timezone, days, begins_at).isoformat(),
-            ),
+
+        async def attempt() -> At[BusinessDays]:
+            from_day, unchanged = await self.day_to_change(bar, begins_at=begins_at)
+            command = SetDayBegin(
+                bar_id=bar.id, day_begins_at=begins_at, from_day=from_day, unchanged=unchanged
+            )
+            return await self._backend.propose(caller, command)
+
+        return await until_unchanged(self._backend, attempt)
+
+    async def day_to_change(
+        self, bar: Bar, *, begins_at: str | None = None, timezone: str | None = None
+    ) -> tuple[str, tuple[FieldRead, ...]]:
+        """Returns the first business day that can get a new start time or time zone, and the
+        precondition of the command that gives it one."""
+        unchanged = await watch(self._backend, (bar.key, "timezone"), (BusinessDays.at(bar.id), ""))
+        zone, days = (await self._backend.row_or(bar)).timezone, await self.business_days(bar.id)
+        day = first_day_to_change(
+            self._backend.now_ms(), zone, days, begins_at or days.begins_at, new_timezone=timezone
         )
+        return day.isoformat(), unchanged
 
     async def set_ordering(
         self,

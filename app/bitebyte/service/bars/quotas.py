@@ -5,10 +5,13 @@ import contextlib
 from collections.abc import AsyncGenerator
 from typing import Final
 
+from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.accounts.installation import Installation
 from bitebyte.domain.accounts.moderation_status import BarStanding
+from bitebyte.domain.kernel.preconditions import FieldRead
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.preconditions import watch
 from bitebyte.service.kernel.reads import Consistency, ReadIntent
 
 MIB: Final = 2**20
@@ -29,21 +32,24 @@ class Quotas:
         self._sizes_since_ms = 0
 
     @contextlib.asynccontextmanager
-    async def opening_bar(self, account_id: str) -> AsyncGenerator[None]:
-        """Wraps the creation of a bar. Raises Denied `bar_quota_reached`."""
+    async def opening_bar(self, account_id: str) -> AsyncGenerator[tuple[FieldRead, ...]]:
+        """Wraps the creation of a bar, and yields its precondition. Raises Denied
+        `bar_quota_reached`."""
         site = await self._backend.row_or(Installation())
         quota = site.settings.bars_per_account_max
         if not quota or account_id in site.administrator_ids:
-            yield
+            yield ()
             return
         async with self._opening:
+            # The lock covers only this node. Opening a bar on any node increments this version.
+            unchanged = await watch(self._backend, (Account.at(account_id), "version"))
             await self._backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
             if await self._backend.queries.owned_bar_count(account_id) >= quota:
                 raise Denied(
                     "bar_quota_reached",
                     f"You have reached this site's limit on bars per account ({quota}).",
                 )
-            yield
+            yield unchanged
 
     async def require_room(self, bar_id: str) -> None:
         """Raises Denied `storage_quota_reached` if the bar is full. The access gate calls this."""

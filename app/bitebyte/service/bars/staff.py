@@ -19,12 +19,14 @@ from bitebyte.domain.bars.staff import (
 from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.repository.types import Page
+from bitebyte.service.accounts.grants import grants_of
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.former_staff import lapsed_among
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
-from bitebyte.service.kernel.errors import Denied
-from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
+from bitebyte.service.kernel.errors import Busy, Denied
+from bitebyte.service.kernel.preconditions import until_unchanged
+from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.kernel.tokens import TokenSource, is_token, token_hash
 
 INVITATION_LIFETIME_MS: Final = 7 * 24 * 60 * 60 * 1000
@@ -152,15 +154,23 @@ class Staffing:
         NotYetSupported for `replaces_permanent_codes`.
         """
         bar_id = (await self._bars.find_as_staff(caller, bar_ref, intent)).value.id
-        await self._backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
-        command = ChangeStaffRole(
-            bar_id=bar_id,
-            account_id=account_id,
-            role=role,
-            grant_ids=await self._backend.queries.access.grant_ids((bar_id,), account_id),
-            replaces_permanent_codes=replaces_permanent_codes,
-        )
-        changed = await self._backend.propose(caller, command)
+
+        async def attempt(*, is_checked: bool = True) -> At[BarMember]:
+            grant_ids, unchanged = await grants_of(self._backend, (bar_id,), account_id)
+            command = ChangeStaffRole(
+                bar_id=bar_id,
+                account_id=account_id,
+                role=role,
+                grant_ids=grant_ids,
+                replaces_permanent_codes=replaces_permanent_codes,
+                unchanged=unchanged if is_checked else (),
+            )
+            return await self._backend.propose(caller, command)
+
+        try:
+            changed = await until_unchanged(self._backend, attempt)
+        except Busy:  # An owner must not be able to stay by changing the settings all the time.
+            changed = await attempt(is_checked=False)
         return await self._colleague(changed)
 
     async def _open_invitations(self, bar_id: str, intent: ReadIntent) -> tuple[Invitation, ...]:

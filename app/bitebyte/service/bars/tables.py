@@ -29,6 +29,7 @@ from bitebyte.domain.billing.seating_commands import (
     ReplaceTableCode,
     SendGuestAway,
 )
+from bitebyte.domain.kernel.preconditions import FieldRead
 from bitebyte.domain.kernel.view import Rows, find_or
 from bitebyte.repository.types import Page
 from bitebyte.service.accounts.sessions import SESSION_LIFETIME_MS, Caller, SignedIn
@@ -38,6 +39,7 @@ from bitebyte.service.bars.table_codes import BAR_SUFFIX_LENGTH, CodeDay, code_d
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.keyring import KeyMissing
+from bitebyte.service.kernel.preconditions import until_unchanged, watch
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.kernel.tokens import TokenSource, token_hash
 
@@ -139,13 +141,18 @@ class Tables:
         table_id: str,
         *,
         is_permanent: bool | None = None,
+        unchanged: tuple[FieldRead, ...] = (),
     ) -> At[ShownTable]:
         """Replaces the table's code and ends its party. `is_permanent=None` keeps the kind of code.
         Raises Denied `bar_not_found`, `owner_required` or `table_not_found`, or NotYetSupported."""
         bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
         key = self._new_code_key(table_id)
         command = ReplaceTableCode(
-            bar_id=bar.id, table_id=table_id, code_key=key, is_permanent=is_permanent
+            bar_id=bar.id,
+            table_id=table_id,
+            code_key=key,
+            is_permanent=is_permanent,
+            unchanged=unchanged,
         )
         return await self._shown_table(bar, await self._backend.propose(caller, command), table_id)
 
@@ -155,10 +162,17 @@ class Tables:
         """Calls `change_code` only if the kind differs, so a retry never voids printed cards."""
         await self._bars.find_as_owner(caller, bar_ref, intent)
         await self._backend.catch_up()
-        shown = await self.table(caller, bar_ref, intent, table_id)
-        if shown.value.is_permanent == is_permanent:
-            return shown
-        return await self.change_code(caller, bar_ref, intent, table_id, is_permanent=is_permanent)
+
+        async def attempt() -> At[ShownTable]:
+            unchanged = await watch(self._backend, (Seating.at(table_id), "is_permanent"))
+            shown = await self.table(caller, bar_ref, intent, table_id)
+            if shown.value.is_permanent == is_permanent:
+                return shown
+            return await self.change_code(
+                caller, bar_ref, intent, table_id, is_permanent=is_permanent, unchanged=unchanged
+            )
+
+        return await until_unchanged(self._backend, attempt)
 
     async def clear(self, caller: Caller, bar_ref: str, intent: ReadIntent, table_id: str) -> int:
         """Ends the table's party, so that the next guest starts a new one. Returns the log index.

@@ -65,6 +65,8 @@ class Backend(Reader):
         self.admit: Callable[[Command[Any]], Awaitable[None]] | None = None
         """A hook that raises Denied to block a command. `build_services` sets it."""
         self.managed = ManagedSettings()
+        self.repeating = asyncio.Lock()
+        """Held by `until_unchanged` while it repeats a request."""
 
     def now_ms(self) -> int:
         """Returns Unix time in milliseconds, capped by the other members' clocks. It may jump."""

@@ -3,22 +3,31 @@
 from collections.abc import Callable
 from typing import TypeVar, cast
 
+from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.preconditions import FieldRead
 from bitebyte.domain.menu.product import Product, ProductStatus
 from bitebyte.domain.menu.section_renames import Rename, section_renames
 from bitebyte.domain.renames import Edit, EditWithRenames
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.offload import computed
+from bitebyte.service.kernel.preconditions import watch
 from bitebyte.service.kernel.reads import ReadIntent
 
 R = TypeVar("R")
 
 
+async def watch_menu(backend: Backend, bar_id: str) -> tuple[FieldRead, ...]:
+    """Returns the precondition of a command that is computed from the bar's list of products."""
+    return await watch(backend, (Bar.at(bar_id), "menu_version"))
+
+
 async def with_section_renames(
     backend: Backend, bar_id: str, edit: Command[R], section_of: Callable[[Product], str | None]
 ) -> Command[R]:
-    """Wraps an edit that moves each product to `section_of(product)`. None leaves it in place."""
+    """Wraps an edit that moves each product to `section_of(product)`. None leaves it in place. The
+    edit must carry `watch_menu`, and be proposed in `until_unchanged`."""
     if not backend.supports(EditWithRenames):
         return edit
     await backend.settle_flushed(ReadIntent())
@@ -39,12 +48,11 @@ async def with_section_renames(
 async def with_ingredient_rename(
     backend: Backend, edit: Command[R], ingredient_id: str, name: str
 ) -> Command[R]:
-    """Wraps an edit that sets an ingredient's name, if the name changes."""
+    """Wraps an edit that sets an ingredient's name. Only the handler knows if that changes it."""
     if not backend.supports(EditWithRenames):
         return edit
     before = await backend.row(Ingredient, (ingredient_id,), ReadIntent())
-    if before is None or before.name == name:
+    if before is None:
         return edit
-    return EditWithRenames(
-        bar_id=before.bar_id, edit=cast("Edit", edit), ingredients=(Rename(before.name, name),)
-    )
+    renames = () if before.name == name else (Rename(before.name, name),)
+    return EditWithRenames(bar_id=before.bar_id, edit=cast("Edit", edit), ingredients=renames)

@@ -48,8 +48,9 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.offload import computed
+from bitebyte.service.kernel.preconditions import until_unchanged
 from bitebyte.service.kernel.reads import At, ReadIntent
-from bitebyte.service.kernel.renames import with_section_renames
+from bitebyte.service.kernel.renames import watch_menu, with_section_renames
 
 IMPORT_BYTES_MAX: Final = 6 * MIB
 """The maximum size of a parsed file as a log entry. Archives and workbooks unpack to many times
@@ -189,16 +190,21 @@ class MenuImports:
         before = await self.one(caller, bar_ref, import_id, intent)
         upload = before.value.menu_import
         sections = await computed(
-            lambda: {fold(one.name): one.section for one in upload.products},
+            lambda: {fold(p.name): p.section for p in upload.products if "section" not in p.kept},
             lines=len(upload.products),
         )
-        command = await with_section_renames(
-            self._backend,
-            upload.bar_id,
-            commit_kind(upload)(bar_id=upload.bar_id, import_id=import_id),
-            lambda one: sections.get(fold(one.name)),
-        )
-        committed = await self._backend.propose(caller, command)
+
+        async def attempt() -> At[MenuImport]:
+            unchanged = await watch_menu(self._backend, upload.bar_id)
+            command = await with_section_renames(
+                self._backend,
+                upload.bar_id,
+                commit_kind(upload)(bar_id=upload.bar_id, import_id=import_id, unchanged=unchanged),
+                lambda one: sections.get(fold(one.name)),
+            )
+            return await self._backend.propose(caller, command)
+
+        committed = await until_unchanged(self._backend, attempt)
         outcome = msgspec.structs.replace(before.value, menu_import=committed.value)
         return At(outcome, committed.index)
 

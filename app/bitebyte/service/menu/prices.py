@@ -26,6 +26,7 @@ from bitebyte.service.bars.bars import Bars
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.preconditions import until_unchanged
 from bitebyte.service.kernel.reads import At, ReadIntent
 
 Identify = Callable[[], Awaitable[Caller | None]]
@@ -113,13 +114,17 @@ class Prices:
         self, caller: Caller, bar_ref: str, intent: ReadIntent, *, is_on: bool
     ) -> int:
         """Switches party mode, keeping prices and other rules, and returns the log index. Raises
-        the errors of `replace`."""
+        Denied `invalid_price_rules`, or Busy."""
         bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
-        before = await _rules_of(self._backend, bar.id)
-        others = tuple(rule for rule in before.rules if not is_party_rule(rule))
-        rules = (PARTY_RULE, *others) if is_on else others
-        # Proposed even if it seems to change nothing: this node may not have the latest rules.
-        return (await self.replace(caller, bar.id, intent, lambda _: rules, before.version)).index
+
+        async def attempt() -> At[PriceRules]:
+            before = await _rules_of(self._backend, bar.id)
+            others = tuple(rule for rule in before.rules if not is_party_rule(rule))
+            rules = (PARTY_RULE, *others) if is_on else others
+            # Proposed even if it seems to change nothing: this node may not have the latest rules.
+            return await self.replace(caller, bar.id, intent, lambda _: rules, before.version)
+
+        return (await until_unchanged(self._backend, attempt)).index
 
     async def members(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[list[Account]]:
         """Lists the club's members, newest first."""

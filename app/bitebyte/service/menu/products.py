@@ -4,13 +4,14 @@ from dataclasses import dataclass
 from hashlib import sha256
 
 import msgspec
+from msgspec.structs import replace
 
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import CreateIngredient
-from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.optional_fields import to_json
+from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.menu.arrangement import ArrangeMenu, LayOutMenu
 from bitebyte.domain.menu.choices import Groups, ProductChoices, ingredients_of
 from bitebyte.domain.menu.product import Product, ProductStatus, RecipeRevision
@@ -25,8 +26,9 @@ from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend, Done
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.preconditions import until_unchanged
 from bitebyte.service.kernel.reads import At, ReadIntent
-from bitebyte.service.kernel.renames import with_section_renames
+from bitebyte.service.kernel.renames import watch_menu, with_section_renames
 from bitebyte.service.kernel.staff_idempotency import StaffRequest, already_done, staff_request
 from bitebyte.service.menu.arrangement import SectionOrder, plan_menu
 from bitebyte.service.menu.recipes import RecipeEntry, Recipes
@@ -153,22 +155,28 @@ class Products:
     ) -> At[tuple[SoldProduct, ...]]:
         """Reorders the menu as `plan_menu` describes. Raises Denied `bar_not_found`,
         `owner_required`, or `validation_failed` for a product that is not on the menu."""
-        before = await self.all_of_bar(caller, bar_ref, intent)
+        bar_id = (await self._bars.find_as_staff(caller, bar_ref, intent)).value.id
+        done = await until_unchanged(self._backend, lambda: self._arrange(caller, bar_id, order))
+        return await self.all_of_bar(caller, bar_ref, ReadIntent(min_index=done.index))
+
+    async def _arrange(
+        self, caller: Caller, bar_id: str, order: tuple[SectionOrder, ...]
+    ) -> Done[Bar]:
+        unchanged = await watch_menu(self._backend, bar_id)
+        before = await self.all_of_bar(caller, bar_id, ReadIntent())
         sections: dict[str, list[str]] = {}
         for sold in before.value:
             sections.setdefault(sold.product.section, []).append(sold.product.id)
         plan = plan_menu(sections, order)
         moves = any(set(one.product_ids) != set(sections.get(one.name, ())) for one in plan)
-        bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         places = {one: section.name for section in plan for one in section.product_ids}
-        command = ArrangeMenu(bar_id=bar.value.id, product_ids=tuple(places))
+        command = ArrangeMenu(bar_id=bar_id, product_ids=tuple(places), unchanged=unchanged)
         if moves:
-            layout = LayOutMenu(bar_id=bar.value.id, sections=plan)
+            layout = LayOutMenu(bar_id=bar_id, sections=plan, unchanged=unchanged)
             command = await with_section_renames(
-                self._backend, bar.value.id, layout, lambda one: places.get(one.id)
+                self._backend, bar_id, layout, lambda one: places.get(one.id)
             )
-        done = await self._backend.propose(caller, command)
-        return await self.all_of_bar(caller, bar_ref, ReadIntent(min_index=done.index))
+        return await self._backend.propose(caller, command)
 
     async def recipes(
         self, caller: Caller, product_id: str, intent: ReadIntent
@@ -254,13 +262,14 @@ class Products:
     ) -> Done[Product]:
         """Proposes the product together with its new ingredients and any section renames."""
 
-        async def propose(command: Command[Product]) -> Done[Product]:
-            if isinstance(product, UpdateProduct) and product.section is not None:
-                places = {product.product_id: product.section}
-                command = await with_section_renames(
-                    self._backend, bar_id, command, lambda one: places.get(one.id)
-                )
-            return await self._backend.propose(caller, command)
+        async def propose(command: CreateProduct | UpdateProduct | SaveProduct) -> Done[Product]:
+            if isinstance(command, CreateProduct) or isinstance(product, CreateProduct):
+                return await self._backend.propose(caller, command)
+            return await until_unchanged(
+                self._backend,
+                lambda: self._propose_update(caller, bar_id, product, command),
+                has_callers_version=True,
+            )
 
         if not ingredients and not request.idempotency_key:
             return await propose(product)
@@ -289,6 +298,29 @@ class Products:
                     ),
                 )
             return await self._backend.propose(caller, product)
+
+    async def _propose_update(
+        self,
+        caller: Caller,
+        bar_id: str,
+        update: UpdateProduct,
+        command: UpdateProduct | SaveProduct,
+    ) -> Done[Product]:
+        """Proposes `command`, which is or contains `update`, with the section rename it implies."""
+        if update.section is None:
+            return await self._backend.propose(caller, command)
+        key = Product.at(update.product_id)
+        before = await self._backend.row(Product, key.parts, ReadIntent())
+        if before is not None and before.section == update.section:
+            # Forms always send the section. One that stays depends on no other product.
+            stays = replace(command, unchanged=(field_read(key, "section", before),))
+            return await self._backend.propose(caller, stays)
+        moves = replace(command, unchanged=await watch_menu(self._backend, bar_id))
+        places = {update.product_id: update.section}
+        renaming = await with_section_renames(
+            self._backend, bar_id, moves, lambda one: places.get(one.id)
+        )
+        return await self._backend.propose(caller, renaming)
 
     async def _saved(self, done: Done[Product], currency: str) -> At[SoldProduct]:
         sold = await self._sold(done.value, currency)

@@ -35,7 +35,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.product import ProductStatus
-from bitebyte.domain.menu.translations import TRANSLATED_TEXTS_MAX, NameTranslation, TranslatedText
+from bitebyte.domain.menu.translations import NameTranslation, TranslatedText
 from bitebyte.read_models.drink_labels import Label
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
@@ -247,7 +247,8 @@ class Shelves:
         ]
         await self._declare_alcohol_free(caller, stocked, (one for one, _ in wanted))
         # Save the translations first: they have no effect until their texts are on the menu.
-        await self._translate(caller, bar_ref, intent, _texts((m for m, _ in wanted), language))
+        texts = _texts((m for m, _ in wanted), language)
+        await self._translations.add(caller, stocked.bar.id, tuple(texts))
         uploaded = await self._imports.upload(
             caller,
             bar_ref,
@@ -411,18 +412,6 @@ class Shelves:
                         caller, kept.ingredient.id, ReadIntent()
                     )
                     await self._declare(caller, fresh.value, kind, is_checked=False)
-
-    async def _translate(
-        self, caller: Caller, bar_ref: str, intent: ReadIntent, texts: Iterable[TranslatedText]
-    ) -> None:
-        """Adds translations, without overwriting the bar's own."""
-        own = (await self._translations.all_of_bar(caller, bar_ref, intent)).value.items
-        items = {fold(item.text): item for item in own}
-        for text in texts:
-            if text.translations and len(items) < TRANSLATED_TEXTS_MAX:
-                items.setdefault(fold(text.text), text)
-        if len(items) > len(own):
-            await self._translations.replace(caller, bar_ref, intent, tuple(items.values()))
 
 
 def is_allergen_declared(kept: IngredientView) -> bool:

@@ -8,12 +8,19 @@ from msgspec.structs import replace
 
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.admin.stored_secrets import mail_place
+from bitebyte.domain.kernel.preconditions import FieldRead
 from bitebyte.domain.kernel.results import FieldError
-from bitebyte.domain.notifications.mail_settings import MailServer, MailSettings, SetMailServer
+from bitebyte.domain.notifications.mail_settings import (
+    MAIL_SETTINGS_KEY,
+    MailServer,
+    MailSettings,
+    SetMailServer,
+)
 from bitebyte.service.accounts.administrators import Administrators
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.preconditions import until_unchanged, watch
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.notifications.notice_text import trial_message
 from bitebyte.service.outbound.call_limit import OutboundCallLimiter
@@ -47,16 +54,21 @@ class MailSetup:
     ) -> At[MailSettings]:
         """Saves without connecting. An empty password keeps the stored one, which is only ever sent
         to the server that it was entered for. Raises Denied `invalid_mail_server`."""
-        before = (await self.read(caller, intent)).value.server
+        await self.read(caller, intent)
         await self._check(server)
-        password = ""
+        return await until_unchanged(self._backend, lambda: self._save(caller, server))
+
+    async def _save(self, caller: Caller, server: MailServer) -> At[MailSettings]:
+        password, unchanged = "", tuple[FieldRead, ...]()
         if server.password:
             password = self._backend.keyring.seal(server.password, mail_place(server))
         elif server.username:
+            unchanged = await watch(self._backend, (MAIL_SETTINGS_KEY, "server"))
+            before = (await self._mailer.settings()).server
             if before is None or mail_place(before) != mail_place(server):
                 raise _invalid("password", "is required for a new server, user name or certificate")
             password = before.password
-        command = SetMailServer(server=replace(server, password=password))
+        command = SetMailServer(server=replace(server, password=password), unchanged=unchanged)
         return await self._backend.propose(caller, command)
 
     async def remove(self, caller: Caller) -> int:
