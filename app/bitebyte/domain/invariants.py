@@ -71,6 +71,7 @@ def check(rows: Iterable[Entity]) -> list[str]:
         *_stock_is_sound(state),
         *_reserved_is_what_active_orders_hold(state),
         *_orders_are_sound(state),
+        *_optional_uses_fit_their_drinks(state),
         *_what_left_the_bar_is_what_orders_held(state),
         *_batches_are_sound(state),
         *_alerts_are_sound(state),
@@ -163,6 +164,18 @@ def _orders_are_sound(state: _State) -> Iterator[str]:
             yield f"bar {bar_id}: {count} orders have number {number} of {day}"
 
 
+def _optional_uses_fit_their_drinks(state: _State) -> Iterator[str]:
+    for order in state.orders.values():
+        is_made = order.reservation_state == ReservationState.CONSUMED
+        for use in order.optional_uses:
+            made = order.unserved_count(use.line_index) if is_made else 0
+            if not (
+                0 <= use.made_base <= use.serving_base * made
+                and 0 <= use.served_base <= use.serving_base * order.served[use.line_index]
+            ):
+                yield f"order {order.id} took more of {use.ingredient_id} than its drinks need"
+
+
 def _what_left_the_bar_is_what_orders_held(state: _State) -> Iterator[str]:
     left: defaultdict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     for movement in state.all(StockMovement):
@@ -175,6 +188,8 @@ def _what_left_the_bar_is_what_orders_held(state: _State) -> Iterator[str]:
             left[movement.order_id, movement.kind][movement.ingredient_id] -= movement.delta_base
     for order in state.orders.values():
         held = by_ingredient(order.reservation)
+        for use in order.optional_uses:
+            held[use.ingredient_id] += use.serving_base * order.lines[use.line_index].quantity
         consumed, wasted = left[order.id, MovementKind.CONSUME], left[order.id, MovementKind.WASTE]
         edits = {one.kind for step in order.history if step.edit for one in step.edit.changes}
         if edits & {LineChangeKind.WASTED, LineChangeKind.REMADE}:

@@ -66,10 +66,21 @@ class Evening(RuleBasedStateMachine):
         self.on_hand = {self.ids[name]: 300_000 for name in INGREDIENTS[:-1]}
         self.placed: list[tuple[PlaceOrder, Accepted | Refused]] = []
         self.needed: dict[str, dict[str, int]] = {}
+        self.is_upgraded = False
+        self.optional: dict[str, list[tuple[str, int]]] = {}
+        self.optional_taken: defaultdict[str, list[tuple[str, int]]] = defaultdict(list)
+        lime = takes(self.ids["Lime juice"], "30")
+        syrup = takes(self.ids["Syrup"], "120", is_optional=True)
         return multiple(
-            self.scene.product(takes(self.ids["Gin"], "60"), takes(self.ids["Lime juice"], "30")),
-            self.scene.product(takes(self.ids["Rum"], "60"), takes(self.ids["Lime juice"], "30")),
+            self.scene.product(takes(self.ids["Gin"], "60"), lime, syrup),
+            self.scene.product(takes(self.ids["Rum"], "60"), lime),
         )
+
+    @rule()
+    def upgrade_the_cluster(self) -> None:
+        if not self.is_upgraded:
+            self.scene.upgrade()
+        self.is_upgraded = True
 
     def reserved(self) -> dict[str, int]:
         """What orders that are not yet made hold, from their recipes as they were."""
@@ -136,6 +147,12 @@ class Evening(RuleBasedStateMachine):
                 assert taken == needed
                 assert not any(line.substitutions for line in result.answer.lines)
             self.needed[result.answer.id] = taken
+            self.optional[result.answer.id] = [
+                (line.ingredient_id, line.quantity_base * quantity)
+                for (_, quantity), product in zip(lines, products, strict=True)
+                for line in product.recipe
+                if line.is_optional and self.is_upgraded
+            ]
             return result.answer.id
         else:
             assert result.code == "insufficient_stock"
@@ -207,6 +224,11 @@ class Evening(RuleBasedStateMachine):
         if is_gone:
             for ingredient_id, quantity in self.needed[order_id].items():
                 self.on_hand[ingredient_id] -= quantity
+            held = self.reserved()
+            for ingredient_id, wanted in self.optional[order_id]:
+                quantity = min(wanted, self.on_hand[ingredient_id] - held[ingredient_id])
+                self.on_hand[ingredient_id] -= quantity
+                self.optional_taken[order_id].append((ingredient_id, quantity))
 
     @rule(order_id=orders, actor=who)
     def take_a_step_back(self, order_id: str, actor: str) -> None:
@@ -218,7 +240,8 @@ class Evening(RuleBasedStateMachine):
             expected_version=before.version,
         )
         if isinstance(self.scene.do(command).result, Accepted) and before.status == "ready":
-            for ingredient_id, quantity in self.needed[order_id].items():
+            optional = self.optional_taken.pop(order_id, [])
+            for ingredient_id, quantity in (*self.needed[order_id].items(), *optional):
                 self.on_hand[ingredient_id] += quantity
 
     @rule(

@@ -2,7 +2,8 @@
 
 from collections import Counter
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from itertools import chain, repeat
 from typing import Any, Final
 
 from msgspec.structs import replace
@@ -18,14 +19,17 @@ from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, require
 from bitebyte.domain.orders.guest_orders import charge_guest, give_back_to_guest
+from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import (
     LineChange,
     LineChangeKind,
+    OptionalUse,
     Order,
     OrderEdit,
     OrderHistory,
     OrderLine,
     ReservationLine,
+    ReservationState,
 )
 from bitebyte.domain.orders.order_stock import (
     consumed_by,
@@ -50,6 +54,9 @@ class AmendedLine:
     served: int = 0
     is_wasted: bool = False
     """Whether the voided servings had already been poured."""
+    optional_uses: list[OptionalUse] = field(default_factory=list[OptionalUse])
+    spilled: int = 0
+    """The number of servings that this amendment wastes without having consumed their stock."""
 
     @property
     def unserved(self) -> int:
@@ -80,6 +87,9 @@ class Amendment:
             AmendedLine(sold, portions_of(self.changes, sold, its), servings, served)
             for sold, its, servings, served in attached
         ]
+        for use in order.optional_uses:
+            self.lines[use.line_index].optional_uses.append(use)
+        self._is_made = order.reservation_state == ReservationState.CONSUMED
         self.log = list[LineChange]()
         self._voided = list[ChargeRef]()
         self._wasted = Counter[str]()
@@ -90,6 +100,7 @@ class Amendment:
         """Removes `count` unserved servings and returns their tab charges."""
         if is_wasted:
             self._waste(line, count)
+            line.spilled += 0 if self._is_made else count
         self._note(LineChangeKind.WASTED if is_wasted else LineChangeKind.VOIDED, line.sold, count)
         voided = self.charges.first_to_void(among or line.servings)[:count]
         self._voided += voided
@@ -98,23 +109,35 @@ class Amendment:
         return voided
 
     def add(
-        self, sold: OrderLine, takes: Sequence[ReservationLine], like: Sequence[ChargeRef]
+        self,
+        sold: OrderLine,
+        takes: Sequence[ReservationLine],
+        like: Sequence[ChargeRef],
+        optional_uses: Sequence[OptionalUse] = (),
     ) -> AmendedLine:
         """Appends a line and charges it to the tabs that hold the servings in `like`."""
         self._note(LineChangeKind.ADDED, sold, sold.quantity)
         portions = portions_of(self.changes, sold, takes)
-        self.lines.append(AmendedLine(sold, portions, self.charges.add(sold, like)))
+        servings, uses = self.charges.add(sold, like), list(optional_uses)
+        self.lines.append(AmendedLine(sold, portions, servings, optional_uses=uses))
         return self.lines[-1]
 
-    def extend(self, line: AmendedLine, sold: OrderLine, takes: Sequence[ReservationLine]) -> None:
+    def extend(
+        self,
+        line: AmendedLine,
+        sold: OrderLine,
+        takes: Sequence[ReservationLine],
+        optional_uses: Sequence[OptionalUse] = (),
+    ) -> None:
         """Adds servings to a line, or as a new line if their ingredients differ."""
-        more = self.add(sold, takes, self.charges.first_to_void(line.servings)[:1])
+        more = self.add(sold, takes, self.charges.first_to_void(line.servings)[:1], optional_uses)
         each = more.takes(sold.quantity - 1)
         has_substitutes = sold.substitutions or line.sold.substitutions
         if not has_substitutes and each == line.takes(line.sold.quantity - 1):
             count = line.sold.quantity + sold.quantity
             line.sold = resized(line.sold, count)
             line.portions = [Portion(one, base * count, range(count)) for one, base in each]
+            line.optional_uses = line.optional_uses or more.optional_uses
             line.servings += self.lines.pop().servings
 
     def serve(self, line: AmendedLine, count: int) -> None:
@@ -126,6 +149,7 @@ class Amendment:
         """Records the ingredients of `count` servings as waste, at no charge to the guest."""
         self._note(LineChangeKind.REMADE, line.sold, count)
         self._waste(line, count)
+        line.spilled += count
 
     def stock_so_far(self) -> View:
         """Returns a view of stock with the changes so far, so a swap can use what it released."""
@@ -154,8 +178,28 @@ class Amendment:
             give_back_to_guest(changes, self.order)
             charge_guest(changes, order)
         changes.emit(EDITED, order.bar_id, order_event_payload(order), account_id=order.customer_id)
-        self._store_stock(order)
+        changed, optional = self._store_stock(order), OptionalStock(changes)
+        order = replace(order, optional_uses=self._use_optional(optional))
+        changes.put(order)
+        changed = optional.store(self.command, order, self.reason, changed)
+        emit_stock_changed(changes, order.bar_id, changed)
         return order
+
+    def _use_optional(self, stock: OptionalStock) -> tuple[OptionalUse, ...]:
+        """Moves the optional ingredients, and returns their uses by the lines that remain."""
+        uses, index = list[OptionalUse](), 0
+        for line, served_before in zip(
+            self.lines, chain(self.order.served, repeat(0)), strict=False
+        ):
+            served = line.served - served_before
+            for before in line.optional_uses:
+                made = before if self._is_made else stock.make(before, served)
+                after = stock.serve(made, served, unserved=line.unserved)
+                stock.waste(after, line.spilled)
+                if line.sold.quantity:
+                    uses.append(replace(after, line_index=index))
+            index += bool(line.sold.quantity)
+        return tuple(uses)
 
     def _note(self, kind: LineChangeKind, sold: OrderLine, count: int) -> None:
         change = LineChange(
@@ -203,7 +247,7 @@ class Amendment:
                 deltas.append((one, reserved[key], consumed[key], wasted))
         return deltas
 
-    def _store_stock(self, order: Order) -> None:
+    def _store_stock(self, order: Order) -> list[Ingredient]:
         changes, command, deltas = self.changes, self.command, self._stock_deltas(order)
         shortages = shortages_of([(one, sum(more)) for one, *more in deltas if sum(more) > 0])
         if shortages:
@@ -223,7 +267,7 @@ class Amendment:
                     )
             on_hand = one.on_hand - consumed - wasted
             changed.append(set_stock(changes, one, on_hand, one.reserved + reserved, command.at_ms))
-        emit_stock_changed(changes, order.bar_id, changed)
+        return changed
 
 
 def _reservation(

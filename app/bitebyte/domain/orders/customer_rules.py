@@ -12,6 +12,7 @@ from bitebyte.domain.bars.membership import BarMember, is_member
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or
 from bitebyte.domain.menu.prices import Club
 from bitebyte.domain.orders.order import Order, OrderLineInput, ReservationState
@@ -21,6 +22,9 @@ OPEN_DRINKS_MAX_MAX: Final = 200
 
 BLOCKED_CUSTOMERS_MAX: Final = 500
 """Every order scans the block list. A bar that needs more should admit only guests and members."""
+
+UNSERVED_ONLY_LEVEL: Final = 11
+"""The command level from which the served drinks of an open order no longer count."""
 
 _ACTIVE: Final = ReservationState.ACTIVE.value
 
@@ -81,6 +85,8 @@ def refuse_customer(
         return None
     orders = _open_orders(view, rules.bar_id, account.id)
     waiting = sum(line.quantity for order in orders for line in order.lines)
+    if has_level(view, UNSERVED_ONLY_LEVEL):
+        waiting -= sum(sum(order.served) for order in orders)
     if waiting + sum(line.quantity for line in lines) <= rules.open_drinks_max:
         return None
     return refuse(

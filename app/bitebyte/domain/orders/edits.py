@@ -198,7 +198,7 @@ def _increase(amendment: Amendment, line: AmendedLine, count: int) -> None:
     wanted = replace(amendment.order, lines=(replace(line.sold, quantity=count),))
     draft = _checked(draft_again(amendment.stock_so_far(), wanted))
     sold = replace(resized(line.sold, count), substitutions=draft.lines[0].substitutions)
-    amendment.extend(line, sold, draft.reservation)
+    amendment.extend(line, sold, draft.reservation, draft.optional_uses)
 
 
 def _swap_in(
@@ -216,7 +216,7 @@ def _swap_in(
     draft, shortages = draft_within_stock(view, lines, sales, avoids_allergens=has_allergies)
     if shortages:
         raise Refusal.of(Applied(insufficient_stock(shortages)))
-    amendment.add(draft.lines[0], draft.reservation, voided)
+    amendment.add(draft.lines[0], draft.reservation, voided, draft.optional_uses)
 
 
 def _checked(outcome: T | Applied[Any], at: str = "") -> T:

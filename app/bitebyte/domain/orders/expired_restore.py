@@ -119,6 +119,7 @@ def _restore(view: View, command: RestoreOrder, order: Order, draft: Draft) -> A
         ),
         updated_at_ms=at_ms,
         reservation=draft.reservation,
+        optional_uses=draft.optional_uses,
         reservation_state=ReservationState.ACTIVE.value,
         history=(*order.history, OrderHistory(accepted, at_ms, command.actor_id)),
         version=order.version + 1,

@@ -1,14 +1,18 @@
 """The `Order` row and its parts. See `kernel/entity.py` for the rules that all rows follow."""
 
 import enum
-from typing import ClassVar
+from typing import Annotated, ClassVar, Final
 
 import msgspec
 
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.menu.product import RecipeLine
 from bitebyte.domain.orders.status import MADE, RECALLS, OrderStatus
+
+OPTIONAL_USES_LEVEL: Final = 11
+"""The command level from which new orders use up their optional ingredients."""
 
 
 class OrderLineInput(msgspec.Struct, frozen=True, array_like=True, gc=False):
@@ -103,6 +107,19 @@ class ReservationLine(msgspec.Struct, frozen=True, array_like=True, gc=False):
     quantity_base: int
 
 
+class OptionalUse(msgspec.Struct, frozen=True, array_like=True, gc=False):
+    """An optional ingredient of one order line, and how much of it the line has consumed."""
+
+    line_index: int
+    ingredient_id: str
+    serving_base: int
+    """The quantity that one serving needs, fixed at order time."""
+    made_base: int = 0
+    """The quantity taken when the order became ready, which a recall returns."""
+    served_base: int = 0
+    """The quantity in the drinks that were served ahead of the rest of the order."""
+
+
 class ReservationState(enum.StrEnum):
     """The state of an order's reservation, which leaves `ACTIVE` when it ends."""
 
@@ -188,6 +205,7 @@ class Order(Entity, frozen=True, array_like=True, gc=False):
     """The table of a guest who ordered without an account, otherwise empty."""
     is_counted: bool = False
     """Whether the order is counted in `OpenOrders`. Cleared when its reservation ends."""
+    optional_uses: Annotated[tuple[OptionalUse, ...], Since(OPTIONAL_USES_LEVEL)] = ()
 
     @property
     def key(self) -> Key:
@@ -204,6 +222,18 @@ class Order(Entity, frozen=True, array_like=True, gc=False):
         """The reservation minus the served drinks, whose ingredients are already consumed."""
         edit = self._last_serving()
         return self.reservation if edit is None else edit.unserved
+
+    def unserved_count(self, line_index: int) -> int:
+        """Returns the number of servings of the line that were not served ahead of the rest."""
+        edit = self._last_serving()
+        return self.lines[line_index].quantity - (0 if edit is None else edit.served[line_index])
+
+    @property
+    def stock_ids(self) -> set[str]:
+        """The ids of the ingredients that the order reserves or reserved, and of the optional ones
+        that it has consumed."""
+        taken = (use for use in self.optional_uses if use.made_base or use.served_base)
+        return {one.ingredient_id for one in (*self.reservation, *taken)}
 
     @property
     def was_made(self) -> bool:

@@ -29,7 +29,11 @@ def reserved_by(order: Order) -> Counter[str]:
 def consumed_by(order: Order) -> Counter[str]:
     """Returns the quantity of each ingredient that the order has consumed, excluding waste."""
     is_made = order.reservation_state == ReservationState.CONSUMED
-    return by_ingredient(order.reservation) - by_ingredient(() if is_made else order.unserved)
+    consumed = by_ingredient(order.reservation) - by_ingredient(() if is_made else order.unserved)
+    for use in order.optional_uses:
+        if taken := use.made_base + use.served_base:
+            consumed[use.ingredient_id] += taken
+    return consumed
 
 
 def first_poured_at_ms(order: Order) -> int:

@@ -36,7 +36,7 @@ from bitebyte.domain.kernel.limits import (
 )
 from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, FieldError, Shortage
-from bitebyte.domain.kernel.roster import CLUSTER_KEY
+from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.menu.choices import (
     ProductChoices,
@@ -64,7 +64,9 @@ from bitebyte.domain.orders.line_pricing import (
 )
 from bitebyte.domain.orders.open_order_limit import count_order, refuse_order_beyond_limit
 from bitebyte.domain.orders.order import (
+    OPTIONAL_USES_LEVEL,
     OpenOrders,
+    OptionalUse,
     Order,
     OrderHistory,
     OrderLine,
@@ -236,6 +238,7 @@ class Draft(msgspec.Struct, gc=False):
     """The quantity of each non-optional ingredient that each line needs."""
     demand: list[tuple[Ingredient, int]]
     """The total quantity of each ingredient over all lines, in order of first use."""
+    optional_uses: tuple[OptionalUse, ...] = ()
 
     @property
     def reservation(self) -> tuple[ReservationLine, ...]:
@@ -249,6 +252,7 @@ def draft_order(view: View, lines: tuple[OrderLineInput, ...], sales: list[Sale]
     because several drinks can share an ingredient."""
     order_lines: list[OrderLine] = []
     takes: list[ReservationLine] = []
+    optional_uses: list[OptionalUse] = []
     demand: dict[str, int] = {}
     total_minor = 0
     for index, sale in enumerate(sales):
@@ -274,11 +278,16 @@ def draft_order(view: View, lines: tuple[OrderLineInput, ...], sales: list[Sale]
                 needed = recipe_line.quantity_base * quantity
                 takes.append(ReservationLine(index, ingredient_id, needed))
                 demand[ingredient_id] = demand.get(ingredient_id, 0) + needed
+            elif has_level(view, OPTIONAL_USES_LEVEL):
+                optional_uses.append(
+                    OptionalUse(index, recipe_line.ingredient_id, recipe_line.quantity_base)
+                )
     return Draft(
         tuple(order_lines),
         total_minor,
         takes,
         [(require(view, Ingredient, key), needed) for key, needed in demand.items()],
+        tuple(optional_uses),
     )
 
 
@@ -332,6 +341,7 @@ def _with_substitutes(
         draft.total_minor,
         [ReservationLine(one.line_index, one.ingredient_id, one.quantity_base) for one in shares],
         [(require(view, Ingredient, key), needed) for key, needed in sum_up(shares).items()],
+        draft.optional_uses,
     )
 
 
@@ -387,6 +397,7 @@ def _accept(
         draft.reservation,
         _RESERVED,
         (OrderHistory(_PLACED, at_ms, command.actor_id),),
+        optional_uses=draft.optional_uses,
     )
     changes = Changeset(view, command.id)
     if account and account.role == GUEST:

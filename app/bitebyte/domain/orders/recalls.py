@@ -15,6 +15,7 @@ from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX, ORDER_STEPS_MAX
 from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
+from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import Order, OrderHistory, ReservationState
 from bitebyte.domain.orders.order_stock import (
     by_ingredient,
@@ -52,6 +53,7 @@ def recall_order(view: View, command: RecallOrder) -> Applied[Order]:
 
     Consumed ingredients return to stock and are reserved again, so available stock is unchanged.
     One that was counted or empty since then is only reserved again.
+    Optional ingredients are never reserved, so they become available.
     The mistake was the bar's, so the order does not count towards the open order limit again.
     """
     order = order_for_staff(view, command.order_id, command.actor_id, command.expected_version)
@@ -62,7 +64,11 @@ def recall_order(view: View, command: RecallOrder) -> Applied[Order]:
         return refusal
     gives_back = recall_effect(order.status) is StockEffect.CONSUME
     held = by_ingredient(order.unserved if gives_back else ())
-    for ingredient_id, quantity in held.items():
+    returning = held.copy()
+    for use in order.optional_uses if gives_back else ():
+        if use.made_base:
+            returning[use.ingredient_id] += use.made_base
+    for ingredient_id, quantity in returning.items():
         ingredient = require(view, Ingredient, ingredient_id)
         if ingredient.on_hand + quantity > ON_HAND_BASE_MAX:
             return refuse(
@@ -71,6 +77,7 @@ def recall_order(view: View, command: RecallOrder) -> Applied[Order]:
             )
     to = RECALLS[order.status]
     changes = Changeset(view, command.id)
+    optional = OptionalStock(changes)
     recalled = msgspec.structs.replace(
         order,
         status=to,
@@ -83,6 +90,11 @@ def recall_order(view: View, command: RecallOrder) -> Applied[Order]:
             ReservationState.ACTIVE.value if gives_back else order.reservation_state
         ),
         version=order.version + 1,
+        optional_uses=(
+            tuple(map(optional.give_back, order.optional_uses))
+            if gives_back
+            else order.optional_uses
+        ),
     )
     changes.put(recalled)
     changes.emit(
@@ -91,7 +103,9 @@ def recall_order(view: View, command: RecallOrder) -> Applied[Order]:
         {**order_event_payload(recalled), "recalled": order.status},
         account_id=order.customer_id,
     )
-    emit_stock_changed(changes, order.bar_id, _give_back(changes, command, order, held))
+    changed = _give_back(changes, command, order, held)
+    changed = optional.store(command, order, command.reason, changed)
+    emit_stock_changed(changes, order.bar_id, changed)
     return changes.close(recalled)
 
 
@@ -151,7 +165,7 @@ def _reads_recall_order(view: View, command: RecallOrder) -> ReadSet:
     order = find(view, Order, command.order_id)
     if order is None:
         return
-    ingredient_ids = list({line.ingredient_id for line in order.reservation})
+    ingredient_ids = list(order.stock_ids)
     yield [BarMember.at(order.bar_id, command.actor_id), *map(Ingredient.at, ingredient_ids)]
     yield open_alert_keys(view, ingredient_ids)
 

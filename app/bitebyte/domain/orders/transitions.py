@@ -24,6 +24,7 @@ from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.amendments import Amendment
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import limit_keys, uncount_order
+from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import Order, OrderHistory, ReservationState
 from bitebyte.domain.orders.order_stock import (
     record_movement,
@@ -287,7 +288,13 @@ def _move(
     emit_order(changes, moved)
     if not is_staff:
         notify_staff_of_order(changes, moved)
-    emit_stock_changed(changes, order.bar_id, _end_reservation(changes, command, order, effects))
+    changed = _end_reservation(changes, command, order, effects)
+    if order.optional_uses:
+        stock = OptionalStock(changes)
+        moved = _use_optional(stock, moved, effects)
+        changes.put(moved)
+        changed = stock.store(command, order, command.reason, changed)
+    emit_stock_changed(changes, order.bar_id, changed)
     try:
         take_off_tabs(changes, command, moved)
     except Refusal as refusal:
@@ -341,6 +348,17 @@ def _end_reservation(
     return changed
 
 
+def _use_optional(stock: OptionalStock, order: Order, effects: Effects) -> Order:
+    """Consumes or wastes the optional ingredients of the unserved drinks, like their others."""
+    uses = list(order.optional_uses)
+    for at, use in enumerate(uses):
+        if effects[use.line_index] == StockEffect.CONSUME:
+            uses[at] = stock.make(use, order.unserved_count(use.line_index))
+        elif effects[use.line_index] == StockEffect.WASTE:
+            stock.waste(use, order.unserved_count(use.line_index))
+    return msgspec.structs.replace(order, optional_uses=tuple(uses))
+
+
 def _reads_transition_order(view: View, command: TransitionOrder) -> ReadSet:
     yield [Order.at(command.order_id)]
     order = find(view, Order, command.order_id)
@@ -358,7 +376,7 @@ def reads_amendment(view: View, order: Order, actor_id: str) -> ReadSet:
 
 
 def _reads_step(view: View, order: Order, actor_id: str) -> ReadSet:
-    ingredient_ids = list({line.ingredient_id for line in order.reservation})
+    ingredient_ids = list({one.ingredient_id for one in (*order.reservation, *order.optional_uses)})
     yield [
         BarMember.at(order.bar_id, actor_id),
         TabSettings.at(order.bar_id),

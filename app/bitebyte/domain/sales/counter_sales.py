@@ -23,6 +23,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet
 from bitebyte.domain.kernel.results import Applied, Refused
 from bitebyte.domain.kernel.view import View, find
+from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE
 from bitebyte.domain.orders.line_pricing import LineChoices
 from bitebyte.domain.orders.order import Order, OrderLineInput
@@ -175,12 +176,20 @@ _BOOKED: Final = till_handler(
 
 def _reads(view: View, command: RingUp) -> ReadSet:
     of_order = reads_place_order(view, _placing(command, command.id))
+    of_optional = _reads_optional_ingredients(view, command)
     ingredient_ids = list[str]()
-    for hops in zip_longest(_BOOKED.reads(view, command), of_order, fillvalue=()):
+    for hops in zip_longest(_BOOKED.reads(view, command), of_order, of_optional, fillvalue=()):
         keys = [*chain(*hops), *open_alert_keys(view, ingredient_ids)]
         yield keys
         ingredient_ids = [key.parts[0] for key in set(keys) if key.kind == Ingredient.KIND]
     yield open_alert_keys(view, ingredient_ids)
+
+
+def _reads_optional_ingredients(view: View, command: RingUp) -> ReadSet:
+    product_ids = {line.product_id for line in command.lines}
+    yield [*map(Product.at, product_ids)]
+    products = filter(None, (find(view, Product, one) for one in product_ids))
+    yield [Ingredient.at(x.ingredient_id) for one in products for x in one.recipe if x.is_optional]
 
 
 HANDLERS: Final = (replace(_BOOKED, reads=_reads),)

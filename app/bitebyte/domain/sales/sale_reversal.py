@@ -26,6 +26,7 @@ from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import uncount_order
+from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import Order, OrderEdit, OrderHistory, ReservationState
 from bitebyte.domain.orders.order_stock import (
     consumed_by,
@@ -95,6 +96,7 @@ def _cancelled(command: UndoSale, order: Order) -> Order:
         order,
         status=status,
         reservation_state=state.value,
+        optional_uses=tuple(replace(use, made_base=0, served_base=0) for use in order.optional_uses),
         history=(*earlier, OrderHistory(status, command.at_ms, command.actor_id, command.reason)),
         updated_at_ms=command.at_ms,
         version=order.version + 1,
@@ -184,6 +186,11 @@ def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
                 poured_at_ms=first_poured_at_ms(order),
             )
         )
+    optional = OptionalStock(changes)
+    if command.is_wasted and order.reservation_state == ReservationState.ACTIVE:
+        for use in order.optional_uses:
+            optional.waste(use, order.unserved_count(use.line_index))
+    changed = optional.store(command, order, command.reason, changed)
     emit_stock_changed(changes, order.bar_id, changed)
 
 

@@ -227,7 +227,7 @@ class Ordering:
             return
         await self._backend.settle_flushed(intent)
         names = await self._backend.queries.corrected_since(
-            {line.ingredient_id for line in order.reservation},
+            order.stock_ids,
             order.reached_at_ms(order.status) or 0,
         )
         if names:

@@ -90,7 +90,7 @@ class Sales:
         order = await self._backend.row(Order, (order_id,), ReadIntent())
         if order is None:
             return ()
-        ids = {line.ingredient_id for line in order.reservation}
+        ids = order.stock_ids
         names = await self._backend.queries.corrected_since(ids, first_poured_at_ms(order))
         rows = (await self._backend.rows({Ingredient.at(one) for one in ids})).values()
         return tuple(sorted(r.id for r in rows if isinstance(r, Ingredient) and r.name in names))

@@ -256,3 +256,22 @@ async def test_a_recipe_in_lemons_and_eggs_survives_an_export(http: Http, file_f
         b"Sours,Sour,9,Lemon juice,2,Zitronen\nSours,Sour,9,Egg white,1/2,Ei\n"
     )
     assert await publish(exported) == exported
+
+
+async def test_a_whiskey_sour_uses_up_its_optional_egg_and_bitters(http: Http) -> None:
+    shelf = await new_shelf(http)
+    await shelf.tick("Bourbon", "Lemon juice", "Sugar syrup", "Egg white", "Angostura bitters")
+    sour = (await shelf.offer("Whiskey Sour"))["Whiskey Sour"]
+    ids = {name: one["ingredient_id"] for name, one in (await shelf.levels()).items()}
+    placed = await order(shelf.owner, shelf.slug, sour["id"], 8)
+    for to in ("accepted", "preparing", "ready"):
+        await shelf.owner.post(
+            f"/orders/{placed['id']}/transitions", {"to": to}, status=200, headers={"If-Match": "*"}
+        )
+    use = (await shelf.owner.get(f"{shelf.path}/reports/stock-use"))["items"]
+    used = {one["name"]: one["expected_use"]["base"] for one in use}
+    recipe = (await shelf.owner.get(f"/products/{sour['id']}"))["recipe"]
+    costed = {one["ingredient_id"]: 8 * one["base"] for one in recipe}
+    for name in ("Egg white", "Angostura bitters"):
+        assert used[name] == costed[ids[name]] > 0
+    assert (await shelf.levels())["Egg white"]["state"] == "low"

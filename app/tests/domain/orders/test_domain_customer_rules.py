@@ -61,7 +61,13 @@ def test_drinks_count_across_orders_until_they_are_made_or_called_off(
 
 @pytest.mark.parametrize(
     ("action", "quantity", "left"),
-    [("set_quantity", 1, 4), ("set_quantity", 9, 0), ("void", 2, 3), ("remake", 1, 1)],
+    [
+        ("set_quantity", 1, 4),
+        ("set_quantity", 9, 0),
+        ("void", 2, 3),
+        ("remake", 1, 1),
+        ("serve", 3, 4),
+    ],
 )
 def test_the_count_follows_an_edit_by_the_staff(action: str, quantity: int, left: int) -> None:
     bar = TabScene()
