@@ -72,6 +72,7 @@ from bitebyte.domain.menu import (
     product_with_ingredients,
     translations,
 )
+from bitebyte.domain.menu.former_declarations import with_former_declarations
 from bitebyte.domain.notifications import (
     destinations,
     inbox,
@@ -153,7 +154,9 @@ _MODULES: Final = (
 )
 
 HANDLERS: Final[Mapping[type[AnyCommand], HandlerSpec]] = {
-    handling.command: with_preconditions(with_first_result(with_set_off(with_accounting(handling))))
+    handling.command: with_preconditions(
+        with_first_result(with_set_off(with_accounting(with_former_declarations(handling))))
+    )
     for modules in _MODULES
     for module in modules
     for handling in module.HANDLERS

@@ -39,6 +39,7 @@ from bitebyte.domain.inventory.cost_history import FormerCost
 from bitebyte.domain.inventory.delivery import Delivery, PurchasePrice
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails
+from bitebyte.domain.inventory.label_history import LabelHistory
 from bitebyte.domain.inventory.ledger import Alert, AlertState, StockMovement
 from bitebyte.domain.inventory.stocktake import Stocktake
 from bitebyte.domain.kernel.audit_event import AuditEvent
@@ -448,6 +449,7 @@ TABLES: Final[Mapping[str, Table]] = {
             key=("command_id", "ingredient_id"),
             uuids=("command_id", "ingredient_id", "bar_id"),
         ),
+        Table("label_histories", LabelHistory, key=("subject_id",), uuids=("subject_id", "bar_id")),
         Table("tills", Till, key=("bar_id",), uuids=("bar_id",)),
         Table(
             "till_reports",

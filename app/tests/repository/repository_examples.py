@@ -37,6 +37,7 @@ from bitebyte.domain.inventory.costs import UnitCost
 from bitebyte.domain.inventory.delivery import Delivery, DeliveryLine, PurchasePrice
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion
+from bitebyte.domain.inventory.label_history import FormerBatch, FormerDeclaration, LabelHistory
 from bitebyte.domain.inventory.ledger import Alert, StockMovement
 from bitebyte.domain.inventory.stocktake import Stocktake, StocktakeLine
 from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent
@@ -367,6 +368,7 @@ _EXAMPLES: tuple[Entity, ...] = (
         (DeliveryLine(BAR_ID, 700_000, "1", "bottle", 1_890),),
     ),
     SalesEntry(BAR_ID, BAR_ID, "2025-11-24", 1, 0, "void", "", -1190, -190, -1190),
+    LabelHistory(BAR_ID, BAR_ID, (FormerDeclaration(1, 200, ("nuts",)),), (FormerBatch(2, None),)),
     FormerCost(BAR_ID, BAR_ID, BAR_ID, 1, is_of_recipe=False, bought=UnitCost(700_000, 1890)),
     PurchasePrice(BAR_ID, 1_000_000, 129),
     BatchRecipes(

@@ -8,14 +8,15 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, is_member
 from bitebyte.domain.inventory.batch_recipe import BatchLine, BatchRecipes
 from bitebyte.domain.inventory.batch_recipe_commands import (
+    change_recipes,
     has_stock,
     invalid_batch,
-    put_recipes,
     refuse_stale,
     restocked,
 )
 from bitebyte.domain.inventory.incoming_stock import add_incoming_stock
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.label_history import LabelHistory
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.inventory.stock import (
     EXACT,
@@ -100,7 +101,7 @@ def _make(view: View, command: MakeBatch) -> Applied[StockMovement]:
         if one.tracking == EXACT
     ]
     recipes[made.id] = restocked(recipes, recipe, recipe.stocked_ids if has_stock(made) else ())
-    refusal = put_recipes(changes, made.bar_id, recipes)
+    refusal = change_recipes(changes, made.bar_id, recipes, command.at_ms)
     if refusal is not None:
         return refusal
     emit_stock_changed(changes, made.bar_id, [require(changes, Ingredient, made.id), *used])
@@ -151,7 +152,7 @@ def _reads_make_batch(view: View, command: MakeBatch) -> ReadSet:
     recipe = find_or(view, BatchRecipes(bar_id)).by_id().get(made.id)
     if recipe is not None:
         ids = [line.ingredient_id for line in recipe.lines]
-        yield [*map(Ingredient.at, ids)]
+        yield [LabelHistory.at(made.id), *map(Ingredient.at, ids)]
         yield open_alert_keys(view, [made.id, *ids])
 
 

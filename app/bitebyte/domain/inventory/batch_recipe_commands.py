@@ -24,6 +24,7 @@ from bitebyte.domain.inventory.batch_recipe import (
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
+from bitebyte.domain.inventory.label_history import LABEL_HISTORY_LEVEL, FormerBatch, LabelHistory
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
@@ -70,6 +71,20 @@ def has_stock(ingredient: Ingredient) -> bool:
     return ingredient.on_hand > 0 if ingredient.tracking == EXACT else not ingredient.is_out
 
 
+def _keeps_earlier_batches(view: View, made: Ingredient) -> bool:
+    """Checks whether an edit must leave earlier batches on the label. Stock that has run out can
+    come back in many ways, so only making a batch into empty stock clears them."""
+    return has_stock(made) or has_level(view, LABEL_HISTORY_LEVEL)
+
+
+def _may_predate_recipe(view: View, made: Ingredient) -> bool:
+    """Checks whether an ingredient without a recipe has stock, or shows signs of having run out."""
+    if has_stock(made) or not has_level(view, LABEL_HISTORY_LEVEL):
+        return has_stock(made)
+    had_recipe = bool(find_or(view, LabelHistory(made.id, made.bar_id)).batches)
+    return had_recipe or made.is_out or bool(made.counted_at_ms) or made.open_alert_id is not None
+
+
 def restocked(
     recipes: Recipes, recipe: BatchRecipe, kept_ids: Collection[str | EarlierRecipe]
 ) -> BatchRecipe:
@@ -77,6 +92,20 @@ def restocked(
     components = components_first(recipes, (line.ingredient_id for line in recipe.lines))
     inherited = (earlier for one in components for earlier in recipes[one].earlier)
     return recipe.with_stock(*kept_ids, *fresh_sources(recipes, recipe), *inherited)
+
+
+def change_recipes(
+    changes: Changeset, bar_id: str, recipes: Recipes, at_ms: int, corrected_id: str = ""
+) -> Applied[Any] | None:
+    """Runs `put_recipes`, and keeps what it replaces for the labels of drinks already made.
+    `corrected_id` is an ingredient whose stock was in fact made with its new recipe."""
+    if has_level(changes, LABEL_HISTORY_LEVEL):
+        before = find_or(changes, BatchRecipes(bar_id)).by_id()
+        for one in {**before, **recipes}:
+            if before.get(one) != recipes.get(one):
+                former = FormerBatch(at_ms, before.get(one), was_wrong=one == corrected_id)
+                changes.put(find_or(changes, LabelHistory(one, bar_id)).with_former(former))
+    return put_recipes(changes, bar_id, recipes)
 
 
 def put_recipes(changes: Changeset, bar_id: str, recipes: Recipes) -> Applied[Any] | None:
@@ -119,8 +148,11 @@ def save_batch_recipe(view: View, command: SaveBatchRecipe) -> Applied[Ingredien
     before = recipes.get(made.id)
     if before is not None and (before.makes, before.lines) != (command.makes, command.lines):
         _remember(view, recipes, before)
-    kept = recipes[made.id].stocked_ids if made.id in recipes else (made.id,)
-    if command.applies_to_stock or not has_stock(made):
+    if before is None:
+        kept = (made.id,) if _may_predate_recipe(view, made) else ()
+    else:
+        kept = recipes[made.id].stocked_ids if _keeps_earlier_batches(view, made) else ()
+    if command.applies_to_stock:
         kept = ()
     recipes[made.id] = restocked(recipes, BatchRecipe(command.makes, command.lines), kept)
     if len(recipes) > BATCH_RECIPES_MAX:
@@ -132,12 +164,13 @@ def save_batch_recipe(view: View, command: SaveBatchRecipe) -> Applied[Ingredien
             "batch_limit_reached",
             f"House-made ingredients can be nested {BATCH_DEPTH_MAX} levels deep.",
         )
-    return _close(Changeset(view, command.id), made, recipes, command.at_ms)
+    corrected_id = made.id if command.applies_to_stock else ""
+    return _close(Changeset(view, command.id), made, recipes, command.at_ms, corrected_id)
 
 
 def remove_batch_recipe(view: View, command: RemoveBatchRecipe) -> Applied[Ingredient]:
-    """Removes the recipe. If stock remains, the ingredient's own declaration is withdrawn: it only
-    added to those of the components, so on its own it could label orgeat as nut-free."""
+    """Removes the recipe. The ingredient's own declaration is withdrawn: it only added to
+    those of the components, so on its own it could label orgeat as nut-free."""
     refusal = _refuse_editor(view, command)
     if refusal is not None:
         return refusal
@@ -148,7 +181,7 @@ def remove_batch_recipe(view: View, command: RemoveBatchRecipe) -> Applied[Ingre
         return accept(made)
     _remember(view, recipes, removed)
     changes = Changeset(view, command.id)
-    if has_stock(made):
+    if _keeps_earlier_batches(view, made):
         changes.put(IngredientContents(made.id, made.bar_id))
     return _close(changes, made, recipes, command.at_ms)
 
@@ -160,7 +193,7 @@ def _remember(view: View, recipes: dict[str, BatchRecipe], replaced: BatchRecipe
     holders = [
         one
         for one in recipes
-        if has_stock(require(view, Ingredient, one))
+        if _keeps_earlier_batches(view, require(view, Ingredient, one))
         and replaced.makes.ingredient_id in ids_within(recipes, (one,))
     ]
     earlier = EarlierRecipe(replaced.makes, replaced.lines)
@@ -169,13 +202,18 @@ def _remember(view: View, recipes: dict[str, BatchRecipe], replaced: BatchRecipe
 
 
 def _close(
-    changes: Changeset, made: Ingredient, recipes: dict[str, BatchRecipe], at_ms: int
+    changes: Changeset,
+    made: Ingredient,
+    recipes: dict[str, BatchRecipe],
+    at_ms: int,
+    corrected_id: str = "",
 ) -> Applied[Ingredient]:
-    # An ingredient that is out of stock has no earlier batches, so only its current recipe counts.
+    # Stock of an ingredient that has run out may come back from its current recipe, too.
     for one in components_first(recipes, recipes):
-        if not has_stock(require(changes, Ingredient, one)):
-            recipes[one] = restocked(recipes, recipes[one], ())
-    refusal = put_recipes(changes, made.bar_id, recipes)
+        if not has_stock(other := require(changes, Ingredient, one)):
+            kept = recipes[one].stocked_ids if _keeps_earlier_batches(changes, other) else ()
+            recipes[one] = restocked(recipes, recipes[one], kept)
+    refusal = change_recipes(changes, made.bar_id, recipes, at_ms, corrected_id)
     if refusal is not None:
         return refusal
     if not changes.events:
@@ -241,7 +279,9 @@ def _reads_recipe(view: View, command: SaveBatchRecipe | RemoveBatchRecipe) -> R
     if made is not None:
         bar_id = made.bar_id
         yield [Bar.at(bar_id), BarMember.at(bar_id, command.actor_id), BatchRecipes.at(bar_id)]
-        yield [CLUSTER_KEY, *map(Ingredient.at, find_or(view, BatchRecipes(bar_id)).by_id())]
+        ids = [made.id, *find_or(view, BatchRecipes(bar_id)).by_id()]
+        rows = (kind.at(one) for one in ids for kind in (Ingredient, LabelHistory))
+        yield [CLUSTER_KEY, IngredientContents.at(made.id), *rows]
 
 
 HANDLERS: Final = (

@@ -34,6 +34,7 @@ ID_FIELDS: Final[Mapping[str, tuple[str, ...]]] = {
     "ingredient": ("id", "bar_id", "open_alert_id"),
     "ingredient_barcodes": ("ingredient_id",),
     "ingredient_contents": ("ingredient_id", "bar_id"),
+    "label_history": ("subject_id", "bar_id"),
     "ingredient_details": ("ingredient_id",),
     "installation": ("id",),
     "menu_import": ("id", "bar_id", "created_by"),

@@ -5,6 +5,7 @@ from typing import Any, Final
 import msgspec
 
 from bitebyte.domain.bars.membership import BarMember
+from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_earlier_batches
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, open_alert_keys, set_stock
@@ -106,7 +107,14 @@ def recall_order(view: View, command: RecallOrder) -> Applied[Order]:
     changed = _give_back(changes, command, order, held)
     changed = optional.store(command, order, command.reason, changed)
     emit_stock_changed(changes, order.bar_id, changed)
-    return changes.close(recalled)
+    refusal = restore_earlier_batches(
+        changes,
+        order.bar_id,
+        returning,
+        left_at_ms=order.reached_at_ms(order.status) or 0,
+        at_ms=command.at_ms,
+    )
+    return refusal or changes.close(recalled)
 
 
 def _refuse_recall(command: RecallOrder, order: Order) -> Applied[Any] | None:
@@ -167,7 +175,7 @@ def _reads_recall_order(view: View, command: RecallOrder) -> ReadSet:
         return
     ingredient_ids = list(order.stock_ids)
     yield [BarMember.at(order.bar_id, command.actor_id), *map(Ingredient.at, ingredient_ids)]
-    yield open_alert_keys(view, ingredient_ids)
+    yield open_alert_keys(view, ingredient_ids) + earlier_batch_keys(order.bar_id, ingredient_ids)
 
 
 HANDLERS: Final = (

@@ -17,6 +17,7 @@ from bitebyte.domain.billing.till_requests import (
     audit,
     till_handler,
 )
+from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_earlier_batches
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, set_stock
@@ -96,7 +97,9 @@ def _cancelled(command: UndoSale, order: Order) -> Order:
         order,
         status=status,
         reservation_state=state.value,
-        optional_uses=tuple(replace(use, made_base=0, served_base=0) for use in order.optional_uses),
+        optional_uses=tuple(
+            replace(use, made_base=0, served_base=0) for use in order.optional_uses
+        ),
         history=(*earlier, OrderHistory(status, command.at_ms, command.actor_id, command.reason)),
         updated_at_ms=command.at_ms,
         version=order.version + 1,
@@ -192,6 +195,11 @@ def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
             optional.waste(use, order.unserved_count(use.line_index))
     changed = optional.store(command, order, command.reason, changed)
     emit_stock_changed(changes, order.bar_id, changed)
+    returned = () if command.is_wasted else consumed
+    if refusal := restore_earlier_batches(
+        changes, order.bar_id, returned, left_at_ms=order.placed_at_ms, at_ms=command.at_ms
+    ):
+        raise Refusal.of(refusal)
 
 
 def _reads(view: View, command: UndoSale) -> ReadSet:
@@ -201,7 +209,11 @@ def _reads(view: View, command: UndoSale) -> ReadSet:
         yield from reads_amendment(view, order, command.actor_id)
         payments = _payments_for(view, order.id)[:UNDONE_PAYMENTS_MAX]
         receipts = (Receipt.at(receipt_id) for _, receipt_id in payments)
-        yield [BarMember.at(order.bar_id, order.customer_id), *receipts]
+        yield [
+            BarMember.at(order.bar_id, order.customer_id),
+            *receipts,
+            *earlier_batch_keys(order.bar_id, order.stock_ids),
+        ]
 
 
 HANDLERS: Final = (with_extra_reads(till_handler(UndoSale, undo_sale, "owner", level=9), _reads),)

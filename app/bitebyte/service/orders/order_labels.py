@@ -1,20 +1,25 @@
 """Derives the allergen and ABV labels of placed orders, for the board, the ticket and the guest.
 
 Labels are not stored, because a corrected declaration must reach orders that are still open.
+A drink that was made gets its label from the values of that time (`read_models/made_labels.py`).
 """
 
 from collections import defaultdict
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from functools import lru_cache
 from typing import Final
 
 from bitebyte.domain.inventory.batch_contents import AnyContents
+from bitebyte.domain.inventory.batch_recipe import BatchRecipes, ids_within
+from bitebyte.domain.inventory.label_history import LabelHistory
+from bitebyte.domain.kernel.view import Rows, find, find_or
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.variants import Recipe
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.read_models.drink_labels import UNDECLARED, Label, possible_ids
+from bitebyte.read_models.made_labels import MadeLabels
 from bitebyte.read_models.order_line_labels import label_of_line
-from bitebyte.service.inventory.ingredient_facts import contents_of
+from bitebyte.service.inventory.ingredient_facts import FOR_CONTENTS, contents_of
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.reads import ReadIntent
@@ -32,7 +37,7 @@ def _label(
 
 
 async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tuple[Label, ...]]:
-    """Returns a label per line of each order, from the recipe as sold and current declarations."""
+    """Returns a label per line of each order, from the recipe as sold."""
     lines = [line for order in orders for line in order.lines]
     rows = await backend.rows({Product.at(line.product_id) for line in lines})
     products = {row.id: row for row in rows.values() if isinstance(row, Product)}
@@ -59,6 +64,11 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
     contents = dict[str, AnyContents]()
     for bar_id, ids in poured.items():
         contents |= await contents_of(backend, bar_id, ids)
+    made = [order for order in orders if order.was_made or any(order.served)]
+    histories = {
+        bar_id: await _made_labels(backend, [x for x in made if x.bar_id == bar_id], ids, recipes)
+        for bar_id, ids in poured.items()
+    }
     # Even a full board has few distinct lines.
     different = set(lines)
 
@@ -69,8 +79,57 @@ async def labels_of_orders(backend: Backend, orders: Sequence[Order]) -> list[tu
         ids = possible_ids((*product.recipe, *recipe)) & contents.keys()
         return _label(line, product, recipe, frozenset((one, contents[one]) for one in ids))
 
+    def as_made(order: Order, index: int) -> Label | None:
+        line, history = order.lines[index], histories.get(order.bar_id)
+        product, recipe = products.get(line.product_id), recipe_of(line)
+        if history is None or product is None or recipe is None:
+            return None
+        return history.of(order, index, product, recipe)
+
     def work() -> list[tuple[Label, ...]]:
         labels = {line: label(line) for line in different}
-        return [tuple(labels[line] for line in order.lines) for order in orders]
+        return [
+            tuple(as_made(order, at) or labels[line] for at, line in enumerate(order.lines))
+            for order in orders
+        ]
 
     return await computed(work, lines=sum(len(recipe_of(one) or ()) for one in different))
+
+
+async def _made_labels(
+    backend: Backend,
+    orders: Sequence[Order],
+    ingredient_ids: Collection[str],
+    revisions: dict[tuple[str, int], Recipe],
+) -> MadeLabels | None:
+    """Loads the history of one bar's made orders, and adds the recipes that it names to
+    `revisions`. Returns None if nothing has changed since the first of them was placed."""
+    if not orders:
+        return None
+    bar_id, since_ms = orders[0].bar_id, min(order.placed_at_ms for order in orders)
+    product_ids = {line.product_id for order in orders for line in order.lines}
+    rows, ids, loaded = Rows(), set(ingredient_ids), set[str]()
+    keys = {BatchRecipes.at(bar_id), *map(LabelHistory.at, product_ids)}
+    rows.store((await backend.rows(keys)).values())
+    batches, has_changed = find_or(rows, BatchRecipes(bar_id)).by_id(), False
+    for product_id in product_ids:
+        for former in find_or(rows, LabelHistory(product_id, bar_id)).declarations:
+            if former.until_at_ms >= since_ms:
+                has_changed, version = True, (product_id, former.recipe_version)
+                if version not in revisions:
+                    for one in await backend.queries.recipe_revisions(product_id):
+                        revisions[product_id, one.recipe_version] = one.recipe
+                ids |= possible_ids(revisions.get(version, ()))
+    while pending := ids_within(batches, ids) - loaded:
+        loaded |= pending
+        rows.store((await backend.rows(set(map(LabelHistory.at, pending)))).values())
+        for history in filter(None, (find(rows, LabelHistory, one) for one in pending)):
+            values = (*history.declarations, *history.batches)
+            has_changed = has_changed or any(one.until_at_ms >= since_ms for one in values)
+            for recipe in filter(None, (one.recipe for one in history.batches)):
+                ids |= ids_within({history.subject_id: recipe}, (history.subject_id,))
+    if not has_changed:
+        return None
+    keys = {kind.at(one) for one in loaded for kind in FOR_CONTENTS}
+    rows.store((await backend.rows(keys)).values())
+    return MadeLabels(bar_id, rows, revisions)

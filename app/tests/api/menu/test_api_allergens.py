@@ -3,7 +3,7 @@
 from typing import Any
 
 import pytest
-from api_scene import Bar, BarScene, Http, new_number, open_bar, receive
+from api_scene import Bar, BarScene, Http, new_number, open_bar, order, receive
 from menu_steps import declare
 
 pytestmark = pytest.mark.anyio
@@ -148,3 +148,40 @@ async def test_a_wrong_declaration_names_its_field(
 ) -> None:
     refused = await scene.merchant.send("PUT", f"/ingredients/{scene.bar.gin}/contents", body)
     assert (refused.status_code, refused.json()["errors"][0]["pointer"]) == (422, pointer)
+
+
+async def test_an_old_batch_keeps_its_label_on_the_shelf_and_in_the_glass(scene: BarScene) -> None:
+    owner, guest = scene.merchant, scene.customer
+    bar = await open_bar(owner)
+    liqueur, oats = await stocked(owner, bar, "Nut liqueur"), await stocked(owner, bar, "Oats")
+    await declare(owner, liqueur, 200, ["nuts"])
+    await declare(owner, oats, 0, [])
+    syrup = (await owner.post(f"/bars/{bar.slug}/ingredients", {"name": "Syrup", "unit": "ml"}))[
+        "id"
+    ]
+    await make_with(owner, bar.martini, (syrup,))
+
+    async def save_recipe(component: str) -> None:
+        amount = {"amount": "50", "unit": "ml"}
+        body = {"makes": amount, "lines": [{"ingredient_id": component, **amount}]}
+        response = await owner.send("PUT", f"/ingredients/{syrup}/batch-recipe", body)
+        assert response.status_code == 200, response.text
+
+    async def make_and_sell() -> str:
+        key = {"Idempotency-Key": f"batch-{new_number()}"}
+        await owner.post(f"/ingredients/{syrup}/batches", {"batches": "1"}, headers=key)
+        path = f"/orders/{(await order(guest, bar.slug, bar.martini))['id']}"
+        for to in ("accepted", "preparing", "ready"):
+            await owner.post(
+                f"{path}/transitions", {"to": to}, status=200, headers={"If-Match": "*"}
+            )
+        return path
+
+    nuts, plain = (["nuts"], [], False, 200), ([], [], False, 0)
+    await save_recipe(liqueur)
+    first = await make_and_sell()
+    await save_recipe(oats)
+    assert await found(guest, bar, "q=martini") == {"Martini": nuts}
+    await make_and_sell()
+    assert await found(guest, bar, "q=martini") == {"Martini": plain}
+    assert label((await guest.get(first))["lines"][0]["label"]) == nuts

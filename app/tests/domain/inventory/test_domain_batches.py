@@ -3,9 +3,10 @@
 from typing import Any
 
 import pytest
-from bar_scene import BarScene, base, takes
+from bar_scene import DAY, BarScene, base, takes
 
 from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.inventory.batch_contents import BatchContents, contents_in
 from bitebyte.domain.inventory.batch_production import MakeBatch
 from bitebyte.domain.inventory.batch_recipe import (
@@ -19,11 +20,18 @@ from bitebyte.domain.inventory.batch_recipe import (
 )
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
+from bitebyte.domain.inventory.label_history import FORMER_VALUES_MAX
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST, Cluster
 from bitebyte.domain.kernel.view import require
 from bitebyte.domain.menu.allergen_commands import DeclareContents
+from bitebyte.domain.menu.product_commands import UpdateProduct
+from bitebyte.domain.menu.product_details import DetailsChange
+from bitebyte.domain.orders.edits import EditOrder, LineEdit
+from bitebyte.domain.orders.recalls import RecallOrder
+from bitebyte.domain.sales.sale_reversal import UndoSale
 from bitebyte.read_models.drink_labels import label_of
+from bitebyte.read_models.made_labels import MadeLabels
 
 
 class Kitchen(BarScene):
@@ -239,7 +247,8 @@ def test_stock_keeps_its_strength_when_a_used_up_component_changes(
     removing = bar.say(RemoveBatchRecipe, ingredient_id=punch)
     bar.accepted(removing if is_removed else bar.saving(punch, 100, {water: 100}))
     bar.declare(punch, 0)
-    assert [bar.contents(one).abv_permille for one in (punch, mix)] == [0, 100]
+    strengths = [bar.contents(one).abv_permille for one in (punch, mix)]
+    assert strengths == [0 if is_removed else 200, 100]
     bar.accepted(bar.saving(mix, 100, {water: 100}))
     assert bar.contents(mix).abv_permille == 100
 
@@ -306,3 +315,120 @@ def test_stock_from_before_or_after_a_recipe_is_undeclared(bar: Kitchen) -> None
     assert bar.contents(syrup).allergens == ("nuts",)
     bar.accepted(bar.say(RemoveBatchRecipe, ingredient_id=syrup))
     assert bar.contents(syrup).allergens is None
+
+
+class NutSyrup(Kitchen):
+    """The only batch of a syrup with nuts at 20 % is reserved for an order of two drinks."""
+
+    def __init__(self, level: int = LEVEL_NEWEST) -> None:
+        super().__init__()
+        self.at_level(level)
+        self.liqueur = self.bought("Nut liqueur", 200, "nuts")
+        self.oats = self.bought("Oats", 0, "gluten")
+        self.syrup = self.house_made("Syrup", 100, {self.liqueur: 100})
+        self.accepted(self.making(self.syrup))
+        self.drink = self.product(takes(self.syrup, "50"))
+        self.order_id = self.move(self.order((self.drink, 2)).id, "accepted", "preparing").id
+
+    def switch_to_oats(self, **fields: Any) -> None:
+        self.accepted(self.saving(self.syrup, 100, {self.oats: 100}, **fields))
+
+    def at_till(self, kind: Any, **fields: Any) -> None:
+        request = TillRequest(self.bar_id, DAY, "", "")
+        self.accepted(self.say(kind, request=request, order_id=self.order_id, **fields))
+
+    def on_shelf(self) -> tuple[Any, ...]:
+        return self.contents(self.syrup).allergens, self.contents(self.syrup).abv_permille
+
+    def in_glass(self) -> tuple[Any, ...]:
+        product = self.the_product(self.drink)
+        labels = MadeLabels(self.bar_id, self.state, {})
+        label = labels.of(self.the_order(self.order_id), 0, product, product.recipe)
+        assert label is not None
+        return None if label.is_incomplete else label.allergens, label.abv_permille
+
+
+NUTS, OATS, BOTH = (("nuts",), 200), (("gluten",), 0), (("gluten", "nuts"), 200)
+
+
+@pytest.mark.parametrize(("level", "label"), [(10, OATS), (11, BOTH)])
+def test_sold_out_stock_that_comes_back_has_the_label_of_its_batch(level: int, label: Any) -> None:
+    bar = NutSyrup(level)
+    bar.move(bar.order_id, "ready")
+    bar.switch_to_oats()
+    bar.accepted(bar.movement(bar.syrup, "count", "25"))
+    assert bar.on_shelf() == label
+
+
+def test_an_untracked_syrup_that_is_back_in_stock_has_the_label_of_its_batch() -> None:
+    bar = NutSyrup()
+    bar.move(bar.order_id, "ready")
+    bar.accepted(bar.say(UpdateIngredient, ingredient_id=bar.syrup, tracking="ample", is_out=True))
+    bar.switch_to_oats()
+    bar.accepted(bar.say(UpdateIngredient, ingredient_id=bar.syrup, is_out=False))
+    assert bar.on_shelf() == BOTH
+
+
+def test_sold_out_stock_is_undeclared_once_its_recipe_is_removed_and_after_a_new_one() -> None:
+    bar = NutSyrup()
+    bar.declare(bar.syrup, 0)
+    bar.move(bar.order_id, "ready")
+    bar.accepted(bar.say(RemoveBatchRecipe, ingredient_id=bar.syrup))
+    assert (bar.on_shelf(), bar.in_glass()) == ((None, None), NUTS)
+    bar.switch_to_oats()
+    assert bar.on_shelf() == (None, None)
+
+
+@pytest.mark.parametrize("is_recall", [True, False])
+def test_stock_that_returns_after_a_new_batch_brings_its_label(*, is_recall: bool) -> None:
+    bar = NutSyrup()
+    order = bar.move(bar.order_id, "ready")
+    bar.switch_to_oats()
+    bar.accepted(bar.making(bar.syrup))
+    assert (bar.on_shelf(), bar.in_glass()) == (OATS, NUTS)
+    if is_recall:
+        bar.accepted(bar.say(RecallOrder, order_id=order.id, expected_version=order.version))
+    else:
+        bar.at_till(UndoSale, reason="Mistake")
+    assert bar.on_shelf() == BOTH
+
+
+def test_a_partly_served_line_has_the_labels_of_all_its_drinks() -> None:
+    bar = NutSyrup()
+    bar.at_till(EditOrder, expected_version=None, changes=(LineEdit(0, "serve", 1),))
+    bar.declare(bar.liqueur, 0, "milk")
+    assert bar.in_glass() == (("milk", "nuts"), 200)
+
+
+def test_a_correction_adds_to_a_made_drink_until_it_is_handed_over() -> None:
+    bar = NutSyrup()
+    bar.move(bar.order_id, "ready")
+    bar.declare(bar.liqueur, 0)
+    assert bar.in_glass() == NUTS
+    bar.declare(bar.liqueur, 300, "milk")
+    assert bar.in_glass() == (("milk", "nuts"), 300)
+    bar.switch_to_oats(applies_to_stock=True)
+    assert bar.in_glass() == BOTH
+    bar.move(bar.order_id, "completed")
+    bar.declare(bar.oats, 400, "eggs")
+    assert bar.in_glass() == BOTH
+
+
+def test_a_made_drink_keeps_what_was_declared_on_its_product() -> None:
+    bar = NutSyrup()
+
+    def describe(**details: Any) -> None:
+        bar.accepted(bar.say(UpdateProduct, product_id=bar.drink, details=DetailsChange(**details)))
+
+    describe(allergens=("eggs",), abv_permille=150)
+    bar.move(bar.order_id, "ready")
+    describe(allergens=(), abv_permille=50)
+    assert bar.in_glass() == (("eggs", "nuts"), 150)
+
+
+def test_a_drink_from_before_the_history_is_undeclared() -> None:
+    bar = NutSyrup()
+    bar.move(bar.order_id, "ready", "completed")
+    for abv in range(FORMER_VALUES_MAX + 1):
+        bar.declare(bar.liqueur, abv)
+        assert bar.in_glass() == (NUTS if abv < FORMER_VALUES_MAX else (None, None))

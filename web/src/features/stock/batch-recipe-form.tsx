@@ -92,7 +92,7 @@ export function BatchRecipeForm({ bar, ingredient, onDone }: { bar: string; ingr
           onAdd={({ id, unit }) => edit([...lines, { ingredient_id: id, amount: "", unit }])}
         />
       )}
-      {hasStock && (
+      {(hasStock || recipe !== null) && (
         <Check checked={appliesToStock} onChange={() => setAppliesToStock(!appliesToStock)}>
           {t`All stock on hand was made with this recipe`}
           <Hint>

@@ -1,0 +1,175 @@
+"""Derives the label of a drink that has been made, from the values in force at that time.
+
+A declaration that is corrected while the order is open can add a warning or fill a gap, but never
+removes one: it may describe a new brand, and the drink came from the old bottle.
+"""
+
+from bisect import bisect_right
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import reduce
+from itertools import pairwise
+from typing import Final
+
+from msgspec.structs import replace
+
+from bitebyte.domain.inventory.batch_contents import contents_in
+from bitebyte.domain.inventory.batch_recipe import BatchRecipes, ids_within
+from bitebyte.domain.inventory.contents import IngredientContents
+from bitebyte.domain.inventory.label_history import FormerDeclaration, LabelHistory
+from bitebyte.domain.kernel.changeset import Changeset
+from bitebyte.domain.kernel.view import Rows, find_or
+from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.variants import Recipe
+from bitebyte.domain.orders.order import LineChangeKind, Order, OrderLine
+from bitebyte.domain.orders.status import HOLDING, OPEN, OrderStatus
+from bitebyte.read_models.drink_labels import Label, possible_ids
+from bitebyte.read_models.order_line_labels import label_of_line
+
+Revisions = Mapping[tuple[str, int], Recipe]
+"""Maps a product's id and recipe version to that recipe."""
+
+_NOW: Final = 2**63
+"""A time after every change."""
+
+
+def times_made(order: Order, line: OrderLine) -> list[int]:
+    """Returns each time at which servings of the line may have been made, also if recalled."""
+    times = list[int]()
+    unserved = sum(one.quantity for one in order.lines if one.product_id == line.product_id)
+    for before, step in pairwise(order.history):
+        was_unmade = OrderStatus(before.status).phase in HOLDING
+        if was_unmade and unserved > 0 and step.status == OrderStatus.READY:
+            times.append(step.at_ms)
+        for change in step.edit.changes if step.edit else ():
+            is_served = was_unmade and change.kind == LineChangeKind.SERVED
+            is_made = is_served or change.kind == LineChangeKind.REMADE
+            if is_made and change.product_id == line.product_id:
+                times.append(step.at_ms)
+                unserved -= change.quantity if is_served else 0
+    return times
+
+
+class MadeLabels:
+    """Derives labels at one bar. `rows` holds its batch recipes, and the ingredient, declaration
+    and history of everything that the drinks contain or have contained."""
+
+    def __init__(self, bar_id: str, rows: Rows, revisions: Revisions) -> None:
+        self._bar_id, self._rows, self._revisions = bar_id, rows, revisions
+        self._histories = [row for row in rows.rows.values() if isinstance(row, LabelHistory)]
+        ends = {x.until_at_ms for one in self._histories for x in (*one.declarations, *one.batches)}
+        self._ends = sorted({0, *ends, *(one.forgotten_at_ms for one in self._histories)})
+        self._labels = dict[tuple[OrderLine, int, int], Label]()
+
+    def of(self, order: Order, index: int, product: Product, recipe: Recipe) -> Label | None:
+        """Returns a line's label, or None if today's values apply. `recipe` is the one as sold."""
+        line = order.lines[index]
+        times = times_made(order, line)
+        if not times or times[0] > self._ends[-1]:
+            return None
+        phase = OrderStatus(order.status).phase
+        closed_ms = _NOW if phase in OPEN else order.updated_at_ms
+        # A change in the same millisecond may have come before or after the drink.
+        times += [at_ms - 1 for at_ms in times]
+        if phase in HOLDING and order.unserved_count(index):
+            times.append(_NOW)
+        return reduce(
+            _either,
+            (
+                _corrected(
+                    self._label(line, product, recipe, at_ms, at_ms),
+                    self._label(line, product, recipe, at_ms, max(at_ms, closed_ms)),
+                )
+                for at_ms in times
+            ),
+        )
+
+    def _label(
+        self, line: OrderLine, product: Product, recipe: Recipe, made_ms: int, known_ms: int
+    ) -> Label:
+        """Returns the label of a drink made at `made_ms`, by what was known at `known_ms`."""
+        key = (line, bisect_right(self._ends, made_ms), bisect_right(self._ends, known_ms))
+        if key not in self._labels:
+            product = self._product(product, made_ms, known_ms)
+            ids = possible_ids((*product.recipe, *recipe))
+            view = Changeset(self._rows, "")
+            view.put(batches := self._batches(made_ms, known_ms))
+            histories = [*map(self._history, ids_within(batches.by_id(), ids))]
+            for row in self._declarations(histories, known_ms):
+                view.put(row)
+            contents = contents_in(view, self._bar_id, ids)
+            label = label_of_line(line, product, recipe, contents, is_settled=True)
+            if any(made_ms < x.forgotten_at_ms for x in (self._history(product.id), *histories)):
+                label = replace(label, is_incomplete=True, abv_permille=None)
+            self._labels[key] = label
+        return self._labels[key]
+
+    def _history(self, subject_id: str) -> LabelHistory:
+        return find_or(self._rows, LabelHistory(subject_id, self._bar_id))
+
+    def _product(self, product: Product, made_ms: int, known_ms: int) -> Product:
+        """A declaration about a later recipe does not correct this drink."""
+        details = product.details
+        today = FormerDeclaration(
+            _NOW + 1, details.abv_permille, details.allergens, product.recipe_version
+        )
+        values = (*self._history(product.id).declarations, today)
+        then, *later = _ending_after(values, made_ms)
+        for one in later:
+            if then.until_at_ms <= known_ms and one.recipe_version == then.recipe_version:
+                then = one
+        return replace(
+            product,
+            recipe=self._revisions.get((product.id, then.recipe_version), product.recipe),
+            details=replace(
+                details, abv_permille=then.abv_permille, allergens=then.allergens or ()
+            ),
+        )
+
+    def _batches(self, made_ms: int, known_ms: int) -> BatchRecipes:
+        recipes = find_or(self._rows, BatchRecipes(self._bar_id)).by_id()
+        for history in self._histories:
+            for former in history.batches:
+                is_corrected = former.was_wrong and former.until_at_ms <= known_ms
+                if former.until_at_ms > made_ms and not is_corrected:
+                    recipes.pop(history.subject_id, None)
+                    if former.recipe is not None:
+                        recipes[history.subject_id] = former.recipe
+                    break
+        return BatchRecipes(self._bar_id, tuple(recipes.values()))
+
+    def _declarations(
+        self, histories: Iterable[LabelHistory], at_ms: int
+    ) -> Iterator[IngredientContents]:
+        for one in histories:
+            for said in _ending_after(one.declarations, at_ms)[:1]:
+                yield IngredientContents(
+                    one.subject_id, one.bar_id, said.abv_permille, said.allergens
+                )
+
+
+def _ending_after(values: Sequence[FormerDeclaration], at_ms: int) -> list[FormerDeclaration]:
+    return [one for one in values if one.until_at_ms > at_ms]
+
+
+def _either(one: Label, other: Label) -> Label:
+    """Returns the label of servings that may have either label."""
+    allergens = {*one.allergens, *other.allergens}
+    certain = {x for its in (one, other) for x in its.allergens if x not in its.may_contain}
+    first, second = one.abv_permille, other.abv_permille
+    return Label(
+        tuple(sorted(allergens)),
+        tuple(sorted(allergens - certain)),
+        one.is_incomplete or other.is_incomplete,
+        None if first is None or second is None else max(first, second),
+        one.may_have_alcohol or other.may_have_alcohol,
+    )
+
+
+def _corrected(as_made: Label, as_known: Label) -> Label:
+    abv = as_known.abv_permille
+    if as_made.abv_permille:
+        abv = max(as_made.abv_permille, abv or 0)
+    elif as_made.may_have_alcohol:
+        abv = abv or None
+    both = _either(as_made, as_known)
+    return replace(both, is_incomplete=as_known.is_incomplete, abv_permille=abv)
