@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 from administrator_steps import new_administrator, outcome
 from api_scene import PASSWORD, BarScene, Http, hire, new_number, open_bar, set_up_table, sign_up
+from menu_steps import put
 from tab_counter import Counter
 
 from bitebyte.domain.admin.stored_secrets import mail_place
@@ -110,6 +111,20 @@ async def test_a_price_list_keeps_what_was_edited_after_its_upload(at: Counter) 
     assert after["price_minor"] == 1200
     for name in ("section", "description", "recipe"):
         assert after[name] == edited[name]
+
+
+async def test_sizes_are_not_imported_over_options_that_were_added_after_the_upload(
+    at: Counter,
+) -> None:
+    sizes = "product,size,price\nMartini,Small,8\nMartini,Large,12\n"
+    stale = await upload(at, sizes)
+    garnish = {"name": "Garnish", "options": [{"name": "Olive"}, {"name": "Twist"}]}
+    path = f"/products/{at.bar.martini}/choices"
+    await put(at.scene.merchant, path, {"choices": [garnish]})
+    refused = await at.send(f"POST /menu-imports/{stale}/commit")
+    assert "The options of Martini have changed" in refused.json()["detail"]
+    await at.do(f"POST /menu-imports/{await upload(at, sizes)}/commit")
+    assert len((await at.scene.merchant.get(path))["choices"]) == 2
 
 
 async def test_translations_follow_the_name_that_an_ingredient_really_had(

@@ -92,6 +92,7 @@ def test_a_refund_in_cash_keeps_the_request_hash_of_release_3() -> None:
     [
         replace(NEW_CODE, unchanged=READ),
         replace(UPLOAD, products=(ImportProduct("s", "n", "", 1, (), kept=("lines",)),)),
+        replace(UPLOAD, choices=(NamedChoices("Gimlet", (), merged_into="d"),)),
         EditWithRenames(bar_id="b", edit=LayOutMenu(bar_id="b", sections=(), unchanged=READ)),
     ],
 )

@@ -32,8 +32,11 @@ Unchanged = Annotated[tuple[FieldRead, ...], Since(PRECONDITIONS_LEVEL)]
 
 
 def field_read(key: Key, field: str, row: Entity | None) -> FieldRead:
-    value = getattr(row, field, None) if field else row
-    return FieldRead(key, field, sha256(to_msgpack(value)).hexdigest())
+    return FieldRead(key, field, digest_of(getattr(row, field, None) if field else row))
+
+
+def digest_of(value: object) -> str:
+    return sha256(to_msgpack(value)).hexdigest()
 
 
 def with_preconditions(handling: HandlerSpec) -> HandlerSpec:

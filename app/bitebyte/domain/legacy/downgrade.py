@@ -12,7 +12,7 @@ from bitebyte.domain.bars.tables import CreateTable
 from bitebyte.domain.billing.refunds import RefundPayment
 from bitebyte.domain.billing.seating_commands import JoinTable, ReplaceTableCode, SendGuestAway
 from bitebyte.domain.kernel.command import Command
-from bitebyte.domain.kernel.optional_fields import optional_fields
+from bitebyte.domain.kernel.optional_fields import field_level, optional_fields
 from bitebyte.domain.kernel.preconditions import PRECONDITIONS_LEVEL
 from bitebyte.domain.legacy import commands as old
 from bitebyte.domain.menu.import_commands import CreateMenuImport
@@ -50,9 +50,10 @@ def _without_preconditions(command: Command[Any]) -> Command[Any]:
     """Older members cannot check them, so the command is applied unchecked, as in their release."""
     if isinstance(command, EditWithRenames):
         return replace(command, edit=_without_preconditions(command.edit))
-    if isinstance(command, CreateMenuImport) and any(one.kept for one in command.products):
+    if isinstance(command, CreateMenuImport) and field_level(command) >= PRECONDITIONS_LEVEL:
         products = tuple(replace(one, kept=()) if one.kept else one for one in command.products)
-        return replace(command, products=products)
+        choices = tuple(replace(one, merged_into="") for one in command.choices)
+        return replace(command, products=products, choices=choices)
     return replace(command, unchanged=()) if getattr(command, "unchanged", ()) else command
 
 

@@ -9,6 +9,7 @@ from bitebyte.domain.inventory.ingredient import Tracking
 from bitebyte.domain.inventory.ingredient_commands import ingredient_scope
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.names import fold, name_holder_id
+from bitebyte.domain.kernel.preconditions import digest_of
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.units import KNOWN_UNITS
 from bitebyte.domain.kernel.view import View, find, require
@@ -53,6 +54,9 @@ def take_over_choices(
         if fault := put_choices(changes, product, named.groups):
             return _unusable(product.name, fault)
         if not is_new and find(changes, ProductChoices, product.id) != before:
+            if named.merged_into not in {"", digest_of(before.groups if before else ())}:
+                detail = f"The options of {product.name} have changed. Upload the file again."
+                return refuse("import_has_errors", detail)
             version = require(view, Product, product.id).version + 1
             changes.put(msgspec.structs.replace(product, version=version))
     return None

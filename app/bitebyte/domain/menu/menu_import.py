@@ -95,6 +95,8 @@ class NamedChoices(msgspec.Struct, frozen=True, array_like=True, gc=False):
 
     product: str
     groups: tuple[ChoiceGroup, ...]
+    merged_into: Annotated[str, Since(11)] = ""
+    """If the file has only sizes: the `digest_of` the product's groups that they were added to."""
 
 
 class ImportChoices(Entity, frozen=True, array_like=True, gc=False):

@@ -130,6 +130,7 @@ class MenuBuilder:
         self._options = options
         self._products: list[tuple[int, ImportProduct, list[PendingLine]]] = []
         self._left_as_is = set[tuple[int, KeptField]]()
+        self._merged_into: dict[int, str] = {}
         self._ingredients: list[ImportIngredient] = []
         self._choices: dict[int, Groups] = {}
         self._contents: list[NamedContents] = []
@@ -415,6 +416,12 @@ class MenuBuilder:
         """Returns the option groups parsed so far for the current product."""
         return self._choices.get(self._product_number, ())
 
+    def choices_today(self, name: str) -> Groups:
+        """Returns the option groups that the product has now, and notes that the file builds on
+        them."""
+        self._merged_into[self._product_number] = self._options.choice_digests.get(fold(name), "")
+        return self._options.choices.get(fold(name), ())
+
     def put_choices(self, groups: Groups) -> None:
         self._choices[self._product_number] = groups
 
@@ -454,7 +461,7 @@ class MenuBuilder:
             )
         ordered = sorted(self._faults, key=lambda fault: fault.error.row)
         choices = tuple(
-            NamedChoices(product.name, self._choices[number])
+            NamedChoices(product.name, self._choices[number], self._merged_into.get(number, ""))
             for number, product, _ in self._products
             if number in self._choices and number not in self._faulty
         )

@@ -86,6 +86,8 @@ class ReadOptions(msgspec.Struct, frozen=True, gc=False):
     """The existing option groups, with ingredients by name, keyed by folded product name."""
     names: Mapping[str, str] = msgspec.field(default_factory=dict[str, str])
     """Maps the `name_key` of each known ingredient name or alias to the bar's name."""
+    choice_digests: Mapping[str, str] = msgspec.field(default_factory=dict[str, str])
+    """The digest of each existing product's stored option groups, by folded product name."""
 
 
 class LineReading(msgspec.Struct, frozen=True, gc=False):

@@ -93,7 +93,7 @@ class DrinkReader:
             reader.row = row.number
             size.lines += self._lines(row, servings or 1)
         reader.row = first.number
-        before = reader.choices_read() or self._options.choices.get(fold(title), ())
+        before = reader.choices_read() or reader.choices_today(title)
         is_sized = len(sizes) > 1 or words_of(sizes[0].name) not in {(), *_PLAIN_SIZES}
         is_sized |= any(one.name == sizes[0].name for group in before for one in group.options)
         if today is not None and is_sized and not reader.choices_read():

@@ -11,6 +11,7 @@ from bitebyte.domain.codec import encode_command
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, pack_to_repeat
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.preconditions import digest_of
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS, Quantity
 from bitebyte.domain.menu.choices import BarChoices, Groups, with_ingredients
@@ -151,6 +152,7 @@ class MenuImports:
                 frozenset(map(fold, confirmed)),
                 _choices_by_name(choices, products, kept),
                 matcher.names(),
+                {fold(one.name): digest_of(choices.of(one.id)) for one in products},
             )
             parsed, command = _read(content, bar, options, kept if wants_thresholds else None)
             return parsed, command, matcher.match(parsed.names)
