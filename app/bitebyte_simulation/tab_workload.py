@@ -18,7 +18,10 @@ from bitebyte.domain.billing.tab_storage import all_tabs
 from bitebyte.domain.billing.till import Receipt, TillReport
 from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.commands import AnyCommand
+from bitebyte.domain.inventory.ingredient_commands import CreateIngredient
+from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.kernel.results import Accepted
+from bitebyte.domain.menu.product_commands import RecipeLineInput
 from bitebyte.domain.orders.edits import EditAction, EditOrder, LineEdit
 from bitebyte.domain.orders.order_stock import reserved_by
 from bitebyte_simulation.client_history import SERVING_BASE
@@ -135,3 +138,42 @@ class TabWorkload(Workload):
             actor_id=self.bar.merchant_id,
             request=TillRequest(self.bar.bar_id, BUSINESS_DAY, key, key),
         )
+
+    async def _stock_garnishes(self) -> list[RecipeLineInput]:
+        """Returns an optional line with stock for a few drinks. It never refuses an order, so the
+        clients' history leaves it out, and the state's invariants check it."""
+        bar = self.bar
+        created = await self._certainly(
+            lambda: CreateIngredient(
+                id=self._new_id(),
+                at_ms=self._now_ms(),
+                actor_id=bar.merchant_id,
+                bar_id=bar.bar_id,
+                name="Garnish",
+                unit="ml",
+                base_unit="ul",
+                tracking="exact",
+            )
+        )
+        await self._certainly(
+            lambda: RecordStockMovement(
+                id=self._new_id(),
+                at_ms=self._now_ms(),
+                actor_id=bar.merchant_id,
+                bar_id=bar.bar_id,
+                ingredient_id=created.id,
+                kind="count",
+                quantity_base=25_000,
+                amount="25",
+                unit="ml",
+            )
+        )
+        line = RecipeLineInput(
+            ingredient_id=created.id,
+            amount="10",
+            unit="ml",
+            base_unit="ul",
+            quantity_base=SERVING_BASE,
+            is_optional=True,
+        )
+        return [line]

@@ -182,8 +182,9 @@ class Workload:
             )
         )
         bar.bar_id = created.id
+        garnishes = await self._stock_garnishes()
         for number in range(PRODUCT_COUNT):
-            await self._stock_product(number)
+            await self._stock_product(number, garnishes)
         if self.world.plan.has_choices:
             for said in offering(bar.bar_id, bar.product_ids, bar.guest_ids[0]):
                 owners = replace(said, at_ms=self._now_ms(), actor_id=bar.merchant_id)
@@ -213,7 +214,11 @@ class Workload:
         )
         return account.id
 
-    async def _stock_product(self, number: int) -> None:
+    async def _stock_garnishes(self) -> list[RecipeLineInput]:
+        """Returns the optional lines that every recipe gets."""
+        return []
+
+    async def _stock_product(self, number: int, garnishes: list[RecipeLineInput]) -> None:
         """Creates an ingredient with a small stock, and a product that uses one serving of it."""
         bar = self.bar
         created = await self._certainly(
@@ -257,6 +262,7 @@ class Workload:
                         base_unit="ul",
                         quantity_base=SERVING_BASE,
                     ),
+                    *garnishes,
                 ),
             )
         )
