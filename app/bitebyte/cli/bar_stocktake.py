@@ -154,7 +154,7 @@ def _read(
     if not all(line.ingredient_id in by_id for line in preview.lines):
         fail("the ingredients changed while the file was read: run the command again")
     return [
-        Count(by_id[line.ingredient_id], line.amount, line.unit, line.quantity.base)
+        Count(by_id[line.ingredient_id], line.amount, line.unit, line.quantity.base, line.precision_base)
         for line in preview.lines
     ]
 
@@ -199,6 +199,7 @@ def _commit(merchant: Merchant, counts: Sequence[Count]) -> None:
     body = {
         "counts": [
             {"ingredient_id": count.ingredient.id, "amount": count.amount, "unit": count.unit}
+            | ({} if count.precision_base is None else {"precision_base": count.precision_base})
             for count in counts
         ]
     }

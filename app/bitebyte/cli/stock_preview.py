@@ -32,6 +32,7 @@ class PreviewLine(msgspec.Struct, frozen=True):
     quantity: Measured
     working: str = ""
     """The calculation behind the quantity. Nodes of earlier releases omit it."""
+    precision_base: int | None = None
 
 
 class NameMatch(msgspec.Struct, frozen=True):

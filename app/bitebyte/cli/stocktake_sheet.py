@@ -11,18 +11,22 @@ the bar can convert for the ingredient, such as `2.4` of a `bottle`.
 import csv
 import io
 from collections.abc import Iterable, Sequence
+from fractions import Fraction
 from typing import Final
 
 import msgspec
 
-from bitebyte.domain.inventory.ingredient_details import UnitConversion, fold_unit, spelled_unit
+from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion, fold_unit, spelled_unit
+from bitebyte.domain.inventory.pack_counts import agrees, typed_precision
 from bitebyte.domain.kernel.units import (
+    UNITS,
     Quantity,
     QuantityError,
     divide_half_up,
     format_amount,
     parse_millionths,
 )
+from bitebyte.files.measures.parser import format_amount_of
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.stock.amounts import Packing, StockItem, quantity_of, split_amount
 from bitebyte.files.stock.stock_table import StockFile, read_stock_file
@@ -82,11 +86,15 @@ class ShelfIngredient(msgspec.Struct, frozen=True):
 
     @property
     def expected(self) -> str:
-        """The recorded stock in `counting_unit`. Packs are counted and shown in tenths."""
+        """The recorded stock in `counting_unit`. Packs are counted and shown in tenths, unless the
+        pack is a standard unit, in which a count is exact."""
         on_hand = self.stock.on_hand.base
         if self.pack is None:
             return format_amount(on_hand, self.unit)
-        tenths = divide_half_up(_TENTHS * on_hand, self.pack.holds.base)
+        if self.pack.unit in UNITS:
+            return format_amount_of(Fraction(on_hand, self.pack.holds.base))
+        # A count of zero means empty, so a rest is shown as a tenth.
+        tenths = max(divide_half_up(_TENTHS * on_hand, self.pack.holds.base), min(on_hand, 1))
         return f"{tenths // _TENTHS}.{tenths % _TENTHS}"
 
 
@@ -98,10 +106,16 @@ class Count(msgspec.Struct, frozen=True):
     unit: str
     base: int
     """The amount in the ingredient's base unit."""
+    precision_base: int | None = None
+    """The precision that a file's row gives. None if it follows from the amount and unit."""
 
     @property
     def is_as_expected(self) -> bool:
-        return self.base == self.ingredient.stock.on_hand.base
+        precision_base = self.precision_base
+        if precision_base is None:
+            details = IngredientDetails("", stock_item(self.ingredient).conversions)
+            precision_base = typed_precision(details, self.amount, fold_unit(self.unit))
+        return agrees(self.base, self.ingredient.stock.on_hand.base, precision_base)
 
     @property
     def difference(self) -> str:
@@ -144,7 +158,7 @@ def read_sheet(
 
 def counts_of(file: StockFile, shelf: Sequence[ShelfIngredient]) -> tuple[Count, ...]:
     by_id = {one.id: one for one in shelf}
-    return tuple(_count(by_id[line.item.id], line.quantity) for line in file.lines)
+    return tuple(_count(by_id[line.item.id], line.quantity, line.precision_base) for line in file.lines)
 
 
 def read_count(
@@ -163,8 +177,9 @@ def read_count(
     )
 
 
-def _count(ingredient: ShelfIngredient, quantity: Quantity) -> Count:
-    return Count(ingredient, quantity.amount, spelled_unit(quantity.unit), quantity.base)
+def _count(ingredient: ShelfIngredient, quantity: Quantity, precision_base: int | None = None) -> Count:
+    unit = spelled_unit(quantity.unit)
+    return Count(ingredient, quantity.amount, unit, quantity.base, precision_base)
 
 
 def stock_item(one: ShelfIngredient) -> StockItem:

@@ -1,7 +1,7 @@
 """Receives a delivery, updating all of its stock and prices atomically."""
 
 from collections import Counter
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
 import msgspec
 
@@ -17,15 +17,17 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
+from bitebyte.domain.inventory.pack_counts import current_base
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed, open_alert_keys
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import IN_THE_LEDGER, ReadSet, handles
 from bitebyte.domain.kernel.idempotency import apply_once, record_keys
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX, QUANTITY_BASE_MAX
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, FieldError, Refused
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
-from bitebyte.domain.kernel.units import divide_half_up
+from bitebyte.domain.kernel.units import QuantityError, divide_half_up
 from bitebyte.domain.kernel.view import View, find, find_or, require
 
 
@@ -43,6 +45,8 @@ class ReceiveDelivery(
     note: str
     idempotency_key: str
     request_hash: str
+    converts_amounts: Annotated[bool, Since(11)] = False
+    """Converts each amount again, because a pack's size may have changed since it was read."""
 
 
 def receive_delivery(view: View, command: ReceiveDelivery) -> Applied[Delivery]:
@@ -56,6 +60,13 @@ def _receive(view: View, command: ReceiveDelivery) -> Applied[Delivery]:
     refusal = _refuse_lines(view, command)
     if refusal is not None:
         return refusal
+    lines = list(command.lines)
+    for number, line in enumerate(lines if command.converts_amounts else ()):
+        try:
+            lines[number] = _at_current_size(view, line)
+        except QuantityError as error:
+            return _invalid(f"/lines/{number}/{error.field}", str(error))
+    command = msgspec.structs.replace(command, lines=tuple(lines))
     changes = Changeset(view, command.id)
     for line in command.lines:
         movement = StockMovement(
@@ -103,6 +114,16 @@ def _refuse_lines(view: View, command: ReceiveDelivery) -> Applied[Any] | None:
         if not 0 <= (line.cost_minor or 0) <= PRICE_MINOR_MAX:
             return _invalid(f"/lines/{number}/cost", f"must be 0 to {PRICE_MINOR_MAX}")
     return None
+
+
+def _at_current_size(view: View, line: DeliveryLine) -> DeliveryLine:
+    """Raises QuantityError if the ingredient no longer has the line's unit."""
+    if not line.quantity_base:
+        return line
+    ingredient = require(view, Ingredient, line.ingredient_id)
+    details = find_or(view, IngredientDetails(ingredient.id))
+    quantity_base = current_base(ingredient, details, line.amount, line.unit)
+    return msgspec.structs.replace(line, quantity_base=quantity_base)
 
 
 def _prices_paid(

@@ -1,6 +1,6 @@
 """Stocktake commands. Each count is recorded as a stock movement, so the ledger stays balanced."""
 
-from typing import Any, Final
+from typing import Annotated, Any, Final
 
 import msgspec
 
@@ -8,7 +8,9 @@ from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import OrderTabs
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient_details import IngredientDetails
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
+from bitebyte.domain.inventory.pack_counts import agrees, current_base
 from bitebyte.domain.inventory.stock import (
     EXACT,
     emit_stock_changed,
@@ -21,9 +23,11 @@ from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import IN_THE_LEDGER, ReadSet, handles
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.pinned_unicode import quoted
 from bitebyte.domain.kernel.results import Applied, FieldError, Refused, Shortage
-from bitebyte.domain.kernel.view import View, find, require
+from bitebyte.domain.kernel.units import QuantityError
+from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.open_order_limit import limit_keys
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.serving_charges import OrderCharges
@@ -49,6 +53,8 @@ class StockCount(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     unit: str
     full_packs: int | None = None
     tenths: int | None = None
+    precision_base: Annotated[int, Since(11)] = 0
+    """A count that is less than this from the stock on hand confirms it, and changes nothing."""
 
 
 class CountStock(Command[Stocktake], frozen=True, gc=False, tag="count_stock", kw_only=True):
@@ -63,6 +69,8 @@ class CountStock(Command[Stocktake], frozen=True, gc=False, tag="count_stock", k
     counts: tuple[StockCount, ...]
     rejected_order_ids: tuple[str, ...] = ()
     expected_version: int | None = None
+    converts_amounts: Annotated[bool, Since(11)] = False
+    """Converts each amount again, because a pack's size may have changed since it was read."""
 
 
 class FinishStocktake(
@@ -83,6 +91,7 @@ def _reads_count_stock(view: View, command: CountStock) -> ReadSet:
     yield [
         Stocktake.at(command.stocktake_id),
         *map(Ingredient.at, counted),
+        *map(IngredientDetails.at, counted if command.converts_amounts else ()),
         *map(Order.at, command.rejected_order_ids),
     ]
     stocktake = find(view, Stocktake, command.stocktake_id)
@@ -152,21 +161,27 @@ def count_stock(view: View, command: CountStock) -> Applied[Stocktake]:
     refusal = _refuse_counts(view, command, stocktake)
     if refusal is not None:
         return refusal
+    counts = list(command.counts)
+    for number, count in enumerate(counts if command.converts_amounts else ()):
+        try:
+            counts[number] = _at_current_size(view, count)
+        except QuantityError as error:
+            return _invalid(f"/counts/{number}/{error.field}", str(error))
     changes = Changeset(view, command.id)
     refusal = reject_orders(changes, command, stocktake.bar_id, command.rejected_order_ids)
     if refusal is not None:
         return refusal
     short = [
         shortage(ingredient, ingredient.reserved, count.quantity_base)
-        for count in command.counts
+        for count in counts
         if (ingredient := require(changes, Ingredient, count.ingredient_id)).reserved
-        > count.quantity_base
+        > _on_hand_after(count, ingredient)
     ]
     if short:
         return below_reserved(short)
     lines = {line.ingredient_id: line for line in stocktake.lines}
     changed = list[Ingredient]()
-    for count in command.counts:
+    for count in counts:
         ingredient, line = _count(changes, command, count, lines.pop(count.ingredient_id, None))
         changed.append(ingredient)
         lines[count.ingredient_id] = line
@@ -212,6 +227,20 @@ def _refuse_counts(view: View, command: CountStock, stocktake: Stocktake) -> App
     return None
 
 
+def _at_current_size(view: View, count: StockCount) -> StockCount:
+    """Raises QuantityError if the ingredient no longer has the count's unit."""
+    ingredient = require(view, Ingredient, count.ingredient_id)
+    details = find_or(view, IngredientDetails(ingredient.id))
+    quantity_base = current_base(ingredient, details, count.amount, count.unit)
+    return msgspec.structs.replace(count, quantity_base=quantity_base)
+
+
+def _on_hand_after(count: StockCount, ingredient: Ingredient) -> int:
+    if agrees(count.quantity_base, ingredient.on_hand, count.precision_base):
+        return ingredient.on_hand
+    return count.quantity_base
+
+
 def reject_orders(
     changes: Changeset, command: CountStock, bar_id: str, order_ids: tuple[str, ...]
 ) -> Applied[Any] | None:
@@ -245,7 +274,8 @@ def _count(
     changes: Changeset, command: CountStock, count: StockCount, before: StocktakeLine | None
 ) -> tuple[Ingredient, StocktakeLine]:
     ingredient = require(changes, Ingredient, count.ingredient_id)
-    delta = count.quantity_base - ingredient.on_hand
+    on_hand = _on_hand_after(count, ingredient)
+    delta = on_hand - ingredient.on_hand
     changes.put(
         StockMovement(
             id=changes.next_id(),
@@ -264,7 +294,7 @@ def _count(
     after = set_stock(
         changes,
         ingredient,
-        count.quantity_base,
+        on_hand,
         ingredient.reserved,
         command.at_ms,
         may_refill=True,

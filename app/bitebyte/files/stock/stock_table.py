@@ -13,6 +13,7 @@ import msgspec
 
 from bitebyte.domain.inventory.barcodes import BarcodeError, parse_barcode
 from bitebyte.domain.inventory.ingredient_details import spelled_unit
+from bitebyte.domain.inventory.pack_counts import count_precision
 from bitebyte.domain.inventory.stocktake import STOCKTAKE_LINES_MAX
 from bitebyte.domain.kernel.currencies import format_price
 from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
@@ -96,6 +97,19 @@ class StockLine(msgspec.Struct, frozen=True):
         if not self.cost_minor or len(kinds) != 1 or is_fixed(self.parts[0].unit):
             return None
         return round(self.cost_minor / sum(part.count for part in self.parts))
+
+    @property
+    def precision_base(self) -> int:
+        """The precision of the line as a count, which is that of its most precise part. A part that
+        is measured, or counted in pieces, makes it exact."""
+        return min(
+            (
+                count_precision(part.count, part.quantity.base / part.count) if part.size else 0
+                for part in self.parts
+                if part.count
+            ),
+            default=0,
+        )
 
     def working(self, currency: str) -> str:
         """Formats the calculation: `2 cases × 24 × 330 ml = 15.84 l, 18.00 a case`."""

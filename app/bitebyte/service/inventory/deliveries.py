@@ -10,6 +10,7 @@ from bitebyte.domain.inventory.delivery import Delivery, DeliveryLine
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
+from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL
 from bitebyte.repository.types import Page
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, kept_ingredients, named_at
@@ -75,6 +76,7 @@ class Deliveries:
                 note=note,
                 idempotency_key=idempotency_key,
                 request_hash=request.request_hash,
+                converts_amounts=self._backend.node.cluster.cluster_version >= PACK_COUNTS_LEVEL,
             )
             done = await self._backend.propose(caller, command)
         if not done.is_replay:

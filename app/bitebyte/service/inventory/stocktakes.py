@@ -1,11 +1,13 @@
 """Starts, records and finishes stocktakes."""
 
 from dataclasses import dataclass
+from fractions import Fraction
 
 import msgspec
 
 from bitebyte.domain.inventory.cost_history import CostHistory
 from bitebyte.domain.inventory.costs import value_minor
+from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL, count_precision, typed_precision
 from bitebyte.domain.inventory.stocktake import Stocktake, StocktakeLine
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import divide_half_up
@@ -34,6 +36,8 @@ class TypedCount(msgspec.Struct, frozen=True, kw_only=True):
     full_packs: int | None = None
     tenths: int = 0
     quantity: TypedQuantity | None = None
+    precision_base: int | None = None
+    """The precision of `quantity`, if its unit does not show it."""
 
 
 class CountedStock(msgspec.Struct, frozen=True):
@@ -89,18 +93,23 @@ class Stocktakes:
         rejected_order_ids: tuple[str, ...],
         expected_version: int | None,
     ) -> At[CountedStock]:
-        """Atomically sets the stock on hand to the counted amounts.
+        """Atomically sets the stock on hand to the counted amounts. A count in packs that agrees
+        with the stock on hand, to its own precision, changes nothing.
 
         Raises Denied `stocktake_not_found`, `stocktake_finished`, `stale_version`,
         `ingredient_not_found`, `not_tracked`, `invalid_stocktake`, `validation_failed`,
         `unit_mismatch`, or `stock_below_reserved`, which lists the affected orders.
         """
         before = await self._own(caller, stocktake_id, intent)
+        await self._backend.catch_up()  # A pack size may just have been corrected.
         kept = await kept_ingredients(self._backend, {count.ingredient_id for count in counts})
         converted = tuple(
             _converted(count, kept.get(count.ingredient_id), before.bar_id, f"/counts/{number}")
             for number, count in enumerate(counts)
         )
+        is_upgraded = self._backend.node.cluster.cluster_version >= PACK_COUNTS_LEVEL
+        if not is_upgraded:
+            converted = tuple(msgspec.structs.replace(one, precision_base=0) for one in converted)
         counted = await propose_naming_orders(
             self._backend,
             caller,
@@ -110,6 +119,7 @@ class Stocktakes:
                 counts=converted,
                 rejected_order_ids=rejected_order_ids,
                 expected_version=expected_version,
+                converts_amounts=is_upgraded,
             ),
         )
         return At(await self._with_names(counted.value), counted.index)
@@ -153,6 +163,9 @@ def _converted(
             quantity_base=quantity.base,
             amount=quantity.amount,
             unit=quantity.unit,
+            precision_base=typed_precision(kept.details, quantity.amount, quantity.unit)
+            if count.precision_base is None
+            else count.precision_base,
         )
     details = kept.details
     if details is None or details.pack_unit is None or details.pack_base is None:
@@ -169,4 +182,5 @@ def _converted(
         unit=details.pack_unit,
         full_packs=count.full_packs,
         tenths=count.tenths,
+        precision_base=count_precision(Fraction(tenths, 10), details.pack_base),
     )

@@ -4,11 +4,13 @@ from typing import Any
 
 import pytest
 from bar_scene import BarScene
+from msgspec.structs import replace
 
 from bitebyte.domain.inventory.costs import UnitCost, costs_in
 from bitebyte.domain.inventory.delivery import DeliveryLine
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
+from bitebyte.domain.inventory.ingredient_details import parse_conversion
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
 
 
@@ -53,3 +55,17 @@ def test_one_bad_line_refuses_all(ml: int, cost: int | None, pointer: str) -> No
     assert refused.errors[0].pointer == pointer
     assert bar.the_ingredient(gin).on_hand == 0
     assert costs_in(bar.state, bar.bar_id, [gin, rum]) == {}
+
+
+def test_a_delivery_uses_the_pack_size_at_the_time_it_is_applied() -> None:
+    bar = BarScene()
+    bar.upgrade()
+    gin = bar.ingredient("Gin")
+    litre = (parse_conversion("1", "bottle", "1", "l", base_unit="ul"),)
+    bar.accepted(
+        bar.say(UpdateIngredient, ingredient_id=gin, conversions=litre, pack_unit="bottle")
+    )
+    read_at_700_ml = (DeliveryLine(gin, 1_400_000, "2", "bottle", 5600),)
+    bar.accepted(replace(delivery(bar), lines=read_at_700_ml, converts_amounts=True))
+    assert bar.stock(gin) == (2000, 0)
+    assert costs_in(bar.state, bar.bar_id, [gin]) == {gin: UnitCost(1_000_000, 2800)}

@@ -1,8 +1,12 @@
 """Stocktakes: what is counted is on hand, and orders are never left without what they hold."""
 
+from fractions import Fraction
+
 import pytest
 from bar_scene import BarScene, kinds, takes
 
+from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
+from bitebyte.domain.inventory.ingredient_details import parse_conversion
 from bitebyte.domain.inventory.stocktake import Stocktake
 from bitebyte.domain.orders.stocktake_commands import (
     CountStock,
@@ -118,3 +122,63 @@ def test_strangers_and_guests_count_nothing(scene: BarScene) -> None:
     stocktake_id = start(scene)
     command = counting(scene, stocktake_id, (gin, 2), actor_id=scene.guest_id)
     assert scene.refused(command).code == "stocktake_not_found"
+
+
+def in_bottles(scene: BarScene, gin: str, bottles: str) -> CountStock:
+    """Returns a count as a service builds it when a bottle holds 700 ml."""
+    counted = StockCount(
+        ingredient_id=gin,
+        quantity_base=int(Fraction(bottles) * 700_000),
+        amount=bottles,
+        unit="bottle",
+        precision_base=70_000,
+    )
+    return scene.say(
+        CountStock, stocktake_id=start(scene), counts=(counted,), converts_amounts=True
+    )
+
+
+def size_bottle(scene: BarScene, gin: str, *ml: str) -> None:
+    sizes = tuple(parse_conversion("1", "bottle", one, "ml", base_unit="ul") for one in ml)
+    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, conversions=sizes))
+
+
+@pytest.mark.parametrize(
+    ("book", "bottles", "after"),
+    [
+        (685, "0.9", 685),
+        (685, "1", 685),
+        (685, "0.8", 560),
+        (700, "0.9", 630),
+        (630, "1", 700),
+        (55, "0.1", 55),
+        (55, "0", 0),
+    ],
+)
+def test_a_count_within_its_precision_is_no_variance(
+    scene: BarScene, book: int, bottles: str, after: int
+) -> None:
+    scene.upgrade()
+    gin = scene.ingredient("Gin", str(book))
+    size_bottle(scene, gin, "700")
+    (line,) = scene.accepted(in_bottles(scene, gin, bottles)).answer.lines
+    assert (scene.stock(gin), line.variance_base) == ((after, 0), (after - book) * 1000)
+
+
+def test_a_count_that_agrees_is_not_below_what_is_reserved(scene: BarScene) -> None:
+    scene.upgrade()
+    gin = scene.ingredient("Gin", "685")
+    size_bottle(scene, gin, "700")
+    scene.order((scene.product(takes(gin, "650")), 1))
+    scene.accepted(in_bottles(scene, gin, "0.9"))
+    assert scene.stock(gin) == (685, 650)
+
+
+def test_a_count_uses_the_pack_size_at_the_time_it_is_applied(scene: BarScene) -> None:
+    scene.upgrade()
+    gin = scene.ingredient("Gin", "100")
+    size_bottle(scene, gin, "1000")
+    scene.accepted(in_bottles(scene, gin, "2"))
+    assert scene.stock(gin) == (2000, 0)
+    size_bottle(scene, gin)
+    assert scene.refused(in_bottles(scene, gin, "1")).errors[0].pointer == "/counts/0/unit"

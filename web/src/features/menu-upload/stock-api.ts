@@ -58,7 +58,12 @@ export function useApplyStockFile(bar: string, kind: StockFileKind) {
   const queryClient = useQueryClient();
   return useIdempotentMutation({
     mutationFn: async (file: StockFile, headers) => {
-      const counts = file.lines.map(({ ingredient_id, amount, unit }) => ({ ingredient_id, amount, unit }));
+      const counts = file.lines.map(({ ingredient_id, amount, unit, precision_base }) => ({
+        ingredient_id,
+        amount,
+        unit,
+        precision_base,
+      }));
       if (kind === "stocktake") return recordCounts(bar, counts);
       const lines = file.lines.map(({ ingredient_id, amount, unit, cost_minor }) => ({
         ingredient_id,

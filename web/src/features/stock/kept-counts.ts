@@ -60,7 +60,8 @@ export function judgeLateCount(
 /** What the books say, in the words of somebody at the shelf. */
 export function booksOf({ pack, unit, stock }: Ingredient): Seen {
   if (pack === null) return { amount: stock.on_hand.amount, unit };
-  const tenths = Math.max(0, Math.floor((stock.on_hand.base * 10) / pack.holds.base));
+  const least = stock.on_hand.base > 0 ? 1 : 0; // A count of zero means empty, and would write off a rest.
+  const tenths = Math.max(least, Math.floor((stock.on_hand.base * 10) / pack.holds.base));
   return { full: Math.min(PACKS_MAX, Math.floor(tenths / 10)), tenths: tenths % 10 };
 }
 

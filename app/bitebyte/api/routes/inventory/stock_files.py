@@ -42,7 +42,7 @@ class StockFileLineAnswer(TypedDict):
     """One ingredient in the file. `ingredient_id`, `amount`, `unit` and `cost_minor` (the line
     total) can be sent as a count or as a delivery line. `working` shows the arithmetic, as in `2
     cases × 24 × 330 ml = 15.84 l, 18.00 a case`; `parts`, `total` and `unit_cost_minor` are its
-    figures."""
+    figures. Send `precision_base` with a count, so that one in packs is not taken as exact."""
 
     row: int
     ingredient_id: str
@@ -57,6 +57,7 @@ class StockFileLineAnswer(TypedDict):
     parts: list[WorkingAnswer]
     total: QuantityAnswer
     unit_cost_minor: int | None
+    precision_base: int
 
 
 class StockFileAnswer(TypedDict):
@@ -146,4 +147,5 @@ def _line_answer(line: StockLine, preview: StockPreview) -> StockFileLineAnswer:
         "parts": [working_answer(part) for part in line.parts],
         "total": readable_answer(line.quantity.base, line),
         "unit_cost_minor": line.unit_cost_minor,
+        "precision_base": line.precision_base,
     }

@@ -14,6 +14,7 @@ from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.fields import Amount, Id, RequestModel, UnitName
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
 from bitebyte.domain.inventory.stocktake import STOCKTAKE_LINES_MAX, TENTHS_MAX, StocktakeLine
+from bitebyte.domain.kernel.limits import QUANTITY_BASE_MAX
 from bitebyte.service.inventory.stocktakes import CountedStock, TypedCount
 from bitebyte.service.inventory.typed_quantities import TypedQuantity
 from bitebyte.service.kernel.reads import At
@@ -29,13 +30,16 @@ StocktakeId = Annotated[Id, Path(description="Id of the stocktake.")]
 
 class CountRequest(RequestModel):
     """The count of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
-    `unit`."""
+    `unit`. A count in packs that is less than a tenth of a pack from the stock on hand confirms it,
+    and changes nothing. An amount in a standard unit is exact, and so is a count of zero.
+    `precision_base` sets that margin for an `amount`, in base units; a stock file's lines give it."""
 
     ingredient_id: Id
     full: Annotated[int, Field(ge=0, le=PACKS_MAX)] | None = None
     tenths: Annotated[int, Field(ge=0, le=TENTHS_MAX)] = 0
     amount: Amount | None = None
     unit: UnitName | None = None
+    precision_base: Annotated[int, Field(ge=0, le=QUANTITY_BASE_MAX)] | None = None
 
     @model_validator(mode="after")
     def _says_it_once(self) -> Self:
@@ -43,6 +47,8 @@ class CountRequest(RequestModel):
         is_partial = (self.amount is None) != (self.unit is None)
         if is_partial or has_quantity == (self.full is not None) or (has_quantity and self.tenths):
             raise ValueError("must have either `full` (and `tenths`) or `amount` and `unit`")
+        if self.precision_base is not None and not has_quantity:
+            raise ValueError("can have `precision_base` only with `amount` and `unit`")
         return self
 
     def typed(self) -> TypedCount:
@@ -56,6 +62,7 @@ class CountRequest(RequestModel):
             full_packs=self.full,
             tenths=self.tenths,
             quantity=quantity,
+            precision_base=self.precision_base,
         )
 
 

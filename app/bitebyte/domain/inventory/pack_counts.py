@@ -1,0 +1,51 @@
+"""Amounts that are given in packs: their current size, and how precise a count of them is.
+
+Nobody measures an open bottle, so `0.9 bottle` stands for any level that is less than a tenth away.
+"""
+
+from fractions import Fraction
+from math import ceil
+from typing import Final
+
+from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient_details import IngredientDetails, convert_typed
+from bitebyte.domain.kernel.units import MILLIONTHS, UNITS, parse_millionths
+
+PACK_COUNTS_LEVEL: Final = 11
+
+
+def count_precision(packs: Fraction, pack_base: Fraction | int) -> int:
+    """Returns the precision of a count of packs, in base units: a tenth of a pack, or a hundredth
+    if the count has two decimals. A count with more decimals is exact, which gives 0."""
+    for steps in (10, 100):
+        if (packs * steps).denominator == 1:
+            return ceil(Fraction(pack_base) / steps)
+    return 0
+
+
+def typed_precision(details: IngredientDetails | None, amount: str, unit: str) -> int:
+    """Returns the precision of a count that was parsed into this amount and unit. Only the bar's
+    own units, such as a bottle, are packs. An amount in a standard unit is exact."""
+    for one in () if details is None or unit in UNITS else details.conversions:
+        if one.unit == unit:
+            pack_base = Fraction(one.base * MILLIONTHS, one.amount_millionths)
+            return count_precision(Fraction(parse_millionths(amount), MILLIONTHS), pack_base)
+    return 0
+
+
+def agrees(counted_base: int, on_hand: int, precision_base: int) -> bool:
+    """Returns whether a count confirms the stock on hand. A count of nothing is always exact,
+    because the rest of a bottle that was found empty must not stay on sale."""
+    difference = abs(counted_base - on_hand)
+    return not difference or (counted_base > 0 and difference < precision_base)
+
+
+def current_base(ingredient: Ingredient, details: IngredientDetails, amount: str, unit: str) -> int:
+    """Converts a parsed amount again, at the ingredient's current sizes. Raises QuantityError."""
+    return convert_typed(
+        amount,
+        unit,
+        base_unit=ingredient.base_unit,
+        conversions=details.conversions,
+        allows_zero=True,
+    ).base
