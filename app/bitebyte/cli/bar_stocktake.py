@@ -154,7 +154,13 @@ def _read(
     if not all(line.ingredient_id in by_id for line in preview.lines):
         fail("the ingredients changed while the file was read: run the command again")
     return [
-        Count(by_id[line.ingredient_id], line.amount, line.unit, line.quantity.base, line.precision_base)
+        Count(
+            by_id[line.ingredient_id],
+            line.amount,
+            line.unit,
+            line.quantity.base,
+            line.precision_base,
+        )
         for line in preview.lines
     ]
 

@@ -16,7 +16,12 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion, fold_unit, spelled_unit
+from bitebyte.domain.inventory.ingredient_details import (
+    IngredientDetails,
+    UnitConversion,
+    fold_unit,
+    spelled_unit,
+)
 from bitebyte.domain.inventory.pack_counts import agrees, typed_precision
 from bitebyte.domain.kernel.units import (
     UNITS,
@@ -158,7 +163,9 @@ def read_sheet(
 
 def counts_of(file: StockFile, shelf: Sequence[ShelfIngredient]) -> tuple[Count, ...]:
     by_id = {one.id: one for one in shelf}
-    return tuple(_count(by_id[line.item.id], line.quantity, line.precision_base) for line in file.lines)
+    return tuple(
+        _count(by_id[line.item.id], line.quantity, line.precision_base) for line in file.lines
+    )
 
 
 def read_count(
@@ -177,7 +184,9 @@ def read_count(
     )
 
 
-def _count(ingredient: ShelfIngredient, quantity: Quantity, precision_base: int | None = None) -> Count:
+def _count(
+    ingredient: ShelfIngredient, quantity: Quantity, precision_base: int | None = None
+) -> Count:
     unit = spelled_unit(quantity.unit)
     return Count(ingredient, quantity.amount, unit, quantity.base, precision_base)
 

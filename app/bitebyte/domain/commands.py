@@ -53,6 +53,7 @@ from bitebyte.domain.inventory import (
     ingredient_commands,
     level_commands,
     movement_commands,
+    reversal_commands,
 )
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import HandlerSpec
@@ -123,7 +124,7 @@ _MODULES: Final = (
         alert_acknowledgement,
         stocktake_commands,
     ),
-    (delivery_commands, batch_recipe_commands, batch_production),
+    (delivery_commands, reversal_commands, batch_recipe_commands, batch_production),
     (
         product_commands,
         product_with_ingredients,

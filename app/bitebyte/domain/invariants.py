@@ -13,11 +13,13 @@ from bitebyte.domain.accounts.sessions import Session
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, StaffRole
 from bitebyte.domain.bars.staff import Staff
-from bitebyte.domain.inventory.aliases import alias_scope
+from bitebyte.domain.inventory.aliases import AliasCount, alias_scope
 from bitebyte.domain.inventory.barcodes import IngredientBarcodes, barcode_scope
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes, components_first, ids_within
+from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ledger import Alert, AlertState, MovementKind, StockMovement
+from bitebyte.domain.inventory.reversal import StockReversal
 from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row
@@ -74,6 +76,8 @@ def check(rows: Iterable[Entity]) -> list[str]:
         *_optional_uses_fit_their_drinks(state),
         *_what_left_the_bar_is_what_orders_held(state),
         *_batches_are_sound(state),
+        *_reversals_are_sound(state),
+        *_aliases_are_counted(state),
         *_alerts_are_sound(state),
         *_names_are_held_once(state),
         *_nothing_is_known_of_who_left(state),
@@ -219,6 +223,34 @@ def _batches_are_sound(state: _State) -> Iterator[str]:
             movement.kind == MovementKind.BATCH_YIELD and movement.delta_base < 0
         ):
             yield f"movement {movement.id} is a {movement.kind} of {movement.delta_base}"
+
+
+def _reversals_are_sound(state: _State) -> Iterator[str]:
+    movements = {movement.id: movement for movement in state.all(StockMovement)}
+    for one in state.all(StockReversal):
+        ids = filter(None, (one.movement_id, one.reversing_id, one.count_id))
+        linked = [m for m in map(movements.get, ids) if m and m.ingredient_id == one.ingredient_id]
+        match linked:
+            case [first, second] if one.count_id is None:
+                is_right = second.delta_base == -first.delta_base
+            case [first, second, count]:
+                is_right = not second.delta_base and count.kind == MovementKind.COUNT
+            case _:
+                yield f"the reversal of movement {one.movement_id} names one that does not exist"
+                continue
+        if not is_right or (first.kind, first.delta_base) != (second.kind, one.delta_base):
+            yield f"movement {second.id} does not reverse movement {first.id}"
+    reversed_lines = Counter(one.delivery_id for one in state.all(StockReversal))
+    for delivery in state.all(Delivery):
+        if reversed_lines[delivery.id] not in {0, len(delivery.lines)}:
+            yield f"delivery {delivery.id} is partly reversed"
+
+
+def _aliases_are_counted(state: _State) -> Iterator[str]:
+    held = Counter(claim.scope for claim in state.all(NameClaim) if claim.holder_id)
+    for one in state.all(AliasCount):
+        if (actual := held[alias_scope(one.bar_id)]) != one.alias_count:
+            yield f"bar {one.bar_id} has {actual} aliases, but counts {one.alias_count}"
 
 
 def _alerts_are_sound(state: _State) -> Iterator[str]:

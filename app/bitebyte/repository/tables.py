@@ -32,6 +32,7 @@ from bitebyte.domain.billing.tab_storage import TabRound
 from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.billing.till import Receipt, Till, TillReport
 from bitebyte.domain.billing.till_requests import TillKey
+from bitebyte.domain.inventory.aliases import AliasCount
 from bitebyte.domain.inventory.barcodes import IngredientBarcodes
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes
 from bitebyte.domain.inventory.contents import IngredientContents
@@ -41,6 +42,8 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails
 from bitebyte.domain.inventory.label_history import LabelHistory
 from bitebyte.domain.inventory.ledger import Alert, AlertState, StockMovement
+from bitebyte.domain.inventory.ledger_versions import LedgerTie, LedgerVersion
+from bitebyte.domain.inventory.reversal import StockReversal
 from bitebyte.domain.inventory.stocktake import Stocktake
 from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Entity, Key
@@ -313,6 +316,12 @@ STOCKTAKES: Final = Table(
 DELIVERIES: Final = Table(
     "deliveries", Delivery, key=("id",), uuids=("id", "bar_id", "received_by")
 )
+STOCK_REVERSALS: Final = Table(
+    "stock_reversals",
+    StockReversal,
+    key=("movement_id",),
+    uuids=("movement_id", "reversing_id", "bar_id", "ingredient_id", "delivery_id", "count_id"),
+)
 BATCH_RECIPES: Final = Table("batch_recipes", BatchRecipes, key=("bar_id",), uuids=("bar_id",))
 WEBHOOKS: Final = Table("webhooks", Webhooks, key=("bar_id",), uuids=("bar_id",))
 ALERTS: Final = Table(
@@ -450,6 +459,15 @@ TABLES: Final[Mapping[str, Table]] = {
             uuids=("command_id", "ingredient_id", "bar_id"),
         ),
         Table("label_histories", LabelHistory, key=("subject_id",), uuids=("subject_id", "bar_id")),
+        STOCK_REVERSALS,
+        Table("ledger_versions", LedgerVersion, key=("ingredient_id",), uuids=("ingredient_id",)),
+        Table(
+            "ledger_ties",
+            LedgerTie,
+            key=("ingredient_id", "entry_id"),
+            uuids=("entry_id", "ingredient_id"),
+        ),
+        Table("alias_counts", AliasCount, key=("bar_id",), uuids=("bar_id",)),
         Table("tills", Till, key=("bar_id",), uuids=("bar_id",)),
         Table(
             "till_reports",

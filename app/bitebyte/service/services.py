@@ -28,6 +28,7 @@ from bitebyte.service.inventory.alerts import Alerts
 from bitebyte.service.inventory.batches import Batches
 from bitebyte.service.inventory.deliveries import Deliveries
 from bitebyte.service.inventory.ingredients import Inventory
+from bitebyte.service.inventory.reversals import StockReversals
 from bitebyte.service.inventory.stock_files import StockFiles
 from bitebyte.service.inventory.stock_levels import StockLevels
 from bitebyte.service.inventory.stock_outlook import StockOutlook
@@ -83,6 +84,7 @@ class Services:
     choices: Choices
     cluster: Cluster
     deliveries: Deliveries
+    reversals: StockReversals
     destinations: Destinations
     email_addresses: EmailAddresses
     events: Events
@@ -170,6 +172,7 @@ def build_services(
         choices=Choices(backend, bars, products),
         cluster=Cluster(backend),
         deliveries=Deliveries(backend, bars, metrics.stock),
+        reversals=StockReversals(backend, bars),
         destinations=Destinations(backend, administrators, mailer, courier, push, mail_quota),
         email_addresses=EmailAddresses(backend, mailer, new_token),
         events=Events(backend, bars),

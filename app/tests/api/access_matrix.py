@@ -215,6 +215,8 @@ MATRIX: Final[dict[str, Access]] = {
         {"lines": [{"ingredient_id": "{ingredient_id}", "amount": "1", "unit": "ml"}]},
         NEW_KEY,
     ),
+    "reverse_delivery": Access(OWNER, refusals=BARTENDER_REFUSED),
+    "reverse_stock_movement": Access(OWNER, refusals=BARTENDER_REFUSED),
     "save_batch_recipe": Access(
         OWNER,
         {

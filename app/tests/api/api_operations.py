@@ -94,6 +94,12 @@ async def make_things(scene: BarScene, base_url: str) -> dict[str, str]:
     sessions = await scene.customer.get("/me/sessions")
     invitation = await scene.merchant.post(f"/bars/{bar.slug}/invitations", {})
     stocktake = await scene.merchant.post(f"/bars/{bar.slug}/stocktakes")
+    gin = {"ingredient_id": bar.gin, "amount": "1", "unit": "ml"}
+    waste = await scene.merchant.post(f"/bars/{bar.slug}/stock-movements", gin | {"kind": "waste"})
+    key = {"Idempotency-Key": f"things-{new_number()}"}
+    delivery = await scene.merchant.post(
+        f"/bars/{bar.slug}/deliveries", {"lines": [gin]}, headers=key
+    )
     counter = Counter(scene, bar)
     await counter.do("PUT /tab-settings", {"is_on": True})
     tab = await counter.drink()
@@ -105,6 +111,8 @@ async def make_things(scene: BarScene, base_url: str) -> dict[str, str]:
         "report_id": report["id"],
         "own_url": base_url,
         "stocktake_id": stocktake["id"],
+        "movement_id": waste["id"],
+        "delivery_id": delivery["id"],
         "account_id": colleague.account["id"],
         "table_id": table["id"],
         "guest_id": guest.account["id"],

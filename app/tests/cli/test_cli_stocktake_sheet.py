@@ -1,6 +1,7 @@
 """A filled-in sheet comes back from any spreadsheet, and nothing else is taken for one."""
 
 import pytest
+from msgspec.structs import replace
 
 from bitebyte.cli.stocktake_sheet import (
     Conversion,
@@ -8,6 +9,7 @@ from bitebyte.cli.stocktake_sheet import (
     Pack,
     ShelfIngredient,
     Stock,
+    read_count,
     read_sheet,
 )
 from bitebyte.files.tables.sheets import SheetError
@@ -79,3 +81,15 @@ def test_a_menu_is_called_by_its_name(menu: str) -> None:
 def test_any_other_file_is_called_by_its_name() -> None:
     with pytest.raises(SheetError, match="it is a PDF"):
         read_sheet(b"%PDF-1.7\n", SHELF)
+
+
+@pytest.mark.parametrize(
+    "pack", [Pack("bottle", BOTTLE), Pack("l", Measured("1", "l", 10**6, "ul"))]
+)
+@pytest.mark.parametrize("ml", [0, 20, 685, 1440])
+def test_copying_the_expected_amount_is_no_variance(pack: Pack, ml: int) -> None:
+    gin = replace(shelved("Gin", pack), stock=Stock(Measured(str(ml), "ml", ml * 1000, "ul")))
+    (count,), _ = read_sheet(f"item,amount,unit\nGin,{gin.expected},{pack.unit}\n".encode(), [gin])
+    assert count.is_as_expected
+    assert read_count(gin, gin.expected).is_as_expected
+    assert not read_count(gin, f"{ml + 1} ml").is_as_expected

@@ -24,6 +24,7 @@ from bitebyte.domain.billing.tab_storage import TabRound
 from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.billing.till import Receipt, Shift, Till, TillReport
 from bitebyte.domain.billing.till_requests import TillKey
+from bitebyte.domain.inventory.aliases import AliasCount
 from bitebyte.domain.inventory.barcodes import IngredientBarcodes
 from bitebyte.domain.inventory.batch_recipe import (
     BatchLine,
@@ -39,6 +40,8 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, UnitConversion
 from bitebyte.domain.inventory.label_history import FormerBatch, FormerDeclaration, LabelHistory
 from bitebyte.domain.inventory.ledger import Alert, StockMovement
+from bitebyte.domain.inventory.ledger_versions import LedgerTie, LedgerVersion
+from bitebyte.domain.inventory.reversal import StockReversal
 from bitebyte.domain.inventory.stocktake import Stocktake, StocktakeLine
 from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent
 from bitebyte.domain.kernel.entity import Entity
@@ -371,6 +374,10 @@ _EXAMPLES: tuple[Entity, ...] = (
     LabelHistory(BAR_ID, BAR_ID, (FormerDeclaration(1, 200, ("nuts",)),), (FormerBatch(2, None),)),
     FormerCost(BAR_ID, BAR_ID, BAR_ID, 1, is_of_recipe=False, bought=UnitCost(700_000, 1890)),
     PurchasePrice(BAR_ID, 1_000_000, 129),
+    StockReversal(ORDER_ID, ALERT_ID, BAR_ID, BAR_ID, ORDER_ID, 700_000, None, 0, OWNER_ID, 1),
+    LedgerVersion(BAR_ID, 2, 1_764_000_000_000),
+    LedgerTie(ORDER_ID, BAR_ID, 2),
+    AliasCount(BAR_ID, 1),
     BatchRecipes(
         BAR_ID,
         (

@@ -143,3 +143,11 @@ def test_a_syrup_is_shopped_for_received_once_made_and_counted(
     variance = page.get_by_test_id("variance")
     expect(variance).to_contain_text("−100 ml−€0.30")
     check_layout(person, "variance")
+
+    page.goto(f"/work/{bar.slug}/stock/{bar.ingredients['Brandy']}")
+    page.get_by_role("button", name="Actions for Received").first.click()
+    page.get_by_role("menuitem", name="Reverse delivery").click()
+    check_layout(person, "reverse-delivery")
+    page.get_by_role("button", name="Reverse delivery").click()
+    expect(page.get_by_test_id("movement").first).to_contain_text("Delivery reversed")
+    check_layout(person, "stock-history")

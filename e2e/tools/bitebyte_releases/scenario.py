@@ -244,7 +244,13 @@ class Scenario:
         counted = await self.ask("POST", f"{BAR}/stocktakes")
         path = f"/api/v1/stocktakes/{counted['id']}"
         vermouth = {"ingredient_id": self.ingredients["Vermouth"], "amount": "640", "unit": "ml"}
+        mistake = vermouth | {"amount": "1400", "cost_minor": 5600}
+        key = {"Idempotency-Key": "mistaken-delivery"}
+        delivery = await self.ask("POST", f"{BAR}/deliveries", {"lines": [mistake]}, headers=key)
         await self.ask("POST", f"{path}/counts", {"counts": [vermouth]})
+        rough = vermouth | {"amount": "630", "precision_base": 70_000}
+        await self.ask("POST", f"{path}/counts", {"counts": [rough]})
+        await self.ask("POST", f"{BAR}/deliveries/{delivery['id']}/reversal")
         await self.ask("POST", f"{path}/finish")
 
     async def _batches(self) -> None:

@@ -1160,7 +1160,9 @@ export type CorrectedLevelAnswer = {
  * CountRequest
  *
  * The count of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
- * `unit`.
+ * `unit`. A count in packs that is less than a tenth of a pack from the stock on hand confirms it,
+ * and changes nothing. An amount in a standard unit is exact, and so is a count of zero.
+ * `precision_base` sets that margin for an `amount`, in base units; a stock file gives it.
  */
 export type CountRequest = {
     /**
@@ -1175,6 +1177,10 @@ export type CountRequest = {
      * Ingredient Id
      */
     ingredient_id: string;
+    /**
+     * Precision Base
+     */
+    precision_base?: number | null;
     /**
      * Tenths
      */
@@ -1361,6 +1367,10 @@ export type DeliveryAnswer = {
      * Id
      */
     id: string;
+    /**
+     * Is Reversed
+     */
+    is_reversed: boolean;
     /**
      * Lines
      */
@@ -2634,7 +2644,9 @@ export type LastChangeAnswer = {
  * LedgerLineAnswer
  *
  * A movement with display details: the change in the ingredient's unit, who made it (empty if
- * the account was deleted), and the order number.
+ * the account was deleted), and the order number. A reversal has the kind of the movement that it
+ * reverses, `reverses_id`, and the opposite sign; it changes nothing if `is_counted_since`. A
+ * movement with a `delivery_id` is reversed by reversing that delivery.
  */
 export type LedgerLineAnswer = {
     /**
@@ -2661,6 +2673,10 @@ export type LedgerLineAnswer = {
      * Base Unit
      */
     base_unit: string;
+    /**
+     * Delivery Id
+     */
+    delivery_id: string | null;
     delta: QuantityAnswer;
     /**
      * Delta Base
@@ -2674,6 +2690,18 @@ export type LedgerLineAnswer = {
      * Ingredient Id
      */
     ingredient_id: string;
+    /**
+     * Is Counted Since
+     */
+    is_counted_since: boolean;
+    /**
+     * Is Reversed
+     */
+    is_reversed: boolean;
+    /**
+     * Is Reversible
+     */
+    is_reversible: boolean;
     /**
      * Kind
      */
@@ -2690,6 +2718,10 @@ export type LedgerLineAnswer = {
      * Reason
      */
     reason: string;
+    /**
+     * Reverses Id
+     */
+    reverses_id: string | null;
     /**
      * Unit
      */
@@ -6348,6 +6380,52 @@ export type RestorableAnswer = {
 };
 
 /**
+ * ReversalAnswer
+ *
+ * A reversal. A repeated request returns the first one.
+ */
+export type ReversalAnswer = {
+    /**
+     * Lines
+     */
+    lines: Array<ReversedLineAnswer>;
+    /**
+     * Reversed At
+     */
+    reversed_at: string;
+    /**
+     * Reversed By
+     */
+    reversed_by: string;
+};
+
+/**
+ * ReversedLineAnswer
+ *
+ * A reversed movement. `delta` is the reversal's change to the stock on hand. It is zero if
+ * `is_counted_since`, because that count has already corrected the stock.
+ */
+export type ReversedLineAnswer = {
+    delta: QuantityAnswer;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Is Counted Since
+     */
+    is_counted_since: boolean;
+    /**
+     * Movement Id
+     */
+    movement_id: string;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
  * RuleSalesAnswer
  *
  * Drinks sold under a price rule. `reduction_minor` is the total discount.
@@ -7499,7 +7577,7 @@ export type StockFileAnswer = {
  * One ingredient in the file. `ingredient_id`, `amount`, `unit` and `cost_minor` (the line
  * total) can be sent as a count or as a delivery line. `working` shows the arithmetic, as in `2
  * cases × 24 × 330 ml = 15.84 l, 18.00 a case`; `parts`, `total` and `unit_cost_minor` are its
- * figures.
+ * figures. Send `precision_base` with a count, so that one in packs is not taken as exact.
  */
 export type StockFileLineAnswer = {
     /**
@@ -7523,6 +7601,10 @@ export type StockFileLineAnswer = {
      * Parts
      */
     parts: Array<WorkingAnswer>;
+    /**
+     * Precision Base
+     */
+    precision_base: number;
     quantity: QuantityAnswer;
     /**
      * Row
@@ -12343,6 +12425,99 @@ export type ReceiveDeliveryResponses = {
 };
 
 export type ReceiveDeliveryResponse = ReceiveDeliveryResponses[keyof ReceiveDeliveryResponses];
+
+export type ReverseDeliveryData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Delivery Id
+         *
+         * Id of the delivery.
+         */
+        delivery_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/deliveries/{delivery_id}/reversal';
+};
+
+export type ReverseDeliveryErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReverseDeliveryError = ReverseDeliveryErrors[keyof ReverseDeliveryErrors];
+
+export type ReverseDeliveryResponses = {
+    /**
+     * The reversal
+     */
+    200: ReversalAnswer;
+};
+
+export type ReverseDeliveryResponse = ReverseDeliveryResponses[keyof ReverseDeliveryResponses];
 
 export type StreamBarEventsData = {
     body?: never;
@@ -18602,6 +18777,99 @@ export type RecordStockMovementResponses = {
 };
 
 export type RecordStockMovementResponse = RecordStockMovementResponses[keyof RecordStockMovementResponses];
+
+export type ReverseStockMovementData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Movement Id
+         *
+         * Id of the stock movement.
+         */
+        movement_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/stock-movements/{movement_id}/reversal';
+};
+
+export type ReverseStockMovementErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReverseStockMovementError = ReverseStockMovementErrors[keyof ReverseStockMovementErrors];
+
+export type ReverseStockMovementResponses = {
+    /**
+     * The reversal
+     */
+    200: ReversalAnswer;
+};
+
+export type ReverseStockMovementResponse = ReverseStockMovementResponses[keyof ReverseStockMovementResponses];
 
 export type ListStocktakesData = {
     body?: never;

@@ -104,6 +104,8 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "destination_not_found": (404, "Destination not found"),
     "webhook_not_found": (404, "Webhook not found"),
     "product_not_found": (404, "Product not found"),
+    "delivery_not_found": (404, "Delivery not found"),
+    "movement_not_found": (404, "Stock movement not found"),
     "stocktake_not_found": (404, "Stocktake not found"),
     # Conflicts with the current state.
     "barcode_taken": (409, "Barcode taken"),
@@ -137,6 +139,8 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "second_factor_active": (409, "Two-factor authentication already enabled"),
     "slug_taken": (409, "Slug taken"),
     "staff_limit_reached": (409, "Staff limit reached"),
+    "not_reversible": (409, "Entry cannot be reversed"),
+    "stock_already_used": (409, "Stock has been used"),
     "stock_corrected": (409, "Stock has been recounted"),
     "stock_below_reserved": (409, "Stock below what is reserved"),
     "table_full": (409, "Too many guests for one code"),

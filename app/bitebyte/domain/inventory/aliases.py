@@ -1,18 +1,34 @@
 """Ingredient aliases: the alternative names that a bar's menus and suppliers use."""
 
-from typing import Final
+from typing import Annotated, ClassVar, Final
 
 from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.names import NameClaim, fold, name_holder_id
-from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.optional_fields import Since
+from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find
 
 ALIASES_MAX: Final = 5_000
 """The limit per bar, enough for several supplier names per ingredient. Imports read them all."""
+
+ALIAS_COUNT_LEVEL: Final = 11
+
+
+class AliasCount(Entity, frozen=True, array_like=True, gc=False):
+    """The number of a bar's aliases. It exists from their first change at `ALIAS_COUNT_LEVEL`."""
+
+    KIND: ClassVar[str] = "alias_count"
+    bar_id: str
+    alias_count: int
+
+    @property
+    def key(self) -> Key:
+        return Key(self.KIND, (self.bar_id,))
 
 
 def alias_scope(bar_id: str) -> str:
@@ -24,11 +40,13 @@ class SetIngredientAlias(
     Command[None], frozen=True, gc=False, tag="set_ingredient_alias", kw_only=True
 ):
     """Makes imports match `name` to the ingredient. An empty `ingredient_id` removes the alias.
-    Refusals: bar_not_found, ingredient_not_found."""
+    Refusals: bar_not_found, ingredient_not_found, validation_failed."""
 
     bar_id: str
     name: str
     ingredient_id: str
+    aliases_read: Annotated[int | None, Since(11)] = None
+    """The number of aliases that the service read. It only starts the bar's `AliasCount`."""
 
 
 def set_ingredient_alias(view: View, command: SetIngredientAlias) -> Applied[None]:
@@ -40,14 +58,25 @@ def set_ingredient_alias(view: View, command: SetIngredientAlias) -> Applied[Non
             return refuse("ingredient_not_found", "This ingredient does not exist.")
     changes = Changeset(view, command.id)
     claim = (alias_scope(command.bar_id), fold(command.name))
-    if name_holder_id(view, *claim) != command.ingredient_id:
-        changes.put(NameClaim(*claim, command.ingredient_id))
+    holder_id = name_holder_id(view, *claim)
+    if holder_id == command.ingredient_id:
+        return changes.close(None)
+    changes.put(NameClaim(*claim, command.ingredient_id))
+    counted = find(view, AliasCount, command.bar_id)
+    before = command.aliases_read if counted is None else counted.alias_count
+    if before is not None:
+        after = before + bool(command.ingredient_id) - bool(holder_id)
+        if after > max(before, ALIASES_MAX):
+            error = FieldError("/name", f"is one too many: a bar can have {ALIASES_MAX} aliases")
+            return refuse("validation_failed", "The alias cannot be saved.", errors=(error,))
+        changes.put(AliasCount(command.bar_id, after))
     return changes.close(None)
 
 
 def _reads_set_ingredient_alias(view: View, command: SetIngredientAlias) -> ReadSet:
     yield [
         BarMember.at(command.bar_id, command.actor_id),
+        AliasCount.at(command.bar_id),
         NameClaim.at(alias_scope(command.bar_id), fold(command.name)),
         *map(Ingredient.at, filter(None, [command.ingredient_id])),
     ]

@@ -12,6 +12,7 @@ from bitebyte.domain.inventory.costs import UnitCost, cost_as_bought, costs_from
 from bitebyte.domain.inventory.delivery import PurchasePrice
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails
+from bitebyte.domain.inventory.reversal import StockReversal
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
@@ -41,6 +42,8 @@ class FormerCost(Entity, frozen=True, array_like=True, gc=False):
 
 def former_costs(view: View, command: Command[Any], applied: Applied[Any]) -> Iterator[FormerCost]:
     """Yields a `FormerCost` for each cost and recipe that the command replaced."""
+    if any(isinstance(row, StockReversal) for row in applied.changes):
+        return  # A reversed price was never in force, so it leaves no history.
     after = Changeset(view, command.id)
     after.take_over(applied)
     for row in applied.changes:

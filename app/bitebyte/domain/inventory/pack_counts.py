@@ -16,8 +16,8 @@ PACK_COUNTS_LEVEL: Final = 11
 
 def count_precision(packs: Fraction, pack_base: Fraction | int) -> int:
     """Returns the precision of a count of packs, in base units: a tenth of a pack, or a hundredth
-    if the count has two decimals. A count with more decimals is exact, which gives 0."""
-    for steps in (10, 100):
+    if the count has two decimals. A count of nothing, or with more decimals, is exact: 0."""
+    for steps in (10, 100) if packs else ():
         if (packs * steps).denominator == 1:
             return ceil(Fraction(pack_base) / steps)
     return 0

@@ -6,6 +6,9 @@ from typing import Any, Final
 from msgspec.structs import replace
 
 from bitebyte.domain.inventory.cost_history import former_costs, reads_costs
+from bitebyte.domain.inventory.ledger_versions import ledger_versions, reads_ledger_versions
+from bitebyte.domain.inventory.reversal import REVERSAL_LEVEL
+from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.handlers import Area, HandlerSpec, ReadSet
 from bitebyte.domain.kernel.results import Applied
@@ -16,10 +19,22 @@ from bitebyte.domain.sales.ledger_posting import reads_orders, sales_entries
 
 Derive = Callable[[View, Any, Applied[Any]], Iterable[Entity]]
 
+
+def _stock_records(view: View, command: Command[Any], applied: Applied[Any]) -> list[Entity]:
+    rows = list[Entity](former_costs(view, command, applied))
+    if has_level(view, REVERSAL_LEVEL):
+        rows += ledger_versions(view, command, (*applied.changes, *rows))
+    return rows
+
+
+def _reads_stock_records(hops: ReadSet) -> ReadSet:
+    return reads_ledger_versions(reads_costs(hops))
+
+
 _RECORDS: Final[Mapping[Area, tuple[Derive, Callable[[ReadSet], ReadSet]]]] = {
     "tab": (sales_entries, reads_orders),
-    "stock": (former_costs, reads_costs),
-    "menu": (former_costs, reads_costs),
+    "stock": (_stock_records, _reads_stock_records),
+    "menu": (_stock_records, _reads_stock_records),
 }
 
 

@@ -20,6 +20,7 @@ from bitebyte.domain.codec import next_state_hash
 from bitebyte.domain.commands import AnyCommand
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
+from bitebyte.domain.inventory.reversal_commands import ReverseStockEntry
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import NotLoaded
@@ -68,6 +69,7 @@ _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     SplitTab: lambda _: True,
     CountStock: lambda count: len(count.rejected_order_ids) > REJECTED_ON_LOOP_MAX,
     ReceiveDelivery: lambda delivery: len(delivery.lines) > DELIVERY_LINES_ON_LOOP_MAX,
+    ReverseStockEntry: lambda _: True,
     SaveBatchRecipe: lambda _: True,
     RemoveBatchRecipe: lambda _: True,
     RedateRows: lambda _: True,

@@ -43,6 +43,7 @@ from bitebyte.repository.reads.inbox import (
 )
 from bitebyte.repository.reads.notification_queries import NotificationQueries
 from bitebyte.repository.reads.reports import ReportQueries
+from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
 from bitebyte.repository.reads.shift_queries import ShiftQueries
 from bitebyte.repository.reads.tab_queries import TabQueries
 from bitebyte.repository.tables import (
@@ -181,8 +182,8 @@ SELECT {INGREDIENTS.select_list}, (on_hand - coalesce(later.delta, 0))::bigint,
        {STOCK_MOVEMENTS.select_list}
 FROM ingredients
 LEFT JOIN (
-    SELECT ingredient_id, sum(delta_base) AS delta FROM stock_movements
-    WHERE bar_id = $1 AND at_ms > $2 GROUP BY ingredient_id
+    SELECT ingredient_id, sum(delta_base) AS delta FROM ({NET_MOVEMENTS}) AS net_movements
+    WHERE at_ms > $2 GROUP BY ingredient_id
 ) AS later ON later.ingredient_id = ingredients.id
 LEFT JOIN LATERAL (
     SELECT * FROM stock_movements AS of_one
@@ -192,10 +193,10 @@ LEFT JOIN LATERAL (
 WHERE ingredients.bar_id = $1 AND ingredients.created_at_ms <= $2
 ORDER BY name_folded, ingredients.id
 """
-_USED_BY_DAY: Final = """
+_USED_BY_DAY: Final = f"""
 SELECT ingredient_id::text, width_bucket(at_ms, $2::bigint[]) - 1, sum(-delta_base)::bigint
-FROM stock_movements
-WHERE bar_id = $1 AND at_ms >= ($2::bigint[])[1] AND kind IN ('consume', 'waste', 'batch_use')
+FROM ({NET_MOVEMENTS}) AS net_movements
+WHERE at_ms >= ($2::bigint[])[1] AND kind IN ('consume', 'waste', 'batch_use')
 GROUP BY 1, 2 HAVING sum(delta_base) < 0
 """
 _FIRST_CONSUMED: Final = """
@@ -249,6 +250,7 @@ class Queries:
         self.notifying = NotificationQueries(pool)
         self.future_rows = FutureRows(pool)
         self.reports = ReportQueries(pool)
+        self.reversals = ReversalQueries(pool)
 
     async def bars(self, limit: int, cursor: str | None = None) -> Page[Bar]:
         """Returns the listed bars that are not suspended, by folded name."""

@@ -20,6 +20,7 @@ from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.orders.status import SOLD, OrderStatus, statuses_in
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import ReportTooLarge
+from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS
 from bitebyte.repository.reads.sales_ledger import BY_DAY_AND_PRODUCT, BY_REPORT_AND_DAY, LedgerRow
 from bitebyte.repository.tables import TABLES
 
@@ -100,13 +101,13 @@ SELECT '', '', '', terms ->> 4, sum(drinks)::bigint, sum(total_minor)::bigint,
 FROM sold WHERE terms ->> 4 <> '' GROUP BY 4
 ORDER BY 2, 3, 4
 """
-_STOCK_USE: Final = """
+_STOCK_USE: Final = f"""
 SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit,
        (on_hand - coalesce(later, 0))::bigint AS closing,
        coalesce(received, 0)::bigint AS received, coalesce(-consumed, 0)::bigint AS consumed,
        coalesce(-wasted, 0)::bigint AS wasted, coalesce(adjusted, 0)::bigint AS adjusted,
        coalesce(variance, 0)::bigint AS variance, coalesce(counts, 0) AS counts,
-       coalesce(missing, '{}') AS missing
+       coalesce(missing, '{{}}') AS missing
 FROM ingredients
 LEFT JOIN (
     SELECT ingredient_id,
@@ -116,20 +117,21 @@ LEFT JOIN (
            sum(delta_base) FILTER (WHERE at_ms < $3 AND kind IN ('consume', 'batch_use'))
                AS consumed,
            sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'waste') AS wasted,
-           sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'adjust') AS adjusted,
-           sum(delta_base) FILTER (WHERE at_ms < $3 AND kind = 'count') AS variance,
+           sum(CASE kind WHEN 'adjust' THEN delta_base ELSE rounding END) FILTER (WHERE at_ms < $3)
+               AS adjusted,
+           sum(delta_base - rounding) FILTER (WHERE at_ms < $3 AND kind = 'count') AS variance,
            count(*) FILTER (WHERE at_ms < $3 AND kind = 'count') AS counts,
-           array_agg(ARRAY[at_ms, -delta_base]) FILTER (WHERE at_ms < $3 AND kind = 'count')
-               AS missing
-    FROM stock_movements WHERE bar_id = $1 AND at_ms >= $2 GROUP BY ingredient_id
+           array_agg(ARRAY[at_ms, rounding - delta_base])
+               FILTER (WHERE at_ms < $3 AND kind = 'count') AS missing
+    FROM ({NET_MOVEMENTS}) AS net_movements WHERE at_ms >= $2 GROUP BY ingredient_id
 ) AS moved ON moved.ingredient_id = ingredients.id
 WHERE bar_id = $1 AND created_at_ms < $3 AND (tracking = 'exact' OR moved.ingredient_id IS NOT NULL)
 ORDER BY name_folded, ingredients.id
 """
-_STOCK_STEPS: Final = """
+_STOCK_STEPS: Final = f"""
 WITH moved AS (
     SELECT at_ms, delta_base, count(*) FILTER (WHERE at_ms < $4) OVER () AS movements
-    FROM stock_movements WHERE ingredient_id = $2 AND at_ms >= ($3::bigint[])[1]
+    FROM ({NET_MOVEMENTS}) AS net_movements WHERE ingredient_id = $2 AND at_ms >= ($3::bigint[])[1]
 ), steps AS (
     SELECT CASE
                WHEN at_ms >= $4 THEN $4 + 1
@@ -145,8 +147,8 @@ WHERE bar_id = $1 AND ingredients.id = $2 ORDER BY at_ms
 _WASTE: Final = f"""
 WITH wasted AS (
     SELECT ingredient_id, reason, at_ms, -delta_base AS quantity
-    FROM stock_movements
-    WHERE bar_id = $1 AND at_ms >= $2 AND at_ms < $3 AND kind = 'waste'
+    FROM ({NET_MOVEMENTS}) AS net_movements
+    WHERE at_ms >= $2 AND at_ms < $3 AND kind = 'waste'
 ), frequent AS (
     SELECT reason FROM wasted GROUP BY reason
     ORDER BY count(*) DESC, reason LIMIT {REASONS_MAX}

@@ -13,6 +13,7 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.level_commands import CorrectStockLevel
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
+from bitebyte.domain.inventory.reversal_commands import ReverseStockEntry
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.menu.allergen_commands import DeclareContents
@@ -36,6 +37,7 @@ _STOCK_ENTRIES: Final = (
     ReceiveDelivery,
     RecordStockMovement,
     CorrectStockLevel,
+    ReverseStockEntry,
     SetIngredientAlias,
     StartStocktake,
 )

@@ -11,6 +11,7 @@ from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL
+from bitebyte.domain.inventory.reversal import first_reversal_key
 from bitebyte.repository.types import Page
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, kept_ingredients, named_at
@@ -37,6 +38,7 @@ class Received(msgspec.Struct, frozen=True):
     delivery: Delivery
     currency: str
     ingredients: dict[str, Ingredient]
+    is_reversed: bool = False
 
 
 @dataclass(frozen=True)
@@ -92,7 +94,11 @@ class Deliveries:
         index = await self._backend.settle_flushed(intent)
         page = await self._backend.queries.deliveries(bar.id, limit, cursor)
         ingredients = {one.id: one for one in await self._backend.queries.ingredients_all(bar.id)}
-        items = tuple(Received(delivery, bar.currency, ingredients) for delivery in page.items)
+        reversals = await self._backend.rows(list(map(first_reversal_key, page.items)))
+        items = tuple(
+            Received(one, bar.currency, ingredients, first_reversal_key(one) in reversals)
+            for one in page.items
+        )
         return At(Page(items, page.next_cursor), index)
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 import msgspec
 
 from bitebyte.domain.billing.settings import TabSettings
-from bitebyte.domain.inventory.aliases import ALIASES_MAX, SetIngredientAlias
+from bitebyte.domain.inventory.aliases import ALIAS_COUNT_LEVEL, ALIASES_MAX, SetIngredientAlias
 from bitebyte.domain.inventory.ingredient import Tracking
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.files.stock.amounts import StockItem
@@ -143,11 +143,19 @@ class StockFiles:
     ) -> At[None]:
         """Raises Denied `bar_not_found`, `ingredient_not_found` or `validation_failed`."""
         bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
+        await self._backend.catch_up()
+        is_counted = self._backend.node.cluster.cluster_version >= ALIAS_COUNT_LEVEL
+        await self._backend.settle_flushed(ReadIntent())
         key, known = name_key(name), await self._backend.queries.aliases(bar.id)
         if not key or (ingredient_id and len(known.keys() | {key}) > ALIASES_MAX):
             error = FieldError("/name", f"must be a name, and a bar can have {ALIASES_MAX} aliases")
             raise Denied("validation_failed", "The alias cannot be saved.", errors=(error,))
-        command = SetIngredientAlias(bar_id=bar.id, name=key, ingredient_id=ingredient_id or "")
+        command = SetIngredientAlias(
+            bar_id=bar.id,
+            name=key,
+            ingredient_id=ingredient_id or "",
+            aliases_read=len(known) if is_counted else None,
+        )
         return At(None, (await self._backend.propose(caller, command)).index)
 
 

@@ -7,7 +7,11 @@ import msgspec
 
 from bitebyte.domain.inventory.cost_history import CostHistory
 from bitebyte.domain.inventory.costs import value_minor
-from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL, count_precision, typed_precision
+from bitebyte.domain.inventory.pack_counts import (
+    PACK_COUNTS_LEVEL,
+    count_precision,
+    typed_precision,
+)
 from bitebyte.domain.inventory.stocktake import Stocktake, StocktakeLine
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import divide_half_up

@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Final
 
+from bitebyte.domain.inventory.reversal import first_reversal_key
 from bitebyte.files.stock.plausibility import StockBaseline
 from bitebyte.service.inventory.ingredient_views import IngredientView
 from bitebyte.service.kernel.backend import Backend
@@ -17,8 +18,10 @@ async def usual_stock(
     backend: Backend, bar_id: str, kept: Iterable[IngredientView]
 ) -> dict[str, StockBaseline]:
     seen = defaultdict[str, list[int]](list)
-    for delivery in (await backend.queries.deliveries(bar_id, _DELIVERIES_READ)).items:
-        for line in delivery.lines:
+    deliveries = (await backend.queries.deliveries(bar_id, _DELIVERIES_READ)).items
+    reversals = await backend.rows(list(map(first_reversal_key, deliveries)))
+    for delivery in deliveries:
+        for line in () if first_reversal_key(delivery) in reversals else delivery.lines:
             seen[line.ingredient_id].append(line.quantity_base)
     for stocktake in (await backend.queries.stocktakes(bar_id, _STOCKTAKES_READ, None)).items:
         for count in stocktake.lines:

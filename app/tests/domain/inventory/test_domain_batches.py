@@ -21,6 +21,7 @@ from bitebyte.domain.inventory.batch_recipe import (
 from bitebyte.domain.inventory.batch_recipe_commands import RemoveBatchRecipe, SaveBatchRecipe
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.label_history import FORMER_VALUES_MAX
+from bitebyte.domain.inventory.reversal_commands import LaterEntries, ReverseStockEntry
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST, Cluster
 from bitebyte.domain.kernel.view import require
@@ -390,6 +391,19 @@ def test_stock_that_returns_after_a_new_batch_brings_its_label(*, is_recall: boo
         bar.accepted(bar.say(RecallOrder, order_id=order.id, expected_version=order.version))
     else:
         bar.at_till(UndoSale, reason="Mistake")
+    assert bar.on_shelf() == BOTH
+
+
+def test_reversed_waste_brings_back_the_label_of_its_batch() -> None:
+    bar = NutSyrup()
+    bar.accepted(bar.moving(bar.order_id, "cancelled", disposition=("release",)))
+    waste = bar.movement(bar.syrup, "waste", str(bar.stock(bar.syrup)[0]))
+    bar.accepted(waste)
+    bar.switch_to_oats()
+    bar.accepted(bar.making(bar.syrup))
+    assert bar.on_shelf() == OATS
+    entry = {"delivery_id": None, "movement_ids": (waste.id,), "later": (LaterEntries(bar.syrup),)}
+    bar.accepted(bar.say(ReverseStockEntry, bar_id=bar.bar_id, **entry))
     assert bar.on_shelf() == BOTH
 
 

@@ -6,11 +6,14 @@ import pytest
 from bar_scene import BarScene
 from msgspec.structs import replace
 
+from bitebyte.domain.inventory.aliases import SetIngredientAlias
 from bitebyte.domain.inventory.costs import UnitCost, costs_in
 from bitebyte.domain.inventory.delivery import DeliveryLine
 from bitebyte.domain.inventory.delivery_commands import ReceiveDelivery
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.ingredient_details import parse_conversion
+from bitebyte.domain.inventory.reversal_commands import LaterEntries, ReverseStockEntry
+from bitebyte.domain.kernel.ids import derive_id
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
 
 
@@ -69,3 +72,39 @@ def test_a_delivery_uses_the_pack_size_at_the_time_it_is_applied() -> None:
     bar.accepted(replace(delivery(bar), lines=read_at_700_ml, converts_amounts=True))
     assert bar.stock(gin) == (2000, 0)
     assert costs_in(bar.state, bar.bar_id, [gin]) == {gin: UnitCost(1_000_000, 2800)}
+
+
+def test_a_delivery_from_before_an_upgrade_can_be_reversed() -> None:
+    bar = BarScene()
+    bar.upgrade(8)
+    gin = bar.ingredient("Gin")
+    bar.accepted(delivery(bar, (gin, 700, 1400)))
+    mistake = bar.accepted(delivery(bar, (gin, 1400, 5600), key="mistake")).answer
+    bar.upgrade()
+    reversal = bar.say(
+        ReverseStockEntry,
+        bar_id=bar.bar_id,
+        delivery_id=mistake.id,
+        movement_ids=(derive_id(mistake.id, 0),),
+        later=(LaterEntries(gin),),
+    )
+    assert bar.refused(replace(reversal, actor_id=bar.guest_id)).code == "bar_not_found"
+    bar.accepted(reversal)
+    assert bar.stock(gin) == (700, 0)
+    assert costs_in(bar.state, bar.bar_id, [gin]) == {gin: UnitCost(700_000, 1400)}
+
+
+def test_two_aliases_cannot_both_take_the_last_place(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("bitebyte.domain.inventory.aliases.ALIASES_MAX", 1)
+    bar = BarScene()
+    bar.upgrade()
+    gin = bar.ingredient("Gin")
+
+    def alias(name: str, holder_id: str = gin) -> Any:
+        fields = {"name": name, "ingredient_id": holder_id, "aliases_read": 0}
+        return bar.say(SetIngredientAlias, bar_id=bar.bar_id, **fields)
+
+    bar.accepted(alias("Dry"))
+    assert bar.refused(alias("London")).errors[0].pointer == "/name"
+    bar.accepted(alias("Dry", ""))
+    bar.accepted(alias("London"))

@@ -70,10 +70,15 @@ from bitebyte.domain.inventory import (
     ingredient_commands,
     level_commands,
     movement_commands,
+    reversal_commands,
 )
-from bitebyte.domain.inventory.delivery import DELIVERY_LINES_MAX, DeliveryLine
+from bitebyte.domain.inventory.delivery import DELIVERY_LINES_MAX, Delivery, DeliveryLine
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ledger import StockMovement
+from bitebyte.domain.inventory.ledger_versions import LedgerVersion
+from bitebyte.domain.inventory.reversal import possible_movement_ids
 from bitebyte.domain.kernel import limits
+from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST, ClusterMember
 from bitebyte.domain.kernel.view import require
 from bitebyte.domain.legacy import commands as legacy
@@ -177,7 +182,11 @@ def _stocktake(bar: FullBar, orders: int) -> Steps:
     )
     of = {"stocktake_id": start.id}
     yield bar.say(
-        stocktake_commands.CountStock, counts=counts, rejected_order_ids=tuple(rejected), **of
+        stocktake_commands.CountStock,
+        counts=counts,
+        converts_amounts=True,
+        rejected_order_ids=tuple(rejected),
+        **of,
     )
     yield bar.say(stocktake_commands.FinishStocktake, **of)
 
@@ -212,7 +221,23 @@ def _delivery(bar: FullBar) -> Steps:
         lines = tuple(DeliveryLine(one, 1_000, "1", "ml", 1) for one in bar.ingredient_ids[:count])
         once = {"idempotency_key": bar.new_id(), "request_hash": "0" * 64}
         note = text("", limits.REASON_LENGTH_MAX)
-        yield bar.say(delivery_commands.ReceiveDelivery, lines=lines, note=note, **once)
+        receiving = bar.say(
+            delivery_commands.ReceiveDelivery, lines=lines, note=note, converts_amounts=True, **once
+        )
+        yield receiving
+        yield _reversal(bar, require(bar.state, Delivery, receiving.id))
+
+
+def _reversal(bar: FullBar, delivery: Delivery) -> AnyCommand:
+    ids = (one for one in possible_movement_ids(delivery) if bar.state.get(StockMovement.at(one)))
+    versions = [require(bar.state, LedgerVersion, line.ingredient_id) for line in delivery.lines]
+    return bar.say(
+        reversal_commands.ReverseStockEntry,
+        delivery_id=delivery.id,
+        movement_ids=tuple(ids),
+        later=tuple(reversal_commands.LaterEntries(one.ingredient_id) for one in versions),
+        unchanged=tuple(field_read(one.key, "version", one) for one in versions),
+    )
 
 
 def _batches(bar: FullBar) -> Steps:

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Ingredient } from "./api";
-import { judgeLateCount, nextUncounted, type KeptCount, type Line } from "./kept-counts";
+import { booksOf, judgeLateCount, nextUncounted, type KeptCount, type Line } from "./kept-counts";
 
 const COUNT: KeptCount = { seen: { full: 2, tenths: 4 }, books: 1_000, countedAt: "21:00", state: "sent" };
 const line = (at: string, full: number, tenths: number) => ({ at, full, tenths }) as Line;
@@ -23,4 +23,13 @@ it("goes on along the shelf past what others have counted, and begins again at i
   expect(after("gin", "lime")).toBe("rum");
   expect(after("rum", "rum")).toBe("gin");
   expect(after("gin", "lime", "rum")).toBeUndefined();
+});
+
+it.each([
+  [685, 9],
+  [55, 1],
+  [0, 0],
+])("suggests %i ml of 700 as %i tenths, so that only an empty bottle shows as empty", (base, tenths) => {
+  const gin = { pack: { holds: { base: 700 } }, stock: { on_hand: { base } } } as Ingredient;
+  expect(booksOf(gin)).toEqual({ full: 0, tenths });
 });

@@ -1,10 +1,11 @@
 import { expect, it } from "vitest";
 import { describeMovement, signOf } from "./movement-words";
 
-const line = { amount: "2", unit: "bottle", order_number: null };
+const line = { amount: "2", unit: "bottle", order_number: null, reverses_id: null };
 
 it.each([
   [{ ...line, kind: "receive" }, "Received"],
+  [{ ...line, kind: "waste", reverses_id: "1" }, "Waste reversed"],
   [{ ...line, kind: "count" }, "Counted: 2 bottles"],
   [{ ...line, kind: "waste", order_number: 3 }, "Wasted, order #3"],
   [{ ...line, kind: "consume", order_number: 12 }, "Used, order #12"],

@@ -8,7 +8,9 @@ export function describeMovement({
   amount,
   unit,
   order_number: order,
-}: Pick<LedgerLine, "kind" | "amount" | "unit" | "order_number">): string {
+  reverses_id: reversed,
+}: Pick<LedgerLine, "kind" | "amount" | "unit" | "order_number" | "reverses_id">): string {
+  if (reversed) return kind === "waste" ? t`Waste reversed` : t`Delivery reversed`;
   switch (kind) {
     case "receive":
       return t`Received`;

@@ -2,10 +2,12 @@ import { t } from "@lingui/core/macro";
 import { List, ListRow } from "~/components/staff/list";
 import { Loaded, Section } from "~/components/staff/section";
 import { ShowOlder } from "~/components/staff/show-older";
+import { Pill } from "~/components/states";
 import { formatQuantity } from "~/lib/quantity";
 import { formatDayAndClock } from "~/lib/time";
 import { useIngredient, useMovements, type LedgerLine } from "./api";
 import { describeMovement, formatDelta } from "./movement-words";
+import { useReversal } from "./use-reversal";
 
 /** One ingredient's stock history, newest first. */
 export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId: string }) {
@@ -18,7 +20,7 @@ export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId
           hint={tracking === "exact" ? t`${formatQuantity(stock.on_hand)} on hand now.` : t`Not currently tracked.`}
         >
           <Loaded query={movements} label={t`Loading stock history`}>
-            {({ pages }) => <Movements lines={pages.flatMap(({ items }) => items)} />}
+            {({ pages }) => <Movements bar={bar} lines={pages.flatMap(({ items }) => items)} />}
           </Loaded>
           <ShowOlder query={movements} />
         </Section>
@@ -27,7 +29,8 @@ export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId
   );
 }
 
-function Movements({ lines }: { lines: LedgerLine[] }) {
+function Movements({ bar, lines }: { bar: string; lines: LedgerLine[] }) {
+  const reversalOf = useReversal(bar);
   if (lines.length === 0) return <p>{t`No stock history yet.`}</p>;
   return (
     <List>
@@ -37,8 +40,16 @@ function Movements({ lines }: { lines: LedgerLine[] }) {
           data-testid="movement"
           data-kind={line.kind}
           title={line.reason === "" ? describeMovement(line) : t`${describeMovement(line)}: ${line.reason}`}
-          detail={[line.actor_name, formatDayAndClock(line.at)].filter(Boolean).join(" · ")}
+          badge={line.is_reversed && <Pill tone="plain">{t`Reversed`}</Pill>}
+          detail={[
+            line.actor_name,
+            formatDayAndClock(line.at),
+            line.is_counted_since && t`Already corrected by a count`,
+          ]
+            .filter(Boolean)
+            .join(" · ")}
           end={formatDelta(line.delta)}
+          menu={[reversalOf(line)]}
         />
       ))}
     </List>

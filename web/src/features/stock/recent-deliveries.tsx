@@ -12,7 +12,7 @@ export function RecentDeliveries({ bar }: { bar: string }) {
   return (
     <section>
       <h3>{t({ message: "Recent deliveries", context: "stock" })}</h3>
-      {deliveries.map(({ id, received_at: at, note, lines, cost_minor: total, currency }) => (
+      {deliveries.map(({ id, received_at: at, note, lines, cost_minor: total, currency, is_reversed }) => (
         <Disclosure
           key={id}
           title={[
@@ -20,6 +20,7 @@ export function RecentDeliveries({ bar }: { bar: string }) {
             note,
             plural(lines.length, { one: "# item", other: "# items" }),
             total > 0 && formatMoney(total, currency),
+            is_reversed && t`Reversed`,
           ]
             .filter(Boolean)
             .join(" · ")}

@@ -91,6 +91,7 @@ class DeliveryAnswer(TypedDict):
     lines: list[DeliveryLineAnswer]
     cost_minor: int
     currency: str
+    is_reversed: bool
 
 
 class DeliveryPage(TypedDict):

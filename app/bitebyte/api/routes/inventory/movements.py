@@ -18,8 +18,10 @@ from bitebyte.api.schemas.quantities import (
     time_answer,
 )
 from bitebyte.domain.inventory.ledger import StockMovement
+from bitebyte.domain.inventory.reversal import is_manual_entry
 from bitebyte.domain.kernel.units import format_amount
 from bitebyte.service.inventory.ingredients import Ledger, NewMovement
+from bitebyte.service.inventory.reversals import LedgerLinks
 from bitebyte.service.inventory.typed_quantities import TypedQuantity
 from bitebyte.service.kernel.reads import At
 
@@ -59,11 +61,18 @@ class MovementAnswer(TypedDict):
 
 class LedgerLineAnswer(MovementAnswer):
     """A movement with display details: the change in the ingredient's unit, who made it (empty if
-    the account was deleted), and the order number."""
+    the account was deleted), and the order number. A reversal has the kind of the movement that it
+    reverses, `reverses_id`, and the opposite sign; it changes nothing if `is_counted_since`. A
+    movement with a `delivery_id` is reversed by reversing that delivery."""
 
     delta: QuantityAnswer
     actor_name: str
     order_number: int | None
+    delivery_id: str | None
+    is_reversible: bool
+    is_reversed: bool
+    reverses_id: str | None
+    is_counted_since: bool
 
 
 class MovementPage(TypedDict):
@@ -119,22 +128,30 @@ async def list_stock_movements(
     found = await services.inventory.movements(
         caller, bar, intent, ingredient_id=ingredient_id, limit=page.limit, cursor=page.cursor
     )
+    links = await services.reversals.links(found.value.page.items)
     return At(
         MovementPage(
-            items=[_ledger_line(item, found.value) for item in found.value.page.items],
+            items=[_ledger_line(item, found.value, links) for item in found.value.page.items],
             next_cursor=found.value.page.next_cursor,
         ),
         found.index,
     )
 
 
-def _ledger_line(movement: StockMovement, ledger: Ledger) -> LedgerLineAnswer:
+def _ledger_line(movement: StockMovement, ledger: Ledger, links: LedgerLinks) -> LedgerLineAnswer:
+    delivery_id, link = links.delivery_ids.get(movement.id), links.reversals.get(movement.id)
+    reverses = link if link is not None and link.reversing_id == movement.id else None
     ingredient = ledger.ingredients[movement.ingredient_id]
     return {
         **movement_answer(movement, ingredient.base_unit),
         "delta": quantity_answer(movement.delta_base, ingredient.base_unit, ingredient.unit),
         "actor_name": ledger.names.get(movement.actor_id, ""),
         "order_number": ledger.order_numbers.get(movement.order_id or ""),
+        "delivery_id": delivery_id,
+        "is_reversible": link is None and (delivery_id is not None or is_manual_entry(movement)),
+        "is_reversed": link is not None and reverses is None,
+        "reverses_id": None if reverses is None else reverses.movement_id,
+        "is_counted_since": reverses is not None and reverses.count_id is not None,
     }
 
 

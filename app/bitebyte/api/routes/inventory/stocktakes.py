@@ -32,7 +32,7 @@ class CountRequest(RequestModel):
     """The count of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
     `unit`. A count in packs that is less than a tenth of a pack from the stock on hand confirms it,
     and changes nothing. An amount in a standard unit is exact, and so is a count of zero.
-    `precision_base` sets that margin for an `amount`, in base units; a stock file's lines give it."""
+    `precision_base` sets that margin for an `amount`, in base units; a stock file gives it."""
 
     ingredient_id: Id
     full: Annotated[int, Field(ge=0, le=PACKS_MAX)] | None = None

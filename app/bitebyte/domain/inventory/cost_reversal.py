@@ -1,0 +1,47 @@
+"""Takes the price that a reversed delivery set out of an ingredient's cost and cost history."""
+
+from msgspec.structs import replace
+
+from bitebyte.domain.inventory.cost_history import FormerCost
+from bitebyte.domain.inventory.costs import UnitCost
+from bitebyte.domain.inventory.delivery import Delivery, PurchasePrice
+from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
+from bitebyte.domain.inventory.ingredient_details import IngredientDetails
+from bitebyte.domain.kernel.changeset import Changeset
+from bitebyte.domain.kernel.entity import Tombstone
+from bitebyte.domain.kernel.view import find, find_or, require
+
+
+def reverse_cost(
+    changes: Changeset, delivery_id: str, ingredient_id: str, next_price_id: str | None, at_ms: int
+) -> None:
+    """Keeps the cost from before the delivery in force until the next price, or else restores it.
+    `next_price_id` is the first later command that changed the cost or paid a price."""
+    former = find(changes, FormerCost, delivery_id, ingredient_id)
+    if former is None:
+        return  # The delivery did not change the cost.
+    changes.put(Tombstone(former.key))
+    if next_price_id is None:
+        _restore(changes, ingredient_id, former.bought, at_ms)
+        return
+    later = find(changes, FormerCost, next_price_id, ingredient_id)
+    # A delivery at the same price replaced no cost when it was received, but does so now.
+    until_ms = later.until_ms if later else require(changes, Delivery, next_price_id).received_at_ms
+    changes.put(replace(former, command_id=next_price_id, until_ms=until_ms))
+
+
+def _restore(changes: Changeset, ingredient_id: str, cost: UnitCost | None, at_ms: int) -> None:
+    details = find_or(changes, IngredientDetails(ingredient_id))
+    price_minor = None
+    if cost is None:
+        changes.put(Tombstone(PurchasePrice.at(ingredient_id)))
+    elif cost.pack_base == details.pack_base:
+        price_minor = cost.pack_price_minor
+    else:
+        changes.put(PurchasePrice(ingredient_id, cost.pack_base, cost.pack_price_minor))
+    if price_minor != details.pack_price_minor:
+        changes.put(replace(details, pack_price_minor=price_minor))
+        # Bump the version, so that a stale form cannot write the reversed price back.
+        ingredient = require(changes, Ingredient, ingredient_id)
+        put_edited_ingredient(changes, ingredient, ingredient, at_ms)

@@ -1,0 +1,126 @@
+"""Queries about reversed stock entries, following the conventions of `queries`."""
+
+from collections.abc import Collection
+from typing import Final
+
+import asyncpg
+
+from bitebyte.domain.inventory.delivery import Delivery
+from bitebyte.domain.inventory.ledger import StockMovement
+from bitebyte.domain.inventory.reversal import StockReversal
+from bitebyte.domain.inventory.reversal_commands import LaterEntries
+from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.tables import DELIVERIES, STOCK_REVERSALS
+
+NET_MOVEMENTS: Final = """
+SELECT ingredient_id, kind, reason, at_ms, net.delta_base,
+       CASE WHEN abs(net.delta_base) < precision_base THEN net.delta_base ELSE 0 END AS rounding
+FROM stock_movements AS booked
+LEFT JOIN (
+    SELECT count_id, sum(delta_base)::bigint AS absorbed, max(precision_base) AS precision_base
+    FROM stock_reversals WHERE bar_id = $1 GROUP BY count_id
+) AS reversed ON count_id = booked.id
+CROSS JOIN LATERAL (SELECT booked.delta_base + coalesce(absorbed, 0) AS delta_base) AS net
+WHERE bar_id = $1 AND booked.id NOT IN (
+    SELECT unnest(ARRAY[movement_id, reversing_id]) FROM stock_reversals WHERE bar_id = $1
+)
+"""
+"""The ledger of the bar `$1` as if its reversed entries had never been made. It has the same sum.
+`rounding` is the part of a count's change that is too small to be a variance."""
+
+_OF_MOVEMENTS: Final = f"""
+SELECT {STOCK_REVERSALS.select_list} FROM stock_reversals
+WHERE bar_id = $1 AND (movement_id = ANY ($2::uuid[]) OR reversing_id = ANY ($2::uuid[]))
+"""
+# A derived id begins with the timestamp of its command's id.
+_DELIVERIES_NEAR: Final = f"""
+SELECT {DELIVERIES.select_list} FROM unnest($2::text[]) AS prefix
+JOIN deliveries ON id BETWEEN (prefix || '-0000-0000-000000000000')::uuid
+                          AND (prefix || '-ffff-ffff-ffffffffffff')::uuid
+WHERE bar_id = $1
+"""
+_ID_TIMESTAMP_LENGTH: Final = 13
+
+# Lines are arrays. A delivery line's item 1 is the quantity and 4 the cost, and a stocktake line's
+# item 4 is the time of its last count. Item 0 of both is the ingredient.
+_LATER: Final = """
+WITH entries AS (
+    SELECT ingredient_id, coalesce(tie.version, 0) AS tie
+    FROM unnest($2::uuid[]) AS wanted (ingredient_id)
+    LEFT JOIN (SELECT * FROM ledger_ties WHERE entry_id = $3) AS tie USING (ingredient_id)
+), prices AS (
+    SELECT ingredient_id, command_id AS entry_id, until_ms AS at_ms FROM former_costs
+    WHERE bar_id = $1 AND until_ms >= $4 AND NOT is_of_recipe AND $5
+    UNION ALL
+    SELECT (line ->> 0)::uuid, id, received_at_ms
+    FROM deliveries CROSS JOIN LATERAL json_array_elements(lines) AS line
+    WHERE bar_id = $1 AND received_at_ms >= $4 AND $5
+    AND (line ->> 1)::bigint > 0 AND (line ->> 4)::bigint > 0
+    AND id NOT IN (
+        SELECT delivery_id FROM stock_reversals WHERE bar_id = $1 AND delivery_id IS NOT NULL
+    )
+), next_prices AS (
+    SELECT DISTINCT ON (ingredient_id) ingredient_id, entry_id AS price_id
+    FROM prices JOIN entries USING (ingredient_id)
+    LEFT JOIN ledger_ties USING (ingredient_id, entry_id)
+    WHERE (at_ms, coalesce(version, 0)) > ($4, tie)
+    ORDER BY ingredient_id, at_ms, coalesce(version, 0), entry_id
+), next_counts AS (
+    SELECT entries.ingredient_id, counted.* FROM entries CROSS JOIN LATERAL (
+        SELECT id AS count_id, at_ms, reason FROM stock_movements AS movement
+        LEFT JOIN ledger_ties ON entry_id = id AND ledger_ties.ingredient_id = entries.ingredient_id
+        WHERE movement.ingredient_id = entries.ingredient_id AND kind = 'count' AND at_ms >= $4
+        AND (at_ms, coalesce(version, 0)) > ($4, tie)
+        ORDER BY at_ms, coalesce(version, 0), id LIMIT 1
+    ) AS counted
+), their_stocktakes AS (
+    SELECT DISTINCT ON (count_id) count_id, id AS stocktake_id
+    FROM stocktakes CROSS JOIN LATERAL json_array_elements(lines) AS line
+    JOIN next_counts ON ingredient_id = (line ->> 0)::uuid
+    WHERE bar_id = $1 AND coalesce(finished_at_ms, $4) >= $4 AND reason = 'stocktake'
+    AND at_ms BETWEEN started_at_ms AND (line ->> 4)::bigint
+    ORDER BY count_id, (line ->> 4)::bigint, id
+)
+SELECT ingredient_id::text, count_id::text, stocktake_id::text, price_id::text
+FROM entries
+LEFT JOIN next_prices USING (ingredient_id) LEFT JOIN next_counts USING (ingredient_id)
+LEFT JOIN their_stocktakes USING (count_id)
+ORDER BY ingredient_id
+"""
+
+
+class ReversalQueries:
+    """Ids must be well-formed."""
+
+    def __init__(self, pool: asyncpg.Pool) -> None:
+        self._pool = pool
+
+    async def of_movements(self, bar_id: str, ids: Collection[str]) -> list[StockReversal]:
+        """Returns the reversals in which these movements are either the reversed or the new one."""
+        with reaching_the_database():
+            records = await self._pool.fetch(_OF_MOVEMENTS, bar_id, list(ids))
+        rows = map(STOCK_REVERSALS.to_entity, records)
+        return [row for row in rows if isinstance(row, StockReversal)]
+
+    async def deliveries_near(self, bar_id: str, movement_ids: Collection[str]) -> list[Delivery]:
+        """Returns the deliveries whose ids have the timestamp of one of these movements' ids."""
+        prefixes = sorted({one[:_ID_TIMESTAMP_LENGTH] for one in movement_ids})
+        with reaching_the_database():
+            records = await self._pool.fetch(_DELIVERIES_NEAR, bar_id, prefixes)
+        return [row for row in map(DELIVERIES.to_entity, records) if isinstance(row, Delivery)]
+
+    async def later_entries(
+        self, movements: Collection[StockMovement], delivery_id: str | None
+    ) -> tuple[LaterEntries, ...]:
+        """Returns what followed a delivery's movements, or a single one, for each ingredient."""
+        first = next(iter(movements))
+        with reaching_the_database():
+            records = await self._pool.fetch(
+                _LATER,
+                first.bar_id,
+                sorted({one.ingredient_id for one in movements}),
+                delivery_id or first.id,
+                first.at_ms,
+                delivery_id is not None,
+            )
+        return tuple(LaterEntries(*record) for record in records)
