@@ -121,7 +121,8 @@ def purchase_of(
     threshold = ingredient.threshold_base
     # Take the maximum, not the sum: past usage already includes earlier batches.
     needed = max(0 if rhythm is None else needed_for(rhythm, days), for_batches_base)
-    if ingredient.available <= 0 and (used_base or for_batches_base or threshold is not None):
+    is_wanted = used_base or for_batches_base or ingredient.missing or threshold is not None
+    if ingredient.available <= 0 and is_wanted:
         reason = "out"
     elif threshold is not None and ingredient.available <= threshold:
         reason = "low"
@@ -130,6 +131,7 @@ def purchase_of(
     else:
         return None
     missing = (threshold or 0) + max(needed, threshold or 0) - ingredient.available
+    missing += ingredient.missing
     if details is None or details.pack_base is None:
         packs, bought = None, as_bought(missing, ingredient) if missing > 0 else None
     else:

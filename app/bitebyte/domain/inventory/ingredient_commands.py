@@ -326,7 +326,6 @@ def put_edited_ingredient(
             shortfall=real.shortfall,
             counted_at_ms=real.counted_at_ms,
             open_alert_id=real.open_alert_id,
-            last_correction="",
         )
     if (before.tracking, before.is_out, before.threshold_base) != (
         after.tracking,
@@ -334,7 +333,8 @@ def put_edited_ingredient(
         after.threshold_base,
     ):
         after = settle_alert(changes, before, after, at_ms)
-    after = msgspec.structs.replace(after, version=before.version + 1)
+    # The edit may have changed the pack size, which gives the same correction another result.
+    after = msgspec.structs.replace(after, version=before.version + 1, last_correction="")
     changes.put(after)
     return after
 

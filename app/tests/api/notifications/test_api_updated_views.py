@@ -179,10 +179,14 @@ async def test_an_updated_view_equals_one_built_from_scratch(
             shown = await live_views.MenuView(replace(services, menus=menus), bar.id).read()
             await menu_page.until(as_json(shown).__eq__)
 
-            queue = (await owner.get(f"/bars/{bar.slug}/queue"))["items"]
+            listed = await owner.get(f"/bars/{bar.slug}/queue")
+            queue = listed["items"]
             ready = (await owner.get(f"/bars/{bar.slug}/orders?status=ready&sort=oldest"))["items"]
             await board.until(
                 lambda items, wanted=queue + ready: wanted == [items[n] for n in items["sequence"]]
+            )
+            await board.until(
+                lambda items, wanted=listed: wanted.get("shortfalls") == items.get("shortfalls")
             )
 
             for who, bell in ((owner, owners_bell), (guest, guests_bell)):
