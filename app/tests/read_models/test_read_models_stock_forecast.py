@@ -2,6 +2,7 @@
 
 import pytest
 from bar_scene import BarScene
+from msgspec.structs import replace
 
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails
 from bitebyte.read_models.stock_forecast import (
@@ -42,6 +43,13 @@ def test_what_lasts_so_long_is_bought_in_whole_packs(
     gin = scene.the_ingredient(scene.ingredient("Gin", stock, threshold="60"))
     assert hours_to_empty(gin, rhythm, 5) == hours
     assert purchase_of(gin, BOTTLE, rhythm, used_base=700_000, days=7) == purchase
+
+
+def test_a_shortfall_is_bought_even_without_a_threshold_or_a_forecast() -> None:
+    scene = BarScene()
+    gin = replace(scene.the_ingredient(scene.ingredient("Gin")), shortfall=800_000)
+    bought = purchase_of(gin, BOTTLE, None, used_base=0, days=7)
+    assert bought == Purchase("out", 1_400_000, 2, 3_780)
 
 
 def test_what_is_not_counted_is_bought_when_it_is_out() -> None:
