@@ -51,11 +51,14 @@ from bitebyte.domain.inventory import (
     batch_recipe_commands,
     delivery_commands,
     ingredient_commands,
+    level_commands,
     movement_commands,
+    reversal_commands,
 )
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import HandlerSpec
 from bitebyte.domain.kernel.optional_fields import field_level
+from bitebyte.domain.kernel.preconditions import with_preconditions
 from bitebyte.domain.legacy import commands as legacy_commands
 from bitebyte.domain.menu import (
     allergen_commands,
@@ -70,6 +73,7 @@ from bitebyte.domain.menu import (
     product_with_ingredients,
     translations,
 )
+from bitebyte.domain.menu.former_declarations import with_former_declarations
 from bitebyte.domain.notifications import (
     destinations,
     inbox,
@@ -116,10 +120,11 @@ _MODULES: Final = (
         barcode_commands,
         aliases,
         movement_commands,
+        level_commands,
         alert_acknowledgement,
         stocktake_commands,
     ),
-    (delivery_commands, batch_recipe_commands, batch_production),
+    (delivery_commands, reversal_commands, batch_recipe_commands, batch_production),
     (
         product_commands,
         product_with_ingredients,
@@ -150,7 +155,9 @@ _MODULES: Final = (
 )
 
 HANDLERS: Final[Mapping[type[AnyCommand], HandlerSpec]] = {
-    handling.command: with_first_result(with_set_off(with_accounting(handling)))
+    handling.command: with_preconditions(
+        with_first_result(with_set_off(with_accounting(with_former_declarations(handling))))
+    )
     for modules in _MODULES
     for module in modules
     for handling in module.HANDLERS

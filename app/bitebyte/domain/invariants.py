@@ -13,11 +13,13 @@ from bitebyte.domain.accounts.sessions import Session
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.membership import BarMember, StaffRole
 from bitebyte.domain.bars.staff import Staff
-from bitebyte.domain.inventory.aliases import alias_scope
+from bitebyte.domain.inventory.aliases import AliasCount, alias_scope
 from bitebyte.domain.inventory.barcodes import IngredientBarcodes, barcode_scope
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes, components_first, ids_within
+from bitebyte.domain.inventory.delivery import Delivery
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ledger import Alert, AlertState, MovementKind, StockMovement
+from bitebyte.domain.inventory.reversal import StockReversal
 from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row
@@ -71,8 +73,11 @@ def check(rows: Iterable[Entity]) -> list[str]:
         *_stock_is_sound(state),
         *_reserved_is_what_active_orders_hold(state),
         *_orders_are_sound(state),
+        *_optional_uses_fit_their_drinks(state),
         *_what_left_the_bar_is_what_orders_held(state),
         *_batches_are_sound(state),
+        *_reversals_are_sound(state),
+        *_aliases_are_counted(state),
         *_alerts_are_sound(state),
         *_names_are_held_once(state),
         *_nothing_is_known_of_who_left(state),
@@ -97,6 +102,11 @@ def _stock_is_sound(state: _State) -> Iterator[str]:
             )
         if ingredient.tracking == Tracking.EXACT and ingredient.is_out and ingredient.available:
             yield f"ingredient {ingredient.id} is marked as out, but some is available"
+        if ingredient.shortfall < 0 or (ingredient.shortfall and ingredient.available):
+            yield (
+                f"ingredient {ingredient.id}: a shortfall of {ingredient.shortfall}, with"
+                f" {ingredient.available} available"
+            )
         if ingredient.on_hand != moved[ingredient.id]:
             yield (
                 f"ingredient {ingredient.id}: {ingredient.on_hand} on hand, but its movements"
@@ -111,9 +121,9 @@ def _reserved_is_what_active_orders_hold(state: _State) -> Iterator[str]:
     for ingredient_id in held.keys() - state.ingredients.keys():
         yield f"ingredient {ingredient_id} is reserved and does not exist"
     for ingredient in state.ingredients.values():
-        if ingredient.reserved != held[ingredient.id]:
+        if (needed := ingredient.reserved + ingredient.shortfall) != held[ingredient.id]:
             yield (
-                f"ingredient {ingredient.id}: {ingredient.reserved} reserved, but active orders"
+                f"ingredient {ingredient.id}: {needed} reserved, but active orders"
                 f" hold {held[ingredient.id]}"
             )
 
@@ -158,6 +168,18 @@ def _orders_are_sound(state: _State) -> Iterator[str]:
             yield f"bar {bar_id}: {count} orders have number {number} of {day}"
 
 
+def _optional_uses_fit_their_drinks(state: _State) -> Iterator[str]:
+    for order in state.orders.values():
+        is_made = order.reservation_state == ReservationState.CONSUMED
+        for use in order.optional_uses:
+            made = order.unserved_count(use.line_index) if is_made else 0
+            if not (
+                0 <= use.made_base <= use.serving_base * made
+                and 0 <= use.served_base <= use.serving_base * order.served[use.line_index]
+            ):
+                yield f"order {order.id} took more of {use.ingredient_id} than its drinks need"
+
+
 def _what_left_the_bar_is_what_orders_held(state: _State) -> Iterator[str]:
     left: defaultdict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     for movement in state.all(StockMovement):
@@ -170,6 +192,8 @@ def _what_left_the_bar_is_what_orders_held(state: _State) -> Iterator[str]:
             left[movement.order_id, movement.kind][movement.ingredient_id] -= movement.delta_base
     for order in state.orders.values():
         held = by_ingredient(order.reservation)
+        for use in order.optional_uses:
+            held[use.ingredient_id] += use.serving_base * order.lines[use.line_index].quantity
         consumed, wasted = left[order.id, MovementKind.CONSUME], left[order.id, MovementKind.WASTE]
         edits = {one.kind for step in order.history if step.edit for one in step.edit.changes}
         if edits & {LineChangeKind.WASTED, LineChangeKind.REMADE}:
@@ -199,6 +223,34 @@ def _batches_are_sound(state: _State) -> Iterator[str]:
             movement.kind == MovementKind.BATCH_YIELD and movement.delta_base < 0
         ):
             yield f"movement {movement.id} is a {movement.kind} of {movement.delta_base}"
+
+
+def _reversals_are_sound(state: _State) -> Iterator[str]:
+    movements = {movement.id: movement for movement in state.all(StockMovement)}
+    for one in state.all(StockReversal):
+        ids = filter(None, (one.movement_id, one.reversing_id, one.count_id))
+        linked = [m for m in map(movements.get, ids) if m and m.ingredient_id == one.ingredient_id]
+        match linked:
+            case [first, second] if one.count_id is None:
+                is_right = second.delta_base == -first.delta_base
+            case [first, second, count]:
+                is_right = not second.delta_base and count.kind == MovementKind.COUNT
+            case _:
+                yield f"the reversal of movement {one.movement_id} names one that does not exist"
+                continue
+        if not is_right or (first.kind, first.delta_base) != (second.kind, one.delta_base):
+            yield f"movement {second.id} does not reverse movement {first.id}"
+    reversed_lines = Counter(one.delivery_id for one in state.all(StockReversal))
+    for delivery in state.all(Delivery):
+        if reversed_lines[delivery.id] not in {0, len(delivery.lines)}:
+            yield f"delivery {delivery.id} is partly reversed"
+
+
+def _aliases_are_counted(state: _State) -> Iterator[str]:
+    held = Counter(claim.scope for claim in state.all(NameClaim) if claim.holder_id)
+    for one in state.all(AliasCount):
+        if (actual := held[alias_scope(one.bar_id)]) != one.alias_count:
+            yield f"bar {one.bar_id} has {actual} aliases, but counts {one.alias_count}"
 
 
 def _alerts_are_sound(state: _State) -> Iterator[str]:

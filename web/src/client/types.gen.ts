@@ -1107,7 +1107,7 @@ export type ConversionRequest = {
 /**
  * CorrectedLevelAnswer
  *
- * `order_numbers` lists the open orders that still need an ingredient that is now empty.
+ * `order_numbers` lists the open orders that need the ingredient, if it has a shortfall.
  */
 export type CorrectedLevelAnswer = {
     alert: AlertAnswer | null;
@@ -1145,6 +1145,7 @@ export type CorrectedLevelAnswer = {
      * Shelf Kind
      */
     shelf_kind: string | null;
+    shortfall: QuantityAnswer;
     /**
      * State
      */
@@ -1159,7 +1160,9 @@ export type CorrectedLevelAnswer = {
  * CountRequest
  *
  * The count of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
- * `unit`.
+ * `unit`. A count in packs that is less than a tenth of a pack from the stock on hand confirms it,
+ * and changes nothing. An amount in a standard unit is exact, and so is a count of zero.
+ * `precision_base` sets that margin for an `amount`, in base units; a stock file gives it.
  */
 export type CountRequest = {
     /**
@@ -1174,6 +1177,10 @@ export type CountRequest = {
      * Ingredient Id
      */
     ingredient_id: string;
+    /**
+     * Precision Base
+     */
+    precision_base?: number | null;
     /**
      * Tenths
      */
@@ -1360,6 +1367,10 @@ export type DeliveryAnswer = {
      * Id
      */
     id: string;
+    /**
+     * Is Reversed
+     */
+    is_reversed: boolean;
     /**
      * Lines
      */
@@ -2577,6 +2588,22 @@ export type LabelAnswer = {
 };
 
 /**
+ * LackingIngredientAnswer
+ *
+ * An ingredient of which too little is left for an order.
+ */
+export type LackingIngredientAnswer = {
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
  * LastChangeAnswer
  *
  * The last movement before the requested time, made by `actor_name`.
@@ -2617,7 +2644,9 @@ export type LastChangeAnswer = {
  * LedgerLineAnswer
  *
  * A movement with display details: the change in the ingredient's unit, who made it (empty if
- * the account was deleted), and the order number.
+ * the account was deleted), and the order number. A reversal has the kind of the movement that it
+ * reverses, `reverses_id`, and the opposite sign; it changes nothing if `is_counted_since`. A
+ * movement with a `delivery_id` is reversed by reversing that delivery.
  */
 export type LedgerLineAnswer = {
     /**
@@ -2644,6 +2673,10 @@ export type LedgerLineAnswer = {
      * Base Unit
      */
     base_unit: string;
+    /**
+     * Delivery Id
+     */
+    delivery_id: string | null;
     delta: QuantityAnswer;
     /**
      * Delta Base
@@ -2657,6 +2690,18 @@ export type LedgerLineAnswer = {
      * Ingredient Id
      */
     ingredient_id: string;
+    /**
+     * Is Counted Since
+     */
+    is_counted_since: boolean;
+    /**
+     * Is Reversed
+     */
+    is_reversed: boolean;
+    /**
+     * Is Reversible
+     */
+    is_reversible: boolean;
     /**
      * Kind
      */
@@ -2674,6 +2719,10 @@ export type LedgerLineAnswer = {
      */
     reason: string;
     /**
+     * Reverses Id
+     */
+    reverses_id: string | null;
+    /**
      * Unit
      */
     unit: string;
@@ -2686,7 +2735,8 @@ export type LedgerLineAnswer = {
  * bottle. `packs` also starts tracking an untracked ingredient.
  *
  * `new_bottle` makes one full bottle available, or adds `count` of a pack that is bought several
- * at a time. `some_left` makes at least a quarter of that available. After `empty` nothing is
+ * at a time. `some_left` makes at least a quarter of that available. Both cover a shortfall first,
+ * and repeating one changes nothing until the stock has changed. After `empty` nothing is
  * available until stock is added, even if an order is cancelled.
  */
 export type LevelRequest = {
@@ -5612,7 +5662,8 @@ export type QuantityRequest = {
  *
  * Open orders in preparation order. With more than 200, the list is marked incomplete and holds
  * the oldest. `expires_at` is present if orders expire within five minutes unless staff work on
- * the queue, and gives the times by order id.
+ * the queue, and gives the times by order id. `shortfalls` is present if stock does not cover
+ * all orders, and gives what each affected order lacks, by order id.
  */
 export type QueueAnswer = {
     /**
@@ -5629,6 +5680,12 @@ export type QueueAnswer = {
      * Items
      */
     items: Array<OrderAnswer>;
+    /**
+     * Shortfalls
+     */
+    shortfalls?: {
+        [key: string]: Array<LackingIngredientAnswer>;
+    };
 };
 
 /**
@@ -6320,6 +6377,52 @@ export type RestorableAnswer = {
      * Items
      */
     items: Array<OrderAnswer>;
+};
+
+/**
+ * ReversalAnswer
+ *
+ * A reversal. A repeated request returns the first one.
+ */
+export type ReversalAnswer = {
+    /**
+     * Lines
+     */
+    lines: Array<ReversedLineAnswer>;
+    /**
+     * Reversed At
+     */
+    reversed_at: string;
+    /**
+     * Reversed By
+     */
+    reversed_by: string;
+};
+
+/**
+ * ReversedLineAnswer
+ *
+ * A reversed movement. `delta` is the reversal's change to the stock on hand. It is zero if
+ * `is_counted_since`, because that count has already corrected the stock.
+ */
+export type ReversedLineAnswer = {
+    delta: QuantityAnswer;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Is Counted Since
+     */
+    is_counted_since: boolean;
+    /**
+     * Movement Id
+     */
+    movement_id: string;
+    /**
+     * Name
+     */
+    name: string;
 };
 
 /**
@@ -7375,12 +7478,14 @@ export type StateAnswer = {
 /**
  * StockAnswer
  *
- * Stock levels: available = on_hand - reserved.
+ * Stock levels: available = on_hand - reserved. `shortfall` is what open orders need and the
+ * bar lacks. Incoming stock covers it before any becomes available.
  */
 export type StockAnswer = {
     available: QuantityAnswer;
     on_hand: QuantityAnswer;
     reserved: QuantityAnswer;
+    shortfall: QuantityAnswer;
 };
 
 /**
@@ -7472,7 +7577,7 @@ export type StockFileAnswer = {
  * One ingredient in the file. `ingredient_id`, `amount`, `unit` and `cost_minor` (the line
  * total) can be sent as a count or as a delivery line. `working` shows the arithmetic, as in `2
  * cases × 24 × 330 ml = 15.84 l, 18.00 a case`; `parts`, `total` and `unit_cost_minor` are its
- * figures.
+ * figures. Send `precision_base` with a count, so that one in packs is not taken as exact.
  */
 export type StockFileLineAnswer = {
     /**
@@ -7496,6 +7601,10 @@ export type StockFileLineAnswer = {
      * Parts
      */
     parts: Array<WorkingAnswer>;
+    /**
+     * Precision Base
+     */
+    precision_base: number;
     quantity: QuantityAnswer;
     /**
      * Row
@@ -7527,6 +7636,7 @@ export type StockFileLineAnswer = {
  * staff said so. `drinks` names the first five of the `drink_count` drinks that use it.
  * `drinks_left` is null if it is untracked or unused. `pack` is the bar's own or else the usual
  * one. `shelf_kind` is the kind by which the shelf can track it. `alert` is its unresolved alert.
+ * `shortfall` is what open orders need and the bar lacks.
  */
 export type StockLevelAnswer = {
     alert: AlertAnswer | null;
@@ -7560,6 +7670,7 @@ export type StockLevelAnswer = {
      * Shelf Kind
      */
     shelf_kind: string | null;
+    shortfall: QuantityAnswer;
     /**
      * State
      */
@@ -12314,6 +12425,99 @@ export type ReceiveDeliveryResponses = {
 };
 
 export type ReceiveDeliveryResponse = ReceiveDeliveryResponses[keyof ReceiveDeliveryResponses];
+
+export type ReverseDeliveryData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Delivery Id
+         *
+         * Id of the delivery.
+         */
+        delivery_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/deliveries/{delivery_id}/reversal';
+};
+
+export type ReverseDeliveryErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReverseDeliveryError = ReverseDeliveryErrors[keyof ReverseDeliveryErrors];
+
+export type ReverseDeliveryResponses = {
+    /**
+     * The reversal
+     */
+    200: ReversalAnswer;
+};
+
+export type ReverseDeliveryResponse = ReverseDeliveryResponses[keyof ReverseDeliveryResponses];
 
 export type StreamBarEventsData = {
     body?: never;
@@ -18573,6 +18777,99 @@ export type RecordStockMovementResponses = {
 };
 
 export type RecordStockMovementResponse = RecordStockMovementResponses[keyof RecordStockMovementResponses];
+
+export type ReverseStockMovementData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+        /**
+         * Movement Id
+         *
+         * Id of the stock movement.
+         */
+        movement_id: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/stock-movements/{movement_id}/reversal';
+};
+
+export type ReverseStockMovementErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReverseStockMovementError = ReverseStockMovementErrors[keyof ReverseStockMovementErrors];
+
+export type ReverseStockMovementResponses = {
+    /**
+     * The reversal
+     */
+    200: ReversalAnswer;
+};
+
+export type ReverseStockMovementResponse = ReverseStockMovementResponses[keyof ReverseStockMovementResponses];
 
 export type ListStocktakesData = {
     body?: never;

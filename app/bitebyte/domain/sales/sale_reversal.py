@@ -17,6 +17,7 @@ from bitebyte.domain.billing.till_requests import (
     audit,
     till_handler,
 )
+from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_earlier_batches
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, set_stock
@@ -26,8 +27,14 @@ from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import uncount_order
+from bitebyte.domain.orders.optional_stock import OptionalStock
 from bitebyte.domain.orders.order import Order, OrderEdit, OrderHistory, ReservationState
-from bitebyte.domain.orders.order_stock import consumed_by, record_movement, reserved_by
+from bitebyte.domain.orders.order_stock import (
+    consumed_by,
+    first_poured_at_ms,
+    record_movement,
+    reserved_by,
+)
 from bitebyte.domain.orders.placement import order_event_payload
 from bitebyte.domain.orders.status import OrderStatus, Phase
 from bitebyte.domain.orders.tab_charges import take_off_tabs
@@ -90,6 +97,9 @@ def _cancelled(command: UndoSale, order: Order) -> Order:
         order,
         status=status,
         reservation_state=state.value,
+        optional_uses=tuple(
+            replace(use, made_base=0, served_base=0) for use in order.optional_uses
+        ),
         history=(*earlier, OrderHistory(status, command.at_ms, command.actor_id, command.reason)),
         updated_at_ms=command.at_ms,
         version=order.version + 1,
@@ -170,9 +180,26 @@ def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
             detail = f"No more than {in_unit(one, ON_HAND_BASE_MAX)} can be on hand."
             raise Refusal("stock_limit_exceeded", detail)
         changed.append(
-            set_stock(changes, one, on_hand, one.reserved - reserved[key], command.at_ms)
+            set_stock(
+                changes,
+                one,
+                on_hand,
+                one.reserved - reserved[key],
+                command.at_ms,
+                poured_at_ms=first_poured_at_ms(order),
+            )
         )
+    optional = OptionalStock(changes)
+    if command.is_wasted and order.reservation_state == ReservationState.ACTIVE:
+        for use in order.optional_uses:
+            optional.waste(use, order.unserved_count(use.line_index))
+    changed = optional.store(command, order, command.reason, changed)
     emit_stock_changed(changes, order.bar_id, changed)
+    returned = () if command.is_wasted else consumed
+    if refusal := restore_earlier_batches(
+        changes, order.bar_id, returned, left_at_ms=order.placed_at_ms, at_ms=command.at_ms
+    ):
+        raise Refusal.of(refusal)
 
 
 def _reads(view: View, command: UndoSale) -> ReadSet:
@@ -182,7 +209,11 @@ def _reads(view: View, command: UndoSale) -> ReadSet:
         yield from reads_amendment(view, order, command.actor_id)
         payments = _payments_for(view, order.id)[:UNDONE_PAYMENTS_MAX]
         receipts = (Receipt.at(receipt_id) for _, receipt_id in payments)
-        yield [BarMember.at(order.bar_id, order.customer_id), *receipts]
+        yield [
+            BarMember.at(order.bar_id, order.customer_id),
+            *receipts,
+            *earlier_batch_keys(order.bar_id, order.stock_ids),
+        ]
 
 
 HANDLERS: Final = (with_extra_reads(till_handler(UndoSale, undo_sale, "owner", level=9), _reads),)

@@ -93,7 +93,7 @@ class DrinkReader:
             reader.row = row.number
             size.lines += self._lines(row, servings or 1)
         reader.row = first.number
-        before = reader.choices_read() or self._options.choices.get(fold(title), ())
+        before = reader.choices_read() or reader.choices_today(title)
         is_sized = len(sizes) > 1 or words_of(sizes[0].name) not in {(), *_PLAIN_SIZES}
         is_sized |= any(one.name == sizes[0].name for group in before for one in group.options)
         if today is not None and is_sized and not reader.choices_read():
@@ -144,6 +144,7 @@ class DrinkReader:
     def _section(self, first: MenuRow, today: ImportProduct | None) -> str:
         if first.get("section") or ("section" in first.cells and not self._mapping.is_export):
             return first.get("section")
+        self._reader.keep("section")
         return SECTION if today is None else today.section
 
     def _description(self, first: MenuRow, sizes: list[Size], today: ImportProduct | None) -> str:
@@ -151,6 +152,7 @@ class DrinkReader:
         text = first.get("description")
         is_said = text or ("description" in first.cells and not self._mapping.is_export)
         if not is_said and today is not None:
+            self._reader.keep("description")
             text = today.description
         size = sizes[0].name if len(sizes) == 1 else ""
         if words_of(size) in _PLAIN_SIZES or size in text or size in first.get("product"):

@@ -11,6 +11,7 @@ from bitebyte.domain.codec import encode_command
 from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails, pack_to_repeat
 from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.preconditions import digest_of
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS, Quantity
 from bitebyte.domain.menu.choices import BarChoices, Groups, with_ingredients
@@ -48,8 +49,9 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.offload import computed
+from bitebyte.service.kernel.preconditions import until_unchanged
 from bitebyte.service.kernel.reads import At, ReadIntent
-from bitebyte.service.kernel.renames import with_section_renames
+from bitebyte.service.kernel.renames import watch_menu, with_section_renames
 
 IMPORT_BYTES_MAX: Final = 6 * MIB
 """The maximum size of a parsed file as a log entry. Archives and workbooks unpack to many times
@@ -150,6 +152,7 @@ class MenuImports:
                 frozenset(map(fold, confirmed)),
                 _choices_by_name(choices, products, kept),
                 matcher.names(),
+                {fold(one.name): digest_of(choices.of(one.id)) for one in products},
             )
             parsed, command = _read(content, bar, options, kept if wants_thresholds else None)
             return parsed, command, matcher.match(parsed.names)
@@ -189,16 +192,21 @@ class MenuImports:
         before = await self.one(caller, bar_ref, import_id, intent)
         upload = before.value.menu_import
         sections = await computed(
-            lambda: {fold(one.name): one.section for one in upload.products},
+            lambda: {fold(p.name): p.section for p in upload.products if "section" not in p.kept},
             lines=len(upload.products),
         )
-        command = await with_section_renames(
-            self._backend,
-            upload.bar_id,
-            commit_kind(upload)(bar_id=upload.bar_id, import_id=import_id),
-            lambda one: sections.get(fold(one.name)),
-        )
-        committed = await self._backend.propose(caller, command)
+
+        async def attempt() -> At[MenuImport]:
+            unchanged = await watch_menu(self._backend, upload.bar_id)
+            command = await with_section_renames(
+                self._backend,
+                upload.bar_id,
+                commit_kind(upload)(bar_id=upload.bar_id, import_id=import_id, unchanged=unchanged),
+                lambda one: sections.get(fold(one.name)),
+            )
+            return await self._backend.propose(caller, command)
+
+        committed = await until_unchanged(self._backend, attempt)
         outcome = msgspec.structs.replace(before.value, menu_import=committed.value)
         return At(outcome, committed.index)
 

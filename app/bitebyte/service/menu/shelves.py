@@ -7,6 +7,7 @@ series of ordinary commands, and a retry completes an interrupted one.
 import asyncio
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from typing import Final
 
 import msgspec
 
@@ -34,7 +35,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.product import ProductStatus
-from bitebyte.domain.menu.translations import TRANSLATED_TEXTS_MAX, NameTranslation, TranslatedText
+from bitebyte.domain.menu.translations import NameTranslation, TranslatedText
 from bitebyte.read_models.drink_labels import Label
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
@@ -48,6 +49,12 @@ from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.branding import BarLooks
 from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.translations import Translations
+
+ATTEMPTS_MAX: Final = 8
+"""Each failed attempt means that another save has taken one of its few steps for a bottle."""
+
+_OVERTAKEN: Final = frozenset({"name_taken", "stale_version"})
+"""The refusals that mean that the shelf has changed since it was read."""
 
 
 class ShelfQuestion(msgspec.Struct, frozen=True):
@@ -160,6 +167,18 @@ class Shelves:
     ) -> At[list[str]]:
         """Applies the change and returns the kinds that are then in stock. A new kind becomes an
         ingredient with its typical ABV. Also raises Denied `barcode_taken`."""
+        for _ in range(ATTEMPTS_MAX - 1):
+            try:
+                return await self._change(caller, bar_ref, intent, change)
+            except Denied as denied:
+                if denied.code not in _OVERTAKEN:
+                    raise
+                intent = msgspec.structs.replace(intent, min_index=self._backend.node.applied_index)
+        return await self._change(caller, bar_ref, intent, change)
+
+    async def _change(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, change: ShelfChange
+    ) -> At[list[str]]:
         found = await self._stocked(caller, bar_ref, intent)
         stocked, index = found.value, found.index
         _refuse_unusable(stocked, change.add, change.remove)
@@ -228,7 +247,8 @@ class Shelves:
         ]
         await self._declare_alcohol_free(caller, stocked, (one for one, _ in wanted))
         # Save the translations first: they have no effect until their texts are on the menu.
-        await self._translate(caller, bar_ref, intent, _texts((m for m, _ in wanted), language))
+        texts = _texts((m for m, _ in wanted), language)
+        await self._translations.add(caller, stocked.bar.id, tuple(texts))
         uploaded = await self._imports.upload(
             caller,
             bar_ref,
@@ -294,7 +314,8 @@ class Shelves:
         held = {code for one in kept for code in one.barcodes}
         if new := [code for code in change.barcodes.get(kind.name, ()) if code not in held]:
             barcodes = (*first.barcodes, *dict.fromkeys(new))
-            index = (await self._update(caller, intent, first, barcodes=barcodes)).index
+            updated = await self._update(caller, intent, first, barcodes=barcodes)
+            there[0], index = updated.value, updated.index
         for one in there:
             is_checked = kind.name in change.allergens_checked
             index = max(index, await self._declare(caller, one, kind, is_checked=is_checked))
@@ -338,7 +359,7 @@ class Shelves:
         barcodes: tuple[str, ...] | None = None,
     ) -> At[IngredientView]:
         update = IngredientUpdate(
-            expected_version=None,
+            expected_version=kept.ingredient.version,
             name=None,
             unit=None,
             tracking=None,
@@ -362,7 +383,11 @@ class Shelves:
         if (abv, allergens) == before:
             return 0
         declared = await self._inventory.declare_contents(
-            caller, kept.ingredient.id, abv_permille=abv, allergens=allergens, expected_version=None
+            caller,
+            kept.ingredient.id,
+            abv_permille=abv,
+            allergens=allergens,
+            expected_version=kept.ingredient.version,
         )
         return declared.index
 
@@ -378,19 +403,15 @@ class Shelves:
         )
         for kind in kinds:
             for kept in stocked.kinds[kind.name]:
-                await self._declare(caller, kept, kind, is_checked=False)
-
-    async def _translate(
-        self, caller: Caller, bar_ref: str, intent: ReadIntent, texts: Iterable[TranslatedText]
-    ) -> None:
-        """Adds translations, without overwriting the bar's own."""
-        own = (await self._translations.all_of_bar(caller, bar_ref, intent)).value.items
-        items = {fold(item.text): item for item in own}
-        for text in texts:
-            if text.translations and len(items) < TRANSLATED_TEXTS_MAX:
-                items.setdefault(fold(text.text), text)
-        if len(items) > len(own):
-            await self._translations.replace(caller, bar_ref, intent, tuple(items.values()))
+                try:
+                    await self._declare(caller, kept, kind, is_checked=False)
+                except Denied as denied:
+                    if denied.code != "stale_version":
+                        raise
+                    fresh = await self._inventory.ingredient(
+                        caller, kept.ingredient.id, ReadIntent()
+                    )
+                    await self._declare(caller, fresh.value, kind, is_checked=False)
 
 
 def is_allergen_declared(kept: IngredientView) -> bool:
