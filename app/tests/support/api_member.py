@@ -21,6 +21,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.accounts import passwords
 from bitebyte.service.kernel.clock import Clock
 from bitebyte.service.outbound.retry_policy import RetryPolicy
+from bitebyte_e2e.node_deaths import watch_member
 from bitebyte_e2e.waiting import DEADLINE_S
 
 DATABASE = "only_member"
@@ -73,6 +74,7 @@ async def _open(
             opened = await stack.enter_async_context(
                 open_member(config, webhook_pace=webhook_pace, clock=clock)
             )
+        watch_member(opened.node)
         await _lead_at_newest_level(opened.node)
         yield opened
 
