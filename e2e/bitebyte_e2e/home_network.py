@@ -118,8 +118,8 @@ class Machine:
         return typed.said
 
     def end(self) -> None:
-        """Ends whatever was typed here."""
-        for typed in self.typed:
+        """Ends whatever was typed here, newest first: a command fails if its node goes first."""
+        for typed in reversed(self.typed):
             if typed.process.poll() is None:
                 typed.process.kill()
             typed.process.wait()
