@@ -175,6 +175,7 @@ def _wrong_clock(bar: FullBar) -> Steps:
 def _stocktake(bar: FullBar, orders: int) -> Steps:
     bar.give_choices(SHAPES["adding"])
     rejected = [bar.do(placement.PlaceOrder, **bar.order()).id for _ in range(orders)]
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     yield (start := bar.say(stocktake_commands.StartStocktake))
     counts = tuple(
         stocktake_commands.StockCount(ingredient_id=one, quantity_base=0, amount="0", unit="ml")
@@ -217,6 +218,7 @@ def _goods(bar: FullBar) -> Steps:
 
 
 def _delivery(bar: FullBar) -> Steps:
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     for count in (DELIVERY_LINES_ON_LOOP_MAX, DELIVERY_LINES_MAX):
         lines = tuple(DeliveryLine(one, 1_000, "1", "ml", 1) for one in bar.ingredient_ids[:count])
         once = {"idempotency_key": bar.new_id(), "request_hash": "0" * 64}
