@@ -101,11 +101,11 @@ def test_a_host_is_warned_and_corrects_the_estimate_with_single_taps(
         short = page.get_by_test_id("shortfall")
         expect(short).to_contain_text(["Not enough: Tonic water"])
         look(host, "7-board-tablet")
+        correction(page, "Gin", "Opened a new bottle").tap()
+        expect(strip).to_be_hidden()
         short.get_by_role("button", name="Reject order 2").tap()
         page.get_by_role("dialog").get_by_role("button", name="Reject order 2").tap()
         expect(short).to_be_hidden()
-        correction(page, "Gin", "Opened a new bottle").tap()
-        expect(strip).to_be_hidden()
         page.goto("/notifications")
         expect(page.get_by_text("Gin was low and has been restocked.")).to_be_visible()
         assert host.complaints == []

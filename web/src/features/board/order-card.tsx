@@ -4,19 +4,17 @@ import { Button } from "~/components/button";
 import { Icon, type IconName } from "~/components/icon";
 import { describeChoices } from "~/lib/choices";
 import type { OrderNames } from "~/lib/order-names";
-import { exitOf, nextOf, textsOf } from "~/lib/order-status";
+import { nextOf, textsOf } from "~/lib/order-status";
 import { describeLabel } from "~/lib/label";
-import { joinNames } from "~/lib/lists";
 import { describeSubstitutions } from "~/lib/substitutions";
 import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
 import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
 import { OrderDialog } from "./order-dialog";
 import type { Recipes } from "./recipes-api";
+import { Shortfall } from "./shortfall";
 import { TicketRecipe } from "./ticket-recipe";
 import styles from "./card.module.css";
-
-const LACKING_NAMED_MAX = 3;
 
 /** What all cards of the board know of it. */
 export interface OnBoard {
@@ -143,24 +141,6 @@ function Who({ order: { customer_name: name, table_name: table, status }, isHome
 function Expiry({ at }: { at: string }) {
   const time = formatClock(at);
   return <p className={styles.expiry}>{t`Expires at ${time}`}</p>;
-}
-
-function Shortfall({ order, names, onCancel }: { order: Order; names: OrderNames; onCancel(): void }) {
-  const { number, status, lacks } = order;
-  if (lacks === undefined) return null;
-  const ingredients = joinNames(
-    lacks.map(({ name }) => names.ingredient(name).text),
-    LACKING_NAMED_MAX,
-  );
-  const exit = textsOf(exitOf(status)).button;
-  return (
-    <div className={styles.shortfall} data-testid="shortfall">
-      <strong>{t`Not enough: ${ingredients}`}</strong>
-      <Button look="danger" aria-haspopup="dialog" aria-label={t`${exit} order ${number}`} onClick={onCancel}>
-        {exit}
-      </Button>
-    </div>
-  );
 }
 
 /** Names a held-back order on the earlier ticket too, because its own may be far down the column. */

@@ -70,6 +70,7 @@ function showName(one: Ingredient) {
   return (
     <>
       {one.name} {URGENCY[level] < URGENCY.fine && <Pill tone={tone}>{LEVEL_WORDS[level]()}</Pill>}
+      {one.stock.shortfall.base > 0 && <Hint>{describeShortfall(one.stock)}</Hint>}
     </>
   );
 }
@@ -99,7 +100,7 @@ function showAvailable(one: Ingredient) {
   return (
     <>
       <span data-testid="available">{formatQuantity(one.stock.available)}</span>
-      <Hint>{describeShortfall(one.stock) || formatPacks(one)}</Hint>
+      <Hint>{formatPacks(one)}</Hint>
     </>
   );
 }

@@ -1,0 +1,28 @@
+import { t } from "@lingui/core/macro";
+import { Button } from "~/components/button";
+import { joinNames } from "~/lib/lists";
+import type { OrderNames } from "~/lib/order-names";
+import { exitOf, textsOf } from "~/lib/order-status";
+import type { Order } from "./api";
+import styles from "./card.module.css";
+
+const LACKING_NAMED_MAX = 3;
+
+/** Names the ingredients that a ticket lacks, and offers to reject or cancel it. */
+export function Shortfall({ order, names, onCancel }: { order: Order; names: OrderNames; onCancel(): void }) {
+  const { number, status, lacks } = order;
+  if (lacks === undefined) return null;
+  const ingredients = joinNames(
+    lacks.map(({ name }) => names.ingredient(name).text),
+    LACKING_NAMED_MAX,
+  );
+  const exit = textsOf(exitOf(status)).button;
+  return (
+    <div className={styles.shortfall} data-testid="shortfall">
+      <strong>{t`Not enough: ${ingredients}`}</strong>
+      <Button aria-haspopup="dialog" aria-label={t`${exit} order ${number}`} onClick={onCancel}>
+        {exit}
+      </Button>
+    </div>
+  );
+}
