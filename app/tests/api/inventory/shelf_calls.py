@@ -1,0 +1,311 @@
+"""The calls that change stock, each with the event on the shelf that it stands for."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from functools import partial
+from random import Random
+from typing import Any, Final, NamedTuple
+
+import shelf_model as model
+from shelf_model import FORWARD, UNMADE, Shelf, Ticket
+
+
+class Call(NamedTuple):
+    """A request body and its event. Text in braces names an id of the bar under test."""
+
+    event: partial[model.After]
+    body: Any = None
+    subject: str = "goods"
+    """The ingredient, order or earlier call that the path names."""
+    is_named: bool = False
+    """Whether the event takes the request's name, by which later calls refer to its result."""
+
+
+@dataclass
+class Turn:
+    """The state from which a call is chosen."""
+
+    random: Random
+    shelf: Shelf
+    ids: dict[str, str]
+
+    def ticket(self, *statuses: str, having: str = "", is_whole: bool = False) -> Ticket:
+        """Picks an order. Raises IndexError if none fits."""
+        return self.random.choice(
+            [
+                one
+                for one in self.shelf.tickets
+                if one.status in statuses
+                and one.name + having in self.ids
+                and not (is_whole and one.served)
+            ]
+        )
+
+    def entry_by(self, route: str) -> str:
+        """Picks one of the last two entries that this route made. Raises IndexError without any."""
+        written = {one.name for one in self.shelf.entries}
+        names = [name for name in self.ids if name in written and name.startswith(route)]
+        return self.random.choice(names[-2:])
+
+    def drinks(self) -> int:
+        """Picks the size of an order. Raises IndexError for most that would only be refused."""
+        drinks = self.random.randint(1, 3)
+        if not self.shelf.can_sell(drinks) and self.random.random() < 0.7:
+            raise IndexError("it is sold out")
+        return drinks
+
+    def pours(self, least: int, most: int) -> int:
+        return self.random.randint(least, most) * self.shelf.goods.pour
+
+    def typed(self, amount: int) -> dict[str, str]:
+        return {"ingredient_id": "{goods}", "amount": str(amount), "unit": self.shelf.goods.unit}
+
+
+class Move(NamedTuple):
+    route: str
+    choose: Callable[[Turn], Call]
+    weight: float
+
+
+MOVES: Final = list[Move]()
+
+
+def move(route: str, weight: int = 1) -> Callable[[Callable[[Turn], Call]], Move]:
+    def add(choose: Callable[[Turn], Call]) -> Move:
+        MOVES.append(Move(route, choose, weight))
+        return MOVES[-1]
+
+    return add
+
+
+@move("correct_stock_level", 3)
+def new_bottle(_: Turn) -> Call:
+    return Call(partial(model.open_new), {"correction": "new_bottle"})
+
+
+@move("correct_stock_level", 3)
+def some_left(_: Turn) -> Call:
+    return Call(partial(model.see_some_left), {"correction": "some_left"})
+
+
+@move("correct_stock_level", 3)
+def empty(_: Turn) -> Call:
+    return Call(partial(model.see_level, amount=0), {"correction": "empty"})
+
+
+@move("correct_stock_level", 2)
+def set_level(turn: Turn) -> Call:
+    goods = turn.shelf.goods
+    packs = turn.random.randint(1, 4) * (1 if goods.bought > 1 else 0.25)
+    return Call(partial(model.see_level, amount=int(packs * goods.pack)), {"packs": str(packs)})
+
+
+@move("correct_stock_level", 2)
+def soda(turn: Turn) -> Call:
+    is_there = not turn.shelf.has_soda or turn.random.random() < 0.7
+    body = {"correction": "some_left" if is_there else "empty"}
+    return Call(partial(model.see_soda, is_there=is_there), body, "soda")
+
+
+@move("update_ingredient")
+def edit_soda(turn: Turn) -> Call:
+    is_there = not turn.shelf.has_soda or turn.random.random() < 0.7
+    return Call(partial(model.see_soda, is_there=is_there), {"is_out": not is_there}, "soda")
+
+
+@move("record_stock_movement", 2)
+def receipt_or_waste(turn: Turn) -> Call:
+    kind, event = turn.random.choice([("receive", model.deliver), ("waste", model.spill)])
+    amount = turn.pours(1, 4)
+    return Call(partial(event, amount=amount), {"kind": kind, **turn.typed(amount)}, is_named=True)
+
+
+@move("record_stock_movement")
+def count(turn: Turn) -> Call:
+    amount = turn.pours(0, 6)
+    return Call(partial(model.count, amount=amount), {"kind": "count", **turn.typed(amount)})
+
+
+@move("record_stock_movement")
+def adjustment(turn: Turn) -> Call:
+    change = turn.pours(1, 4) * turn.random.choice([-1, 1])
+    return Call(partial(model.adjust, change=change), {"kind": "adjust", **turn.typed(change)})
+
+
+@move("record_stock_movement", 2)
+def cherries(turn: Turn) -> Call:
+    amount = turn.random.randint(0, 6)
+    body = {"kind": "count", "ingredient_id": "{cherry}", "amount": str(amount), "unit": "piece"}
+    return Call(partial(model.count_cherries, amount=amount), body)
+
+
+@move("receive_delivery", 2)
+def delivery(turn: Turn) -> Call:
+    amount = turn.shelf.goods.pack * turn.shelf.goods.bought
+    body = {"lines": [turn.typed(amount)]}
+    return Call(partial(model.deliver, amount=amount), body, is_named=True)
+
+
+@move("reverse_delivery", 2)
+def wrong_delivery(turn: Turn) -> Call:
+    name = turn.entry_by("receive_delivery")
+    return Call(partial(model.reverse, name=name), None, name)
+
+
+@move("reverse_stock_movement", 2)
+def wrong_entry(turn: Turn) -> Call:
+    name = turn.entry_by("record_stock_movement")
+    return Call(partial(model.reverse, name=name), None, name)
+
+
+@move("count_stock", 2)
+def stocktake_by_eye(turn: Turn) -> Call:
+    goods = turn.shelf.goods
+    if goods.bought > 1:
+        raise IndexError("fruit is counted whole")
+    tenths = max(0, int(turn.shelf.held * 10 / goods.pack) + turn.random.randint(-1, 2))
+    seen = {"ingredient_id": "{goods}", "full": tenths // 10, "tenths": tenths % 10}
+    return Call(partial(model.count_tenths, tenths=tenths), {"counts": [seen]})
+
+
+@move("count_stock")
+def stocktake(turn: Turn) -> Call:
+    amount = turn.pours(0, 6)
+    return Call(partial(model.count, amount=amount), {"counts": [turn.typed(amount)]})
+
+
+@move("count_stock")
+def stocktake_that_rejects(turn: Turn) -> Call:
+    amount, name = turn.pours(0, 6), turn.ticket(*UNMADE).name
+    body = {"counts": [turn.typed(amount)], "reject_order_ids": [f"{{{name}}}"]}
+    return Call(partial(model.count_and_reject, amount=amount, name=name), body)
+
+
+@move("make_batch")
+def batch(_: Turn) -> Call:
+    return Call(partial(model.make_batch), {"batches": "1"}, "cordial")
+
+
+@move("update_shelf")
+def tick(turn: Turn) -> Call:
+    bottles = turn.random.randint(1, 2)
+    levels = [{"id": "Red vermouth", "packs": str(bottles)}]
+    body = {"add": ["Red vermouth"], "track": True, "levels": levels}
+    return Call(partial(model.tick_vermouth, amount=750 * bottles), body)
+
+
+@move("place_order", 4)
+def order(turn: Turn) -> Call:
+    drinks = turn.drinks()
+    event = partial(model.order, drinks=drinks, status="placed")
+    return Call(event, {"lines": [{"product_id": "{drink}", "quantity": drinks}]}, is_named=True)
+
+
+@move("ring_up", 3)
+def sale(turn: Turn) -> Call:
+    drinks, status = turn.drinks(), turn.random.choice(["accepted", "completed"])
+    lines = [{"product_id": "{drink}", "quantity": drinks}]
+    body = {"lines": lines, "is_served": status == "completed", "tab_name": "Kim"}
+    return Call(partial(model.order, drinks=drinks, status=status), body, is_named=True)
+
+
+@move("move_order", 6)
+def advance(turn: Turn) -> Call:
+    return step_forward(turn.ticket(*UNMADE))
+
+
+def step_forward(ticket: Ticket) -> Call:
+    to = FORWARD[FORWARD.index(ticket.status) + 1]
+    return Call(partial(model.advance, name=ticket.name, to=to), {"to": to}, ticket.name)
+
+
+@move("move_order", 2)
+def call_off(turn: Turn) -> Call:
+    ticket = turn.ticket(*UNMADE)
+    if ticket.status == "placed":
+        return Call(partial(model.reject, name=ticket.name), {"to": "rejected"}, ticket.name)
+    return cancel(ticket)
+
+
+def cancel(ticket: Ticket) -> Call:
+    body = {"to": "cancelled", "disposition": "release"}
+    return Call(partial(model.call_off, name=ticket.name), body, ticket.name)
+
+
+@move("move_order", 2)
+def pour_away(turn: Turn) -> Call:
+    name = turn.ticket("preparing").name
+    body = {"to": "cancelled", "disposition": "waste"}
+    return Call(partial(model.pour_away, name=name), body, name)
+
+
+@move("edit_order")
+def remake(turn: Turn) -> Call:
+    name = turn.ticket(*FORWARD).name
+    body = {"changes": [{"line": 0, "action": "remake"}]}
+    return Call(partial(model.remake_one, name=name), body, name)
+
+
+@move("recall_order", 6)
+def recall(turn: Turn) -> Call:
+    ticket = turn.ticket("ready", is_whole=True)
+    if ticket.recounted == "yes" and turn.random.random() < 0.8:
+        raise IndexError("it would only be refused")
+    name = ticket.name
+    return Call(partial(model.recall_ready, name=name), {"to": "preparing"}, name)
+
+
+@move("restore_order")
+def restore(turn: Turn) -> Call:
+    name = turn.ticket("expired").name
+    return Call(partial(model.restore, name=name), None, name)
+
+
+@move("edit_order")
+def serve(turn: Turn) -> Call:
+    name = turn.ticket(*UNMADE).name
+    body = {"changes": [{"line": 0, "action": "serve", "quantity": 1}]}
+    return Call(partial(model.serve_one, name=name), body, name)
+
+
+@move("edit_order")
+def one_more(turn: Turn) -> Call:
+    ticket = turn.ticket(*UNMADE)
+    drinks = ticket.drinks + 1
+    body = {"changes": [{"line": 0, "action": "set_quantity", "quantity": drinks}]}
+    return Call(partial(model.raise_to, name=ticket.name, drinks=drinks), body, ticket.name)
+
+
+@move("correct_tab", 3)
+def void(turn: Turn) -> Call:
+    name = turn.ticket(*UNMADE, having=" tab").name
+    body = {"kind": "void", "reason": "Not wanted"}
+    return Call(partial(model.void_on_tab, name=name), body, f"{name} tab")
+
+
+@move("undo_sale", 2)
+def undo(turn: Turn) -> Call:
+    name = turn.ticket(*FORWARD[1:]).name
+    return Call(partial(model.undo_sale, name=name), {"reason": "Wrong key"}, name)
+
+
+def paperwork(route: str, subject: str = "goods", body: Any = None) -> None:
+    """Adds a route that shares code with one that changes stock, and must leave the shelf alone."""
+    MOVES.append(Move(route, lambda _: Call(partial(model.do_paperwork), body, subject), 0.3))
+
+
+BATCH: Final = {
+    "makes": {"amount": "1", "unit": "ml"},
+    "lines": [{"ingredient_id": "{goods}", "amount": "{pour}", "unit": "{unit}"}],
+}
+
+paperwork("add_classics", body={"drinks": []})
+paperwork("arrange_menu", body={"sections": [{"name": "Fizzy", "product_ids": ["{drink}"]}]})
+paperwork("commit_menu_import", "price list")
+paperwork("create_ingredient", body={"name": "Bitters {call}", "unit": "ml"})
+paperwork("create_product", body={"name": "Nuts {call}", "section": "Food", "price_minor": 1})
+paperwork("quote_sale", body={"lines": [{"product_id": "{snack}", "quantity": 1}]})
+paperwork("remove_batch_recipe", "soda")
+paperwork("save_batch_recipe", "cordial", BATCH)
+paperwork("update_ingredient", body={"low_stock_threshold": {"amount": "2", "unit": "{unit}"}})
+paperwork("update_product", "drink", {"section": "Long"})

@@ -1,0 +1,386 @@
+"""A model of the physical shelf. It imports nothing of BiteByte, and knows no rows.
+
+The shelf holds some of one ingredient, which is bought in packs. Orders are promised some of it,
+and a promise adds nothing to the shelf. The one drink takes a pour, a splash of untracked soda
+and, if there is one, a cherry.
+
+Each event is a function from a shelf to the shelves that may follow. `REFUSED` among them means
+that the event may be refused, which changes nothing.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import dataclass, replace
+from fractions import Fraction
+from itertools import permutations
+from typing import Final, Literal, NamedTuple, TypeVar
+
+T = TypeVar("T")
+Amount = int | Fraction
+Recounted = Literal["no", "maybe", "yes"]
+"""Whether somebody has established a level since an event. That level includes any mistake in the
+event, so taking the event back must not change it. A rough statement leaves this open."""
+
+REFUSED: Final = None
+UNMADE: Final = ("placed", "accepted", "preparing")
+FORWARD: Final = (*UNMADE, "ready", "completed")
+
+
+class Goods(NamedTuple):
+    """An ingredient that is bought `bought` packs at a time. Amounts are in `unit`."""
+
+    name: str
+    unit: str
+    pack: int
+    bought: int
+    pour: int
+
+
+@dataclass(frozen=True)
+class Ticket:
+    """An order. `poured` and `garnished` are what its drinks have taken off the shelf."""
+
+    name: str
+    status: str
+    drinks: int
+    served: int = 0
+    poured: int = 0
+    garnished: int = 0
+    recounted: Recounted = "no"
+    cherries_recounted: Recounted = "no"
+
+    @property
+    def is_poured(self) -> bool:
+        return self.poured > 0
+
+    @property
+    def unmade(self) -> int:
+        return self.drinks - self.served if self.status in UNMADE else 0
+
+
+class Entry(NamedTuple):
+    """A delivery or a spill that staff wrote down, perhaps by mistake."""
+
+    name: str
+    change: int
+    recounted: Recounted = "no"
+    is_reversed: bool = False
+
+
+@dataclass(frozen=True)
+class Shelf:
+    goods: Goods
+    held: Amount
+    cherries: int
+    batches: int = 0
+    has_soda: bool = True
+    vermouth: int | None = None
+    """None until somebody ticks it."""
+    tickets: tuple[Ticket, ...] = ()
+    entries: frozenset[Entry] = frozenset()
+    answers: frozenset[tuple[str, bool]] = frozenset()
+    """The requests that were answered, and whether each was accepted."""
+    just_said: str = ""
+    """A rough statement about the shelf as it still is. Whoever repeats it sees the same bottle."""
+    is_just_counted: bool = False
+    """An event in the same millisecond as a count may be taken to have come before it."""
+
+    @property
+    def promised(self) -> int:
+        return self.goods.pour * sum(one.unmade for one in self.tickets)
+
+    @property
+    def set_aside(self) -> Amount:
+        return min(self.held, self.promised)
+
+    @property
+    def on_sale(self) -> Amount:
+        return self.held - self.set_aside
+
+    def can_sell(self, drinks: int) -> bool:
+        return self.has_soda and drinks * self.goods.pour <= self.on_sale
+
+    def ticket(self, name: str) -> Ticket:
+        return next(one for one in self.tickets if one.name == name)
+
+    def with_ticket(self, ticket: Ticket) -> "Shelf":
+        others = (one for one in self.tickets if one.name != ticket.name)
+        return replace(self, tickets=tuple(sorted((*others, ticket), key=lambda one: one.name)))
+
+
+After = list[Shelf | None]
+Event = Callable[[Shelf], After]
+
+
+class Answered(NamedTuple):
+    """A call and its outcome. Calls with the same `key` are one request, sent more than once."""
+
+    event: Event
+    key: str
+    is_accepted: bool
+
+
+def explanations(shelves: Iterable[Shelf], calls: Sequence[Answered]) -> set[Shelf]:
+    """Returns every shelf that can result from these calls, in any order, with these outcomes."""
+    found, shelves = set[Shelf](), set(shelves)
+    for sequence in permutations(calls):
+        reached = shelves
+        for call in sequence:
+            reached = {after for shelf in reached for after in _after(shelf, call)}
+        found |= {replace(shelf, is_just_counted=False) for shelf in reached}
+    return found
+
+
+def _after(shelf: Shelf, call: Answered) -> list[Shelf]:
+    if (call.key, True) in shelf.answers:
+        return [shelf] if call.is_accepted else []
+    if (call.key, False) in shelf.answers and not call.is_accepted:
+        return [shelf]
+    answers = shelf.answers | {(call.key, call.is_accepted)} if call.key else shelf.answers
+    return [
+        replace(_dated(shelf, after or shelf), answers=answers)
+        for after in call.event(shelf)
+        if (after is not REFUSED) == call.is_accepted
+    ]
+
+
+def _dated(before: Shelf, after: Shelf) -> Shelf:
+    """Forgets a statement once something else has changed the shelf."""
+    has_changed = (before.held, before.promised) != (after.held, after.promised)
+    is_old = has_changed and before.just_said == after.just_said
+    return replace(after, just_said="") if is_old else after
+
+
+# The shelf
+
+
+def deliver(shelf: Shelf, name: str, amount: int) -> After:
+    # Whoever refills an empty shelf has seen that it was empty.
+    is_counted = shelf.is_just_counted or not shelf.held
+    return [_written_down(replace(shelf, is_just_counted=is_counted), name, amount)]
+
+
+def spill(shelf: Shelf, name: str, amount: int) -> After:
+    return [_written_down(shelf, name, -amount) if amount <= shelf.on_sale else REFUSED]
+
+
+def reverse(shelf: Shelf, name: str) -> After:
+    """The entry was a mistake. Stock that has been poured since did exist, and must be counted."""
+    entry = next(one for one in shelf.entries if one.name == name)
+    if entry.is_reversed:
+        return [shelf]
+    kept = replace(shelf, entries=shelf.entries - {entry} | {entry._replace(is_reversed=True)})
+    back = replace(kept, held=shelf.held - entry.change) if entry.change <= shelf.held else REFUSED
+    return _unless_recounted(entry.recounted, back, kept)
+
+
+def _written_down(shelf: Shelf, name: str, change: int) -> Shelf:
+    entry = Entry(name, change, "maybe" if shelf.is_just_counted else "no")
+    return replace(shelf, held=shelf.held + change, entries=shelf.entries | {entry})
+
+
+def _unless_recounted(recounted: Recounted, taken_back: T, kept: T) -> list[T]:
+    return {"no": [taken_back], "maybe": [taken_back, kept], "yes": [kept]}[recounted]
+
+
+def adjust(shelf: Shelf, change: int) -> After:
+    held = shelf.held + change
+    return [_looked_at(shelf, held, "maybe") if held >= shelf.set_aside else REFUSED]
+
+
+def count(shelf: Shelf, amount: int) -> After:
+    """A typed count is refused if it takes away what the open orders could have had."""
+    return [_looked_at(shelf, amount) if amount >= shelf.set_aside else REFUSED]
+
+
+def count_tenths(shelf: Shelf, tenths: int) -> After:
+    """Nobody sees less than a tenth of a bottle, unless the bottle is empty."""
+    tenth = shelf.goods.pack // 10
+    agrees = tenths and abs(tenths * tenth - shelf.held) < tenth
+    return [_looked_at(shelf, shelf.held)] if agrees else count(shelf, tenths * tenth)
+
+
+def count_cherries(shelf: Shelf, amount: int) -> After:
+    tickets = (replace(t, cherries_recounted="yes") if t.is_poured else t for t in shelf.tickets)
+    return [replace(shelf, cherries=amount, tickets=tuple(tickets), is_just_counted=True)]
+
+
+def count_and_reject(shelf: Shelf, amount: int, name: str) -> After:
+    return [
+        after for one in call_off(shelf, name) for after in (count(one, amount) if one else [one])
+    ]
+
+
+def see_level(shelf: Shelf, amount: int) -> After:
+    """Staff say what is there, even if that is less than was promised. Zero is "It's empty"."""
+    return [_looked_at(shelf, amount)]
+
+
+def open_new(shelf: Shelf) -> After:
+    """A new bottle replaces what the old one has beyond its promises. Fruit is added."""
+    goods = shelf.goods
+    if goods.bought > 1:
+        return [_looked_at(shelf, shelf.held + goods.bought * goods.pack, "maybe")]
+    return _at_least(shelf, goods.pack, "new bottle")
+
+
+def see_some_left(shelf: Shelf) -> After:
+    goods = shelf.goods
+    return _at_least(shelf, max(Fraction(goods.pack * goods.bought, 4), goods.pour), "some left")
+
+
+def _at_least(shelf: Shelf, amount: Amount, statement: str) -> After:
+    if shelf.just_said == statement:
+        return [shelf]
+    held = max(shelf.held, shelf.set_aside + amount)
+    return [replace(_looked_at(shelf, held, "maybe"), just_said=statement)]
+
+
+def make_batch(shelf: Shelf) -> After:
+    left = replace(shelf, held=shelf.held - shelf.goods.pour, batches=shelf.batches + 1)
+    return [left if shelf.goods.pour <= shelf.on_sale else REFUSED]
+
+
+def do_paperwork(shelf: Shelf) -> After:
+    return [shelf]
+
+
+def see_soda(shelf: Shelf, *, is_there: bool) -> After:
+    return [replace(shelf, has_soda=is_there)]
+
+
+def tick_vermouth(shelf: Shelf, amount: int) -> After:
+    """Only the first tick says how much there is."""
+    return [replace(shelf, vermouth=amount) if shelf.vermouth is None else shelf]
+
+
+def _looked_at(shelf: Shelf, held: Amount, recounted: Recounted = "yes") -> Shelf:
+    tickets = tuple(
+        replace(one, recounted=recounted) if one.is_poured and one.recounted != "yes" else one
+        for one in shelf.tickets
+    )
+    entries = frozenset(
+        one if one.recounted == "yes" else one._replace(recounted=recounted)
+        for one in shelf.entries
+    )
+    return replace(
+        shelf, held=held, tickets=tickets, entries=entries, just_said="", is_just_counted=True
+    )
+
+
+# Orders
+
+
+def order(shelf: Shelf, name: str, drinks: int, status: str) -> After:
+    if not shelf.can_sell(drinks):
+        return [REFUSED]
+    ticket = Ticket(name, status, drinks)
+    return [shelf.with_ticket(ticket) if status in UNMADE else _made(shelf, ticket, drinks)]
+
+
+def advance(shelf: Shelf, name: str, to: str) -> After:
+    ticket = shelf.ticket(name)
+    if ticket.status != FORWARD[FORWARD.index(to) - 1]:
+        return [REFUSED]
+    moved = replace(ticket, status=to)
+    return [_made(shelf, moved, ticket.unmade) if to == "ready" else shelf.with_ticket(moved)]
+
+
+def call_off(shelf: Shelf, name: str) -> After:
+    """Releases what an order was promised. Drinks that were served already stay served."""
+    ticket = shelf.ticket(name)
+    if ticket.status not in UNMADE:
+        return [REFUSED]
+    if ticket.served:
+        return [shelf.with_ticket(replace(ticket, status="completed", drinks=ticket.served))]
+    return [shelf.with_ticket(replace(ticket, status="called off"))]
+
+
+def pour_away(shelf: Shelf, name: str) -> After:
+    """Calls off an order whose drinks were being made."""
+    unmade = shelf.ticket(name).unmade
+    return [one and _poured(one, unmade) for one in call_off(shelf, name)]
+
+
+def remake_one(shelf: Shelf, name: str) -> After:
+    is_possible = shelf.ticket(name).status in FORWARD and shelf.goods.pour <= shelf.on_sale
+    return [_poured(shelf, 1) if is_possible else REFUSED]
+
+
+def reject(shelf: Shelf, name: str) -> After:
+    return call_off(shelf, name) if shelf.ticket(name).status == "placed" else [REFUSED]
+
+
+def restore(shelf: Shelf, name: str) -> After:
+    ticket = shelf.ticket(name)
+    return (
+        order(shelf, name, ticket.drinks, "accepted") if ticket.status == "expired" else [REFUSED]
+    )
+
+
+def serve_one(shelf: Shelf, name: str) -> After:
+    ticket = shelf.ticket(name)
+    if ticket.status not in FORWARD[:4] or ticket.served == ticket.drinks:
+        return [REFUSED]
+    status = "ready" if ticket.status == "ready" else "preparing"
+    served = ticket.served + 1
+    after = replace(
+        ticket, served=served, status="completed" if served == ticket.drinks else status
+    )
+    return [_made(shelf, after, 1) if ticket.unmade else shelf.with_ticket(after)]
+
+
+def raise_to(shelf: Shelf, name: str, drinks: int) -> After:
+    """Orders more of the drink. A second request for the same number is refused."""
+    ticket = shelf.ticket(name)
+    if ticket.status not in UNMADE or drinks == ticket.drinks:
+        return [REFUSED]
+    fits = drinks < ticket.drinks or shelf.can_sell(drinks - ticket.drinks)
+    return [shelf.with_ticket(replace(ticket, drinks=drinks)) if fits else REFUSED]
+
+
+def void_on_tab(shelf: Shelf, name: str) -> After:
+    """Takes an order off its tab. Drinks that are not made yet are then called off."""
+    return call_off(shelf, name) if shelf.ticket(name).unmade else [shelf, REFUSED]
+
+
+def recall_ready(shelf: Shelf, name: str) -> After:
+    """The drinks were not made after all. This may be refused after a recount."""
+    ticket = shelf.ticket(name)
+    if ticket.status != "ready":
+        return [REFUSED]
+    after = _put_back(shelf, replace(ticket, status="preparing"))
+    return after if ticket.recounted == ticket.cherries_recounted == "no" else [*after, REFUSED]
+
+
+def undo_sale(shelf: Shelf, name: str) -> After:
+    ticket = shelf.ticket(name)
+    if ticket.status not in FORWARD:
+        return [REFUSED]
+    return _put_back(shelf, replace(ticket, status="called off"))
+
+
+def _made(shelf: Shelf, ticket: Ticket, drinks: int) -> Shelf:
+    poured, garnished = drinks * shelf.goods.pour, min(shelf.cherries, drinks)
+    made = replace(ticket, poured=ticket.poured + poured, garnished=ticket.garnished + garnished)
+    if shelf.is_just_counted and made.recounted == "no":
+        made = replace(made, recounted="maybe")
+    if shelf.is_just_counted and made.cherries_recounted == "no":
+        made = replace(made, cherries_recounted="maybe")
+    return _poured(shelf.with_ticket(made), drinks)
+
+
+def _poured(shelf: Shelf, drinks: int) -> Shelf:
+    """Drinks that are poured from too little empty the bottle, which is as good as a count."""
+    held, cherries = shelf.held - drinks * shelf.goods.pour, max(0, shelf.cherries - drinks)
+    left = replace(shelf, held=held, cherries=cherries)
+    return _looked_at(left, 0) if held < 0 else left
+
+
+def _put_back(shelf: Shelf, ticket: Ticket) -> After:
+    """Returns what an order took, unless a recount has found that already."""
+    shelf = shelf.with_ticket(Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served))
+    return [
+        replace(shelf, held=shelf.held + poured, cherries=shelf.cherries + garnished)
+        for poured in _unless_recounted(ticket.recounted, ticket.poured, 0)
+        for garnished in _unless_recounted(ticket.cherries_recounted, ticket.garnished, 0)
+    ]

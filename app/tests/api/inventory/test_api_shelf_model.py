@@ -1,0 +1,265 @@
+"""Concurrent and retried calls leave the stock that some order of them leaves on a real shelf.
+
+A seed chooses the calls. Which of them wins a race is not repeatable, so a failure prints the
+whole evening, with what the model could have explained.
+"""
+
+import asyncio
+import contextlib
+import itertools
+from dataclasses import dataclass, field
+from fractions import Fraction
+from functools import partial
+from random import Random
+from typing import Any, Final, NamedTuple
+
+import pytest
+from api_operations import OPERATIONS, filled
+from api_scene import Http, hire, new_number, order, sign_up
+from menu_steps import put
+from night_clock import NightClock, clock, member_at_night
+from shelf_calls import BATCH, MOVES, Call, Turn, cancel, soda, step_forward
+from shelf_model import UNMADE, Amount, Answered, Goods, Shelf, Ticket, explanations
+from stock_routes import routes_that_change_stock
+
+from bitebyte.domain.orders.transitions import ExpireUnclaimedOrder
+from bitebyte.main import OpenMember
+from bitebyte.service.kernel.errors import Denied
+
+__all__ = ["clock", "member_at_night"]
+
+pytestmark = pytest.mark.anyio
+
+GIN: Final = Goods("Gin", "ml", pack=700, bought=1, pour=100)
+LIMES: Final = Goods("Lime", "piece", pack=1, bought=6, pour=1)
+CHERRIES: Final = 6
+ROUNDS: Final = 30
+REFUSALS: Final = (409, 422)
+
+_nights = itertools.count()
+
+
+class Request(NamedTuple):
+    """Sending the same one again is a retry."""
+
+    route: str
+    call: Call
+    name: str
+    by: Http
+
+    @property
+    def key(self) -> str:
+        """The idempotency key, or nothing if the route takes none."""
+        parameters = OPERATIONS[self.route].described.get("parameters", ())
+        return self.name if any(one["name"] == "Idempotency-Key" for one in parameters) else ""
+
+
+class Seen(NamedTuple):
+    """What a visitor of the stock page can tell about the shelf."""
+
+    on_sale: Amount
+    held: Amount
+    promised: Amount
+    cherries: Amount
+    batches: Amount
+    has_soda: bool
+    vermouth: Amount | None
+
+    @classmethod
+    def on(cls, shelf: Shelf) -> "Seen":
+        return cls(*(getattr(shelf, name) for name in cls._fields))
+
+
+@dataclass
+class Evening:
+    """One bar, and every shelf that can explain what has happened there."""
+
+    random: Random
+    staff: tuple[Http, Http]
+    customer: Http
+    ids: dict[str, str]
+    shelves: set[Shelf]
+    sent: list[Request] = field(default_factory=list[Request])
+    story: list[str] = field(default_factory=list[str])
+    accepted: set[str] = field(default_factory=set[str])
+
+    def __post_init__(self) -> None:
+        # Each evening favours other moves. If all were common, counts would hide most mistakes.
+        self.weights = [one.weight * self.random.choice([0.1, 1, 3]) for one in MOVES]
+
+    @property
+    def shelf(self) -> Shelf:
+        return min(self.shelves, key=repr)
+
+    @property
+    def turn(self) -> Turn:
+        return Turn(self.random, self.shelf, self.ids)
+
+    async def play(self) -> None:
+        for _ in range(ROUNDS):
+            await self.at_once(self.choose())
+            if not self.shelf.has_soda and self.random.random() < 0.5:
+                await self.at_once([self.request("correct_stock_level", soda.choose(self.turn))])
+            # Most races need an order that is about to be poured.
+            for ticket in self.shelf.tickets:
+                while ticket.status in UNMADE[:2] and self.random.random() < 0.5:
+                    await self.at_once([self.request("move_order", step_forward(ticket))], False)
+                    ticket = self.shelf.ticket(ticket.name)
+        # Releasing every promise shows any stock that only a promise was hiding.
+        for ticket in self.shelf.tickets:
+            if ticket.unmade:
+                await self.at_once([self.request("move_order", cancel(ticket))])
+
+    def choose(self) -> list[Request]:
+        requests = [self.new_request()]
+        while len(requests) < 3 and (luck := self.random.random()) < 0.8:
+            if luck < 0.15:  # A colleague does the same.
+                requests.append(self.request(requests[-1].route, requests[-1].call))
+            elif luck < 0.25:
+                requests.append(requests[-1])
+            elif luck < 0.4 and (earlier := [one for one in self.sent if one.key]):
+                requests.append(self.random.choice(earlier))
+            else:
+                requests.append(self.new_request())
+        self.random.shuffle(requests)
+        return requests
+
+    def new_request(self) -> Request:
+        while True:
+            (move,) = self.random.choices(MOVES, self.weights)
+            with contextlib.suppress(IndexError):
+                return self.request(move.route, move.choose(self.turn))
+
+    def request(self, route: str, call: Call) -> Request:
+        name, by = f"{route}-{len(self.sent)}", self.random.choice(self.staff)
+        if call.is_named:
+            call = call._replace(event=partial(call.event, name=name))
+        self.sent.append(
+            Request(route, call, name, self.customer if route == "place_order" else by)
+        )
+        return self.sent[-1]
+
+    async def at_once(self, requests: list[Request], looks: bool = True) -> None:
+        self.story.append(f"with {self.shelf.held} on the shelf, {self.shelf.promised} promised:")
+        calls = await asyncio.gather(*map(self.send, requests))
+        possible = explanations(self.shelves, calls)
+        assert possible, self.told("no order of the last calls gives these responses")
+        if looks:
+            seen, allowed = await self.look(), set(map(Seen.on, possible))
+            most = max(one.on_sale for one in allowed)
+            assert seen.on_sale <= most, self.told(f"{seen.on_sale} on sale, of at most {most}")
+            assert seen in allowed, self.told(f"{seen} is none of {allowed}")
+            possible = {one for one in possible if Seen.on(one) == seen}
+        self.shelves = possible
+
+    async def send(self, request: Request) -> Answered:
+        operation, call = OPERATIONS[request.route], request.call
+        subject = dict.fromkeys(operation.parameters - self.ids.keys(), self.ids[call.subject])
+        response = await request.by.send(
+            operation.method,
+            filled(operation.path, self.ids | subject),
+            filled(call.body, self.ids | {"call": request.key or str(new_number())}),
+            headers={"Idempotency-Key": request.name, "If-Match": "*"},
+        )
+        body = response.json() if response.content else {}
+        self.story.append(
+            f"  {request.name} {call.subject} {call.body}:"
+            f" {response.status_code} {body.get('code', '')}"
+        )
+        assert response.is_success or response.status_code in REFUSALS, self.told(response.text)
+        if response.is_success:
+            self.accepted.add(request.route)
+            self.ids[request.name] = body.get("id") or body.get("order_id", "")
+            if request.route == "ring_up":
+                self.ids[f"{request.name} tab"] = body["tab"]["id"]
+        return Answered(call.event, request.key, response.is_success)
+
+    async def look(self) -> Seen:
+        listed = await self.staff[0].get(f"/bars/{self.ids['bar']}/ingredients")
+        by_name = {one["name"]: one for one in listed["items"]}
+
+        def amount(name: str, of: str = "available") -> Amount:
+            found = Fraction(by_name[name]["stock"][of]["amount"])
+            return int(found) if found.denominator == 1 else found
+
+        goods = self.shelf.goods.name
+        return Seen(
+            amount(goods),
+            amount(goods, "on_hand"),
+            amount(goods, "reserved") + amount(goods, "shortfall"),
+            amount("Cherry"),
+            amount("Cordial"),
+            not by_name["Soda"]["is_out"],
+            amount("Red vermouth") if "Red vermouth" in by_name else None,
+        )
+
+    def told(self, fault: str) -> str:
+        return "\n".join([*self.story, fault])
+
+
+async def open_evening(seed: int, http: Http, member: OpenMember, clock: NightClock) -> Evening:
+    """Opens a bar with one purchase on the shelf, and an order that has expired."""
+    night, goods = next(_nights), LIMES if seed % 3 == 2 else GIN
+    clock.set_to(night, "20:00")
+    owner, partner = await sign_up(http, "merchant"), await sign_up(http, "merchant")
+    customer, held = await sign_up(http, "customer"), goods.pack * goods.bought
+    bar = {"name": f"Shelf {new_number()}", "currency": "EUR", "timezone": "Europe/Paris"}
+    ids = {
+        "bar": (await owner.post("/bars", bar))["slug"],
+        "unit": goods.unit,
+        "pour": str(goods.pour),
+    }
+    await hire(owner, ids["bar"], partner, "owner")
+
+    async def add(name: str, path: str, body: Any = None) -> None:
+        ids[name] = (await owner.post(f"/bars/{ids['bar']}/{path}", filled(body, ids)))["id"]
+
+    def line(name: str, amount: int, unit: str) -> dict[str, Any]:
+        return {"ingredient_id": ids[name], "amount": str(amount), "unit": unit}
+
+    bottle = {"unit": "bottle", "equals": {"amount": str(goods.pack), "unit": goods.unit}}
+    pack = {"conversions": [bottle], "pack": {"unit": "bottle"}} if goods.bought == 1 else {}
+    await add("goods", "ingredients", {"name": goods.name, "unit": goods.unit, **pack})
+    await add("cherry", "ingredients", {"name": "Cherry", "unit": "piece"})
+    await add("cordial", "ingredients", {"name": "Cordial", "unit": "ml"})
+    await add("soda", "ingredients", {"name": "Soda", "unit": "ml", "tracking": "ample"})
+    opening = [line("goods", held, goods.unit), line("cherry", CHERRIES, "piece")]
+    for one in opening:
+        await add("opening", "stock-movements", {"kind": "receive", **one})
+    pour = line("goods", goods.pour, goods.unit)
+    recipe = [pour, line("soda", 10, "ml"), line("cherry", 1, "piece") | {"optional": True}]
+    drink = {"name": "Fizz", "section": "Long", "price_minor": 900, "recipe": recipe}
+    await add("drink", "products", drink)
+    await add("stocktake_id", "stocktakes")
+    await add("snack", "products", {"name": "Olives", "section": "Food", "price_minor": 300})
+    prices = [{"name": "Long", "products": [{"name": "Fizz", "price_minor": 900}]}]
+    menu = {"format": "bitebyte-menu", "version": 1, "currency": "EUR", "sections": prices}
+    await add("price list", "menu-imports", menu)
+    await put(owner, f"/ingredients/{ids['cordial']}/batch-recipe", filled(BATCH, ids))
+
+    ids["late"] = (await order(customer, ids["bar"], ids["drink"], 2))["id"]
+    clock.set_to(night, "20:11")
+    with contextlib.suppress(Denied):  # The leader may have been faster.
+        expiry = ExpireUnclaimedOrder(order_id=ids["late"])
+        await member.app.services.bars.backend.propose(None, expiry)
+    shelf = Shelf(goods, held, CHERRIES, tickets=(Ticket("late", "expired", 2),))
+    return Evening(Random(seed), (owner, partner), customer, ids, {shelf}, story=[f"seed {seed}"])
+
+
+async def test_the_model_drives_every_route_that_can_change_stock(member: OpenMember) -> None:
+    found, driven = routes_that_change_stock(member.app.services), {one.route for one in MOVES}
+    assert found <= driven, f"add a move to shelf_calls.py for {sorted(found - driven)}"
+    assert driven <= found, f"the search in stock_routes.py has missed {sorted(driven - found)}"
+
+
+@pytest.mark.parametrize("seeds", [range(3), range(3, 300)], ids=["short", "long"])
+async def test_outcomes_match_some_order_of_events(
+    seeds: range, http: Http, member: OpenMember, clock: NightClock
+) -> None:
+    accepted = set[str]()
+    for seed in seeds:
+        evening = await open_evening(seed, http, member, clock)
+        await evening.play()
+        accepted |= evening.accepted
+    # A few evenings may happen to refuse every call of a rare route.
+    assert len(seeds) < 100 or accepted == {one.route for one in MOVES}
