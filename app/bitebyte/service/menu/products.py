@@ -1,6 +1,7 @@
 """Lets staff view and edit products and their recipes."""
 
 from dataclasses import dataclass
+from functools import partial
 from hashlib import sha256
 
 import msgspec
@@ -265,11 +266,8 @@ class Products:
         async def propose(command: CreateProduct | UpdateProduct | SaveProduct) -> Done[Product]:
             if isinstance(command, CreateProduct) or isinstance(product, CreateProduct):
                 return await self._backend.propose(caller, command)
-            return await until_unchanged(
-                self._backend,
-                lambda: self._propose_update(caller, bar_id, product, command),
-                has_callers_version=True,
-            )
+            attempt = partial(self._propose_update, caller, bar_id, product, command)
+            return await until_unchanged(self._backend, attempt, has_callers_version=True)
 
         if not ingredients and not request.idempotency_key:
             return await propose(product)
