@@ -208,6 +208,7 @@ def _goods(bar: FullBar) -> Steps:
         allergen_commands.DeclareContents, ingredient_id=made.id, abv_permille=1, allergens=()
     )
     yield bar.say(movement_commands.RecordStockMovement, **bar.movement(1, "count", 0))
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     yield bar.say(
         level_commands.CorrectStockLevel,
         ingredient_id=made.id,
