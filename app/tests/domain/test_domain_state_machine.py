@@ -17,6 +17,7 @@ from bitebyte.domain.inventory.batch_production import MakeBatch
 from bitebyte.domain.inventory.batch_recipe import BatchLine
 from bitebyte.domain.inventory.batch_recipe_commands import SaveBatchRecipe
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
+from bitebyte.domain.inventory.level_commands import CorrectStockLevel
 from bitebyte.domain.kernel.results import Accepted, Refused
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CreateMenuImport
 from bitebyte.domain.menu.menu_import import ImportProduct, ImportRecipeLine
@@ -67,6 +68,7 @@ class Evening(RuleBasedStateMachine):
         self.placed: list[tuple[PlaceOrder, Accepted | Refused]] = []
         self.needed: dict[str, dict[str, int]] = {}
         self.is_upgraded = False
+        self.counted_after: set[tuple[str, str]] = set()
         self.optional: dict[str, list[tuple[str, int]]] = {}
         self.optional_taken: defaultdict[str, list[tuple[str, int]]] = defaultdict(list)
         lime = takes(self.ids["Lime juice"], "30")
@@ -81,6 +83,13 @@ class Evening(RuleBasedStateMachine):
         if not self.is_upgraded:
             self.scene.upgrade()
         self.is_upgraded = True
+
+    def counted(self, ingredient_id: str, quantity: int) -> None:
+        """Sets the level. After the upgrade, a recall no longer returns what was poured before."""
+        self.on_hand[ingredient_id] = quantity
+        if self.is_upgraded:
+            made = (one for one in self.needed if self.scene.the_order(one).status not in HOLDING)
+            self.counted_after |= {(order_id, ingredient_id) for order_id in made}
 
     def reserved(self) -> dict[str, int]:
         """What orders that are not yet made hold, from their recipes as they were."""
@@ -222,11 +231,14 @@ class Evening(RuleBasedStateMachine):
         assert not is_stale
         is_gone = to == "ready" or (before.status == "preparing" and disposition == ("waste",))
         if is_gone:
+            self.counted_after = {one for one in self.counted_after if one[0] != order_id}
             for ingredient_id, quantity in self.needed[order_id].items():
                 self.on_hand[ingredient_id] -= quantity
+                if self.on_hand[ingredient_id] < 0:
+                    self.counted(ingredient_id, 0)
             held = self.reserved()
             for ingredient_id, wanted in self.optional[order_id]:
-                quantity = min(wanted, self.on_hand[ingredient_id] - held[ingredient_id])
+                quantity = min(wanted, max(self.on_hand[ingredient_id] - held[ingredient_id], 0))
                 self.on_hand[ingredient_id] -= quantity
                 self.optional_taken[order_id].append((ingredient_id, quantity))
 
@@ -242,7 +254,22 @@ class Evening(RuleBasedStateMachine):
         if isinstance(self.scene.do(command).result, Accepted) and before.status == "ready":
             optional = self.optional_taken.pop(order_id, [])
             for ingredient_id, quantity in (*self.needed[order_id].items(), *optional):
-                self.on_hand[ingredient_id] += quantity
+                if (order_id, ingredient_id) not in self.counted_after:
+                    self.on_hand[ingredient_id] += quantity
+
+    @rule(name=st.sampled_from(INGREDIENTS[:-1]), quarters=st.integers(0, 4))
+    def correct_a_level(self, name: str, quarters: int) -> None:
+        """The level stands, whatever open orders need."""
+        if self.is_upgraded:
+            command = self.scene.say(
+                CorrectStockLevel,
+                ingredient_id=self.ids[name],
+                statement="packs",
+                packs_millionths=quarters * 250_000,
+                pack_base=200_000,
+            )
+            self.scene.accepted(command)
+            self.counted(self.ids[name], quarters * 50_000)
 
     @rule(
         name=st.sampled_from(INGREDIENTS[:-1]),
@@ -255,6 +282,8 @@ class Evening(RuleBasedStateMachine):
         if isinstance(result, Accepted):
             assert result.answer is not None
             self.on_hand[ingredient_id] += result.answer.delta_base
+            if kind == "count":
+                self.counted(ingredient_id, self.on_hand[ingredient_id])
 
     @rule(
         names=st.lists(
@@ -290,13 +319,14 @@ class Evening(RuleBasedStateMachine):
             rejected_order_ids=tuple(sorted(rejected)),
         )
         result = scene.do(count).result
-        if any(held.get(self.ids[name], 0) > counted for name in names):
+        if any(min(held[self.ids[name]], self.on_hand[self.ids[name]]) > counted for name in names):
             assert getattr(result, "code", "") == "stock_below_reserved"
             assert all(scene.the_order(order_id).status in HOLDING for order_id in rejected)
             return
         assert isinstance(result, Accepted)
         assert not any(scene.the_order(order_id).status in HOLDING for order_id in rejected)
-        self.on_hand |= {self.ids[name]: counted for name in names}
+        for name in names:
+            self.counted(self.ids[name], counted)
 
     @rule(names=st.permutations(INGREDIENTS[:-1]), amount=st.sampled_from(["10", "150", "290"]))
     def make_a_batch(self, names: list[str], amount: str) -> None:
@@ -366,7 +396,8 @@ class Evening(RuleBasedStateMachine):
         held = self.reserved()
         for ingredient_id, on_hand in self.on_hand.items():
             ingredient = self.scene.the_ingredient(ingredient_id)
-            assert (ingredient.on_hand, ingredient.reserved) == (on_hand, held[ingredient_id])
+            needed = ingredient.reserved + ingredient.shortfall
+            assert (ingredient.on_hand, needed) == (on_hand, held[ingredient_id])
 
 
 TestEvening = Evening.TestCase
