@@ -144,10 +144,16 @@ def test_a_syrup_is_shopped_for_received_once_made_and_counted(
     expect(variance).to_contain_text("−100 ml−€0.30")
     check_layout(person, "variance")
 
-    page.goto(f"/work/{bar.slug}/stock/{bar.ingredients['Brandy']}")
+    brandy = bar.ingredients["Brandy"]
+    body = {"lines": [{"ingredient_id": brandy, "amount": "2", "unit": "bottle", "cost": "56"}]}
+    key = {"Idempotency-Key": "mistake"}
+    owner.expect(201, "POST", f"/bars/{bar.slug}/deliveries", json=body, headers=key)
+    page.goto(f"/work/{bar.slug}/stock/{brandy}")
     page.get_by_role("button", name="Actions for Received").first.click()
     page.get_by_role("menuitem", name="Reverse delivery").click()
+    sees(person, "Reverse the whole delivery?")
     check_layout(person, "reverse-delivery")
     page.get_by_role("button", name="Reverse delivery").click()
+    sees(person, "650 ml on hand now.")
     expect(page.get_by_test_id("movement").first).to_contain_text("Delivery reversed")
     check_layout(person, "stock-history")
