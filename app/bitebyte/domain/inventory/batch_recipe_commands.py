@@ -181,7 +181,8 @@ def remove_batch_recipe(view: View, command: RemoveBatchRecipe) -> Applied[Ingre
         return accept(made)
     _remember(view, recipes, removed)
     changes = Changeset(view, command.id)
-    if _keeps_earlier_batches(view, made):
+    is_declared = find(view, IngredientContents, made.id) is not None
+    if has_stock(made) or (is_declared and _keeps_earlier_batches(view, made)):
         changes.put(IngredientContents(made.id, made.bar_id))
     return _close(changes, made, recipes, command.at_ms)
 
