@@ -97,7 +97,9 @@ def reverse_stock_entry(view: View, command: ReverseStockEntry) -> Applied[Rever
     )
     for ingredient_id, delta in uncounted.items():
         one = require(changes, Ingredient, ingredient_id)
-        set_stock(changes, one, one.on_hand - delta, one.reserved, command.at_ms)
+        # An order that has overdrawn the bottle since then has used some of the reversed waste.
+        on_hand, at_ms = one.on_hand - delta, command.at_ms
+        set_stock(changes, one, on_hand, one.reserved, at_ms, poured_at_ms=movements[0].at_ms)
     if command.delivery_id is not None:
         for ingredient_id in moved:
             price_id = later[ingredient_id].price_id

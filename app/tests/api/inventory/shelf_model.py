@@ -373,7 +373,13 @@ def _poured(shelf: Shelf, drinks: int) -> Shelf:
     """Drinks that are poured from too little empty the bottle, which is as good as a count."""
     held, cherries = shelf.held - drinks * shelf.goods.pour, max(0, shelf.cherries - drinks)
     left = replace(shelf, held=held, cherries=cherries)
-    return _looked_at(left, 0) if held < 0 else left
+    if held >= 0:
+        return left
+    # It does not show that a delivery was a mistake, so reversing one may still take stock away.
+    deliveries = {one for one in left.entries if one.change > 0 and one.recounted != "yes"}
+    emptied = _looked_at(replace(left, entries=left.entries - deliveries), 0)
+    doubtful = {one._replace(recounted="maybe") for one in deliveries}
+    return replace(emptied, entries=emptied.entries | doubtful)
 
 
 def _put_back(shelf: Shelf, ticket: Ticket) -> After:

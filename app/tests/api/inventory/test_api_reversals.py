@@ -157,6 +157,20 @@ async def test_reversed_waste_leaves_the_reports(cellar: Cellar, is_recounted: b
     assert (await cellar.read("alerts?state=open"))["items"] == []
 
 
+async def test_reversed_waste_does_not_refill_a_bottle_that_an_order_has_overdrawn(
+    cellar: Cellar,
+) -> None:
+    delivery, waste = await cellar.deliver("1 bottle"), await cellar.record("waste", "200 ml")
+    placed = await order(cellar.owner, cellar.bar.slug, cellar.bar.martini, 10)
+    await cellar.reverse(delivery)
+    for to in ("accepted", "preparing", "ready"):
+        path = f"/orders/{placed['id']}/transitions"
+        await cellar.owner.post(path, {"to": to}, headers={"If-Match": "*"}, status=200)
+    await cellar.reverse(waste)
+    on_hand, _ = await cellar.state()
+    assert on_hand <= 685 - 600
+
+
 @pytest.mark.parametrize(
     ("costs", "steps"),
     [
