@@ -247,7 +247,8 @@ class Scenario:
         mistake = vermouth | {"amount": "1400", "cost_minor": 5600}
         key = {"Idempotency-Key": "mistaken-delivery"}
         delivery = await self.ask("POST", f"{BAR}/deliveries", {"lines": [mistake]}, headers=key)
-        await self.ask("POST", f"{path}/counts", {"counts": [vermouth]})
+        # In the delivery's millisecond, so that the sample has a `LedgerTie`.
+        await self.ask("POST", f"{path}/counts", {"counts": [vermouth]}, passed_s=0)
         rough = vermouth | {"amount": "630", "precision_base": 70_000}
         await self.ask("POST", f"{path}/counts", {"counts": [rough]})
         await self.ask("POST", f"{BAR}/deliveries/{delivery['id']}/reversal")
