@@ -84,5 +84,5 @@ def test_a_clock_that_differs_is_seen_even_if_it_is_behind_the_log() -> None:
 def test_the_parts_of_an_order_that_redating_skips_hold_no_time(name: str) -> None:
     field = next(one for one in msgspec.structs.fields(Order) if one.name == name)
     names = re.findall(r"name='(\w+)'", repr(msgspec.inspect.type_info(field.type)))
-    assert "quantity_base" in names
+    assert "ingredient_id" in names
     assert not any(map(is_time_field, names))

@@ -84,7 +84,13 @@ async def test_the_orders_of_an_earlier_version_are_counted(postgres_dsn: str) -
     connection = await asyncpg.connect(postgres_dsn)
     await migrate(connection, load_migrations()[:35])
     rows = ORDERS.to_columns([order(1), order(2), order(3, "ready"), order(4, "cancelled")])
+    # Today's statement writes columns that this version lacked.
+    later = ORDERS.columns.items() - ORDERS.columns_at(6).items()
+    for name, pg_type in later:
+        await connection.execute(f"ALTER TABLE orders ADD COLUMN {name} {pg_type}")
     await connection.execute(ORDERS.build_upsert(1), *rows)
+    for name, _ in later:
+        await connection.execute(f"ALTER TABLE orders DROP COLUMN {name}")
 
     await migrate(connection, load_migrations())
     await connection.close()

@@ -20,6 +20,7 @@ SECRET_WORDS: Final = (
     "token",
     "secret",
     "code",
+    "unchanged",  # Digests of rows, which may hold a password.
     "recovery",
     "url",
 )

@@ -78,6 +78,13 @@ HARMLESS = frozenset(
         "actor_id",
         "granted_account_ids",
         "counted_ids",
+        "count_id",
+        "movement_ids",
+        "delivery_id",
+        "price_id",
+        "field",
+        "digest",
+        "merged_into",
         "action",
         "old",  # Names of sections and ingredients.
         "new",
