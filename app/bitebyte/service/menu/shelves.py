@@ -14,7 +14,7 @@ import msgspec
 from bitebyte.classics.brands import find_kinds, identify, kind_of
 from bitebyte.classics.library import Kind, library
 from bitebyte.classics.menu_file import VolumeUnit, drink_entry, menu_entry
-from bitebyte.classics.packs import JUICES
+from bitebyte.classics.packs import JUICES, usual_pack
 from bitebyte.classics.shelf import (
     Bottle,
     Match,
@@ -40,7 +40,7 @@ from bitebyte.read_models.drink_labels import Label
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
 from bitebyte.service.inventory.ingredients import IngredientUpdate, Inventory
-from bitebyte.service.inventory.stock_levels import StockLevels, juice_per_piece, shelf_kind_of
+from bitebyte.service.inventory.stock_levels import StockLevels, juice_per_piece
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
@@ -319,7 +319,9 @@ class Shelves:
         for one in there:
             is_checked = kind.name in change.allergens_checked
             index = max(index, await self._declare(caller, one, kind, is_checked=is_checked))
-            is_trackable = not is_counted(one.ingredient) and shelf_kind_of(one, stocked.bar)
+            # The tick names the kind. The name alone may leave it open, as `Ginger beer` does.
+            is_bought = one.house_made is None and usual_pack(kind, stocked.bar.timezone)
+            is_trackable = is_bought and not is_counted(one.ingredient)
             if change.tracks and kind.name in change.add and is_trackable:
                 packs = change.packs_millionths.get(kind.name)
                 index = await self._levels.start_tracking(caller, stocked.bar, one, packs)

@@ -8,6 +8,7 @@ from api_scene import Http, hire, new_number, order, sign_up
 from msgspec.structs import replace
 
 from bitebyte.classics.library import library
+from bitebyte.classics.packs import JUICES, usual_pack
 from bitebyte.main.member import OpenMember
 
 pytestmark = pytest.mark.anyio
@@ -44,7 +45,7 @@ class Shelf:
             )
             if one["tracking"] == "exact"
             else None
-            for one in (await self.owner.get(f"{self.path}/ingredients"))["items"]
+            for one in (await self.owner.get(f"{self.path}/ingredients?limit=200"))["items"]
         }
 
 
@@ -275,3 +276,15 @@ async def test_a_whiskey_sour_uses_up_its_optional_egg_and_bitters(http: Http) -
     for name in ("Egg white", "Angostura bitters"):
         assert used[name] == costed[ids[name]] > 0
     assert (await shelf.levels())["Egg white"]["state"] == "low"
+
+
+@pytest.mark.parametrize("language", ["en", "zh-CN"])
+async def test_a_tick_tracks_every_kind_that_has_a_usual_pack(http: Http, language: str) -> None:
+    shelf, known = await new_shelf(http), library()
+    await shelf.tick(*known.kinds, language=language)
+    tracked = {name for name, level in (await shelf.stock()).items() if level is not None}
+    assert tracked == {
+        known.name_in(language, kind.name)
+        for kind in known.kinds.values()
+        if usual_pack(kind, "Europe/Berlin") and kind.name not in JUICES.values()
+    }
