@@ -7,6 +7,7 @@ import msgspec
 from bitebyte.domain.bars.membership import BarMember, bar_not_found, is_member
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
+from bitebyte.domain.inventory.pack_counts import agrees
 from bitebyte.domain.inventory.stock import (
     EXACT,
     emit_stock_changed,
@@ -49,6 +50,8 @@ class RecordStockMovement(
     """This is the opening stock of an untracked ingredient. Refusal: stale_version, if tracked."""
     marks_empty: Annotated[bool, Since(10)] = False
     """Marks the ingredient as empty. `CorrectStockLevel` supersedes this and `starts_tracking`."""
+    precision_base: Annotated[int, Since(11)] = 0
+    """A count that is less than this from the stock on hand confirms it, and changes nothing."""
 
 
 def record_stock_movement(view: View, command: RecordStockMovement) -> Applied[StockMovement]:
@@ -122,6 +125,8 @@ def _delta_of(command: RecordStockMovement, ingredient: Ingredient) -> int:
     if command.kind == MovementKind.WASTE.value:
         return -command.quantity_base
     if command.kind == MovementKind.COUNT.value:
+        if agrees(command.quantity_base, ingredient.on_hand, command.precision_base):
+            return 0
         return command.quantity_base - ingredient.on_hand
     return command.quantity_base
 

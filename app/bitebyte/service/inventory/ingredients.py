@@ -18,6 +18,7 @@ from bitebyte.domain.inventory.ingredient_details import (
 )
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
+from bitebyte.domain.inventory.pack_counts import PACK_COUNTS_LEVEL, typed_precision
 from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.kernel.units import QuantityError
 from bitebyte.domain.menu.allergen_commands import DeclareContents
@@ -288,6 +289,9 @@ class Inventory:
             allows_zero=movement.kind == MovementKind.COUNT,
             allows_negative=movement.kind == MovementKind.ADJUST,
         )
+        precision_base, level = 0, self._backend.node.cluster.cluster_version
+        if movement.kind == MovementKind.COUNT and level >= PACK_COUNTS_LEVEL:
+            precision_base = typed_precision(kept.details, quantity.amount, quantity.unit)
         recorded = await propose_naming_orders(
             self._backend,
             caller,
@@ -302,6 +306,7 @@ class Inventory:
                 reason=movement.reason,
                 idempotency_key=movement.idempotency_key,
                 request_hash=request.request_hash,
+                precision_base=precision_base,
             ),
         )
         if not recorded.is_replay:

@@ -77,6 +77,7 @@ async def _cellar(scene: BarScene) -> Cellar:
 async def test_a_count_in_packs_that_agrees_changes_nothing(cellar: Cellar) -> None:
     await cellar.count(full=0, tenths=9)
     await cellar.count(amount="0.9", unit="bottles")
+    await cellar.record("count", "0.9 bottle")
     for sheet in (
         "ingredient,expected,amount,unit\nGin,1.0,1.0,bottle\n",
         "Item,Full bottles,Open (%)\nGin,0,90\n",
