@@ -37,7 +37,7 @@ MAKES: Final = r'^(?:command = ")?make (?:--\S+ )*([\w-]+)'
 UNTYPED: Final = {
     "apt-get install prometheus": "changes the machine; `make test-tools` installs it",
     ".venv/bin/python -m bench.traced": "measures for half an hour",
-    ".venv/bin/python -m bitebyte_releases 4": "a minute; its parts"
+    ".venv/bin/python -m bitebyte_releases 5": "a minute; its parts"
     " are tried by `e2e/suites/compatibility`",
 }
 """What no test types, and why."""
