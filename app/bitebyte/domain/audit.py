@@ -43,6 +43,7 @@ _UNLOGGED_FIELDS: Final = (
     "shortfall",
     "counted_at",
     "last_correction",
+    "corrected_at",
     "position",
     "earlier",
 )

@@ -53,7 +53,8 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     counted_at_ms: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
     """When the level was last counted or known to be zero. Earlier pours cannot be returned."""
     last_correction: Annotated[str, Since(SHORTFALL_LEVEL)] = ""
-    """`new_bottle` or `some_left` until the stock changes again, so that a repeat adds nothing."""
+    """`new_bottle` or `some_left`, for as long as a repeat is about the same bottle."""
+    corrected_at_ms: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
 
     @property
     def key(self) -> Key:

@@ -222,7 +222,15 @@ def _set_level(
         changes, before, on_hand, before.reserved, command.at_ms, may_refill=True, is_count=is_count
     )
     if not is_count and not is_purchase:
-        changes.put(msgspec.structs.replace(after, last_correction=command.statement))
+        changes.put(
+            msgspec.structs.replace(
+                after,
+                last_correction=command.statement,
+                corrected_at_ms=command.at_ms,
+                # An estimate that raises the level is a count: it has seen any drink not poured.
+                counted_at_ms=command.at_ms if delta and not is_received else after.counted_at_ms,
+            )
+        )
     return None
 
 

@@ -35,6 +35,10 @@ def open_alert_keys(view: View, ingredient_ids: list[str]) -> list[Key]:
 EXACT: Final = Tracking.EXACT.value
 THRESHOLD: Final = "threshold"
 SHORTAGE: Final = "shortage"
+SAME_BOTTLE_MS: Final = 120_000
+"""For this long after a correction, a colleague who repeats it means the same bottle, even if
+orders came in between. An order that takes half of what is left ends that early, so that a bottle
+which has really run out can always be replaced."""
 
 
 def set_stock(
@@ -75,6 +79,11 @@ def set_stock(
             _adjust(changes, ingredient, found - on_hand, at_ms)
         needed = reserved + ingredient.shortfall
         assert needed >= 0, f"ingredient {ingredient.id}: orders need {needed}"
+        is_same_bottle = (
+            not (is_count or may_refill)
+            and at_ms - ingredient.corrected_at_ms <= SAME_BOTTLE_MS
+            and 2 * (found - needed) > ingredient.available
+        )
         after = msgspec.structs.replace(
             ingredient,
             on_hand=found,
@@ -84,7 +93,7 @@ def set_stock(
             counted_at_ms=(
                 at_ms if is_count or is_empty or on_hand < 0 else ingredient.counted_at_ms
             ),
-            last_correction="",
+            last_correction=ingredient.last_correction if is_same_bottle else "",
         )
     available = after.on_hand - after.reserved
     threshold = ingredient.threshold_base

@@ -8,6 +8,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.accounts.account import Account
+from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL
 from bitebyte.domain.orders.expired_restore import RestoreOrder
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.recalls import RecallOrder
@@ -218,7 +219,10 @@ class Ordering:
 
     async def _refuse_if_corrected(self, caller: Caller, order_id: str) -> None:
         """Refuses a recall if an ingredient was counted after the drinks were made. Returning their
-        ingredients on top of that count would sell the same stock twice."""
+        ingredients on top of that count would sell the same stock twice. From `SHORTFALL_LEVEL`,
+        the state machine leaves such ingredients out instead."""
+        if self._backend.node.cluster.cluster_version >= SHORTFALL_LEVEL:
+            return
         intent = ReadIntent(Consistency.LINEARIZABLE)
         order = (await self.one(caller, order_id, intent)).value.order
         if order.status not in RECALLS or recall_effect(order.status) is not StockEffect.CONSUME:

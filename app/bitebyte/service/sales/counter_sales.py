@@ -10,7 +10,7 @@ from bitebyte.domain.billing.tab import OrderTabs, Tab
 from bitebyte.domain.billing.till import Receipt
 from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.commands import HANDLERS
-from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row, live_record
 from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.kernel.results import Refused
@@ -85,7 +85,10 @@ class Sales:
         return At(quote, found.index)
 
     async def _counted_since(self, order_id: str) -> tuple[str, ...]:
-        """Returns the order's ingredients that were counted after it first consumed stock."""
+        """Returns the order's ingredients that were counted after it first consumed stock. From
+        `SHORTFALL_LEVEL`, the state machine knows them itself."""
+        if self._backend.node.cluster.cluster_version >= SHORTFALL_LEVEL:
+            return ()
         await self._backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
         order = await self._backend.row(Order, (order_id,), ReadIntent())
         if order is None:

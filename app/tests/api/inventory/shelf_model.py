@@ -81,6 +81,8 @@ class Shelf:
     """The requests that were answered, and whether each was accepted."""
     just_said: str = ""
     """A rough statement about the shelf as it still is. Whoever repeats it sees the same bottle."""
+    said_lately: str = ""
+    """The same after orders have come in between. A repeat may then mean either bottle."""
     is_just_counted: bool = False
     """An event in the same millisecond as a count may be taken to have come before it."""
 
@@ -232,7 +234,8 @@ def _at_least(shelf: Shelf, amount: Amount, statement: str) -> After:
     if shelf.just_said == statement:
         return [shelf]
     held = max(shelf.held, shelf.set_aside + amount)
-    return [replace(_looked_at(shelf, held, "maybe"), just_said=statement)]
+    seen = replace(_looked_at(shelf, held, "maybe"), just_said=statement, said_lately=statement)
+    return [seen, shelf] if shelf.said_lately == statement else [seen]
 
 
 def make_batch(shelf: Shelf) -> After:
@@ -263,7 +266,13 @@ def _looked_at(shelf: Shelf, held: Amount, recounted: Recounted = "yes") -> Shel
         for one in shelf.entries
     )
     return replace(
-        shelf, held=held, tickets=tickets, entries=entries, just_said="", is_just_counted=True
+        shelf,
+        held=held,
+        tickets=tickets,
+        entries=entries,
+        just_said="",
+        said_lately="",
+        is_just_counted=True,
     )
 
 
@@ -344,12 +353,11 @@ def void_on_tab(shelf: Shelf, name: str) -> After:
 
 
 def recall_ready(shelf: Shelf, name: str) -> After:
-    """The drinks were not made after all. This may be refused after a recount."""
+    """The drinks were not made after all."""
     ticket = shelf.ticket(name)
     if ticket.status != "ready":
         return [REFUSED]
-    after = _put_back(shelf, replace(ticket, status="preparing"))
-    return after if ticket.recounted == ticket.cherries_recounted == "no" else [*after, REFUSED]
+    return _put_back(shelf, replace(ticket, status="preparing"))
 
 
 def undo_sale(shelf: Shelf, name: str) -> After:

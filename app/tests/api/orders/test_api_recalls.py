@@ -89,10 +89,8 @@ async def test_what_was_counted_meanwhile_is_not_sold_twice(owner: Http, bar: Ba
     await receive(owner, bar.slug, bar.gin, 100)
     count = {"ingredient_id": bar.gin, "kind": "count", "amount": "10100", "unit": "ml"}
     await owner.post(f"/bars/{bar.slug}/stock-movements", count)
-    refused = await recall(owner, placed)
-    assert (refused.status_code, refused.json()["code"]) == (409, "stock_corrected")
-    assert "Gin" in refused.json()["detail"]
-    assert await on_hand_and_reserved(owner, bar) == (10_100, 0)
+    assert (await recall(owner, placed)).status_code == 200
+    assert await on_hand_and_reserved(owner, bar) == (10_100, 60)
 
 
 async def test_a_webhook_hears_that_a_step_was_taken_back_of_which_it_was_told(

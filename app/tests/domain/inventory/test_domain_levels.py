@@ -8,6 +8,7 @@ from bar_scene import DAY, BarScene, takes
 from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.level_commands import CorrectStockLevel, TrackingDefaults
+from bitebyte.domain.inventory.stock import SAME_BOTTLE_MS
 from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.orders.edits import EditOrder, LineEdit
 from bitebyte.domain.orders.order import OrderLineInput
@@ -79,6 +80,27 @@ def test_a_new_bottle_counts_again_once_the_stock_has_changed() -> None:
     assert bar.step(*MADE) == (700, 700, 0)
     bar.order((bar.drink, 14))
     assert bar.tap("new_bottle") == (1400, 700, 0)
+
+
+def test_an_order_between_two_taps_does_not_make_a_second_bottle() -> None:
+    bar = Bottle()
+    bar.tap("empty")
+    bar.tap("new_bottle")
+    bar.order((bar.drink, 2))
+    assert bar.tap("new_bottle") == (700, 300, 0)
+    bar.step(*MADE)
+    assert bar.tap("new_bottle") == (400, 300, 0)
+    bar.at_ms += SAME_BOTTLE_MS
+    bar.order((bar.drink, 1))
+    assert bar.tap("new_bottle") == (850, 700, 0)
+
+
+def test_a_recall_returns_nothing_to_a_bottle_that_staff_have_estimated_since() -> None:
+    bar = Bottle()
+    bar.tap("packs", packs_millionths=500_000)
+    assert bar.step(*MADE) == (50, 50, 0)
+    assert bar.tap("some_left") == (175, 175, 0)
+    assert bar.recall() == (175, 0, 125)
 
 
 def test_a_delivery_covers_the_shortfall_first() -> None:

@@ -356,8 +356,8 @@ async def recall_order(
 ) -> At[OrderAnswer]:
     """Staff only, within ten minutes of the change: accepted → placed, preparing → accepted, ready
     → preparing, completed → ready (see `recall` in `x-order-states`). Recalling a ready order turns
-    its consumed stock back into a reservation. 409 `invalid_transition`; 409 `stock_corrected` if
-    that stock has since been counted."""
+    its consumed stock back into a reservation; stock that has since been counted stays as counted.
+    409 `invalid_transition`; during an upgrade, 409 `stock_corrected` after such a count."""
     recalled = await services.ordering.recall(
         caller,
         order_id,
