@@ -188,7 +188,7 @@ def test_recipes_of_bar_assistant_come_with_all_that_a_menu_has_a_place_for(cont
     assert (details.glass, details.method, details.abv_permille, details.tags) == (
         "Rocks",
         "Stir",
-        245,
+        246,
         ("Bitter", "Classic"),
     )
 

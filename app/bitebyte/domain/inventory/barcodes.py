@@ -5,6 +5,7 @@ Barcodes are GTINs of 8, 12, 13 or 14 digits, ending in a check digit (GS1 Gener
 report either form, so codes are normalised. A `NameClaim` keeps each code unique within a bar.
 """
 
+from contextlib import suppress
 from typing import ClassVar, Final
 
 from bitebyte.domain.kernel.entity import Entity, Key
@@ -51,6 +52,40 @@ def parse_barcode(text: str) -> str:
     if weighed % 10:
         raise BarcodeError("must end with its check digit: one of the digits is wrong")
     return number.zfill(next(length for length in _KEPT_LENGTHS if len(number) <= length))
+
+
+def read_barcode(text: str) -> str:
+    """Normalises a typed or scanned code like `parse_barcode`, but expands a UPC-E to its UPC-A.
+    Commands do not, because old logs must replay unchanged. Raises `BarcodeError`."""
+    digits = text.replace(" ", "").replace("-", "")
+    # An EAN-8 that starts with 0 is for use within a company, so a bottle has none.
+    if len(digits) == 8 and digits[0] == "0":
+        with suppress(BarcodeError):
+            return parse_barcode(_expanded(digits))
+    return parse_barcode(digits)
+
+
+def stored_forms(code: str) -> list[str]:
+    """Returns a normalised code, then any UPC-E of it that was stored as an EAN-8."""
+    upc = code[1:]
+    shortened = (
+        upc[:3] + upc[8:11] + upc[3:4],
+        upc[:4] + upc[9:11] + "3",
+        upc[:5] + upc[10:11] + "4",
+        upc[:6] + upc[10:11],
+    )
+    short = (one + upc[11:] for one in shortened if len(code) == 13)
+    return [code, *(one for one in short if f"0{_expanded(one)}" == code)]
+
+
+def _expanded(upc_e: str) -> str:
+    """Restores the zeros that a UPC-E leaves out. Its seventh digit says where they go."""
+    mode, check = upc_e[6], upc_e[7]
+    if mode in "012":
+        return f"{upc_e[:3]}{mode}0000{upc_e[3:6]}{check}"
+    if mode in "34":
+        return f"{upc_e[: int(mode) + 1]}00000{upc_e[int(mode) + 1 : 6]}{check}"
+    return f"{upc_e[:6]}0000{mode}{check}"
 
 
 def is_kept_barcode(text: str) -> bool:

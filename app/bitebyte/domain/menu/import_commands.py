@@ -347,6 +347,12 @@ def _take_over_product(
     folded = fold(wanted.name)
     is_priced = wanted.price_minor != UNPRICED
     holder_id = name_holder_id(changes, scope, folded)
+    if wanted.hides and holder_id:
+        before = require(changes, Product, holder_id)
+        if before.status == ProductStatus.ACTIVE.value:
+            hidden = ProductStatus.HIDDEN.value
+            changes.put(msgspec.structs.replace(before, status=hidden, version=before.version + 1))
+        return previous, last
     if not holder_id:
         product = Product(
             id=changes.next_id(),

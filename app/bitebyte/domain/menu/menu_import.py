@@ -43,6 +43,8 @@ class ImportProduct(msgspec.Struct, frozen=True, array_like=True, gc=False):
     kept: Annotated[tuple[KeptField, ...], Since(11)] = ()
     """The fields that the file leaves out, which were copied from the menu at the upload. The
     commit leaves them as they are by then."""
+    hides: Annotated[bool, Since(11)] = False
+    """Whether the file marks this existing product as not for sale. Nothing else of it changes."""
 
 
 class ImportIngredient(msgspec.Struct, frozen=True, array_like=True, gc=False):

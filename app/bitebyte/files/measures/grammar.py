@@ -40,6 +40,7 @@ from bitebyte.files.measures.words import (
     NO_AMOUNT,
     NOT_COUNTED,
     NOT_COUNTED_ENDINGS,
+    PLACEHOLDERS,
     PREPOSITIONS,
     SAME,
     SILENT,
@@ -47,6 +48,7 @@ from bitebyte.files.measures.words import (
 )
 
 _SIDE_BY_SIDE: Final = f"two numbers stand side by side. Write {EXAMPLES}."
+_MISSING: Final = f"the amount is missing. Write {EXAMPLES}."
 _BEFORE_A_SIZE: Final = words("( , . : = - of à je a")
 _LOOK_AHEAD_WORDS: Final = 3
 """The most words allowed between a number and its measure: `2 large fresh mint leaves`."""
@@ -97,6 +99,8 @@ class Grammar:
         if start is None:
             return self._bare()
         led_by = self._lead(start)
+        if self._unread and self._phrase.text(start) in ARTICLES:  # `n/a`, `k. A.`
+            raise MeasureRefused(_MISSING)
         term, end = self._quantity(start, led_by)
         term, end = self._more(term, end)
         self._rest(term, end)
@@ -397,6 +401,8 @@ class Grammar:
     # Amounts without a number ----------------------------------------------------------------
 
     def _bare(self) -> Term:
+        if self._phrase.text(0) in PLACEHOLDERS:
+            raise MeasureRefused(_MISSING)
         measures: list[Measure] = []
         unsized: list[Unsized] = []
         position = 0
@@ -425,7 +431,7 @@ class Grammar:
             return self._by_size(Fraction(1), unsized[0])
         if measures:
             raise MeasureRefused(f"the number is missing. Write {EXAMPLES}.")
-        raise MeasureRefused(f"the amount is missing. Write {EXAMPLES}.")
+        raise MeasureRefused(_MISSING)
 
 
 def _is_phrase(found: Measure | Unsized) -> bool:

@@ -29,6 +29,8 @@ DESCRIPTIONS: Final = words(
     "frais fraîche fraîches petit petite petits petites gros grosse grosses entier entière"
 )
 NO_AMOUNT: Final = words("% $ € £ ¥ #")
+PLACEHOLDERS: Final = words("? na nan null none nil unknown tbd tba tbc unbekannt")
+"""Words that stand for a missing amount."""
 LENGTHS: Final = words("inch inches cm mm zoll ″")
 JUICE: Final = words("juice saft juiced jus jugo zumo 汁")
 SUMS: Final = words("+ plus and und & et y")

@@ -9,6 +9,7 @@ Cells look like `24.5`, `sour; classic` or `fri sat 18:00-02:00`. Tables have no
 
 import re
 from collections.abc import Callable, Sequence
+from fractions import Fraction
 from typing import Any, Final, TypeVar
 
 import msgspec
@@ -16,7 +17,6 @@ import msgspec
 from bitebyte.domain.kernel.languages import is_language_tag
 from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX, NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text
-from bitebyte.domain.kernel.units import QuantityError, parse_millionths
 from bitebyte.domain.menu.product_details import (
     NO_DETAILS,
     TAG_LENGTH_MAX,
@@ -28,6 +28,7 @@ from bitebyte.domain.menu.product_details import (
     change_details,
     details_error,
 )
+from bitebyte.files.money.decimal_numbers import plain_characters
 
 T = TypeVar("T")
 
@@ -37,6 +38,9 @@ DETAIL_FIELDS: Final = (
 )  # fmt: skip
 DETAIL_COLUMNS: Final = ("glass", "method", "abv", "tags", "allergens", "hours")
 
+_PERCENT: Final = re.compile(
+    r"([0-9]{1,3}(?:[.,][0-9]{0,20})?|[.,][0-9]{1,20}) ?%?(?: ?(?:vol\.?|abv))?", re.IGNORECASE
+)
 _CLOCK: Final = re.compile(r"([01][0-9]|2[0-3]):([0-5][0-9])")
 _SPAN: Final = re.compile(r"((?:[a-z]{3} )+)([0-9:]{5}) ?[-–] ?([0-9:]{5})")
 
@@ -162,7 +166,7 @@ def read_cells(cells: dict[str, str]) -> DetailsChange | None:
         DetailsChange(
             glass=_text("glass", cells.get("glass"), WORDS_LENGTH_MAX),
             method=_text("method", cells.get("method"), WORDS_LENGTH_MAX),
-            abv_permille=_parse_abv(abv) if abv else None,
+            abv_permille=parse_abv(abv) if abv else None,
             clears_abv="abv" in cells and not abv,
             tags=_each(_parts(cells.get("tags")), parse_tag),
             allergens=_each(_parts(cells.get("allergens")), str),
@@ -239,14 +243,14 @@ def _text(field: str, text: str | None, length_max: int) -> str | None:
         raise DetailsError(field, str(error)) from None
 
 
-def _parse_abv(text: str) -> int:
-    try:
-        millionths = parse_millionths(text.removesuffix("%").strip().replace(",", "."))
-    except QuantityError:
-        millionths = 1
-    if millionths % 100_000:
-        raise DetailsError("abv", "must be a percentage such as `24.5`, with one decimal at most")
-    return millionths // 100_000
+def parse_abv(text: str) -> int:
+    """Parses a percentage and rounds it to permille, but never to 0, which would mean alcohol-free.
+    Raises DetailsError."""
+    match = _PERCENT.fullmatch(plain_characters(text).strip())
+    if match is None:
+        raise DetailsError("abv", "must be a percentage such as `24.5`")
+    permille = Fraction(match[1].replace(",", ".")) * 10
+    return max(int(permille + Fraction(1, 2)), int(permille > 0))
 
 
 def _parse_span(text: str) -> WeeklyHours:

@@ -43,9 +43,10 @@ GARNISH_LENGTH_MAX: Final = 40
 """A longer garnish is treated as a description, not as an ingredient."""
 
 _NEW: Final = ImportProduct("", "", "", UNPRICED, ())
+_NAMES_NOTE: Final = "ingredients without amounts were added to the description, and use no stock"
 _TAG: Final = re.compile(r"<[^<>]{0,500}>")
 _ENDLESS_REFERENCE: Final = re.compile(r"&#[0-9]{100,};?")
-_ABV: Final = re.compile(r"(?:[0-9.,]+ ?%? ?[-\N{EN DASH}] ?)?([0-9]{1,3})(?:[.,]([0-9]))?")
+_ABV: Final = re.compile(r"(?:[0-9.,]+ ?%? ?[-\N{EN DASH}] ?)?([0-9]{1,3})(?:[.,]([0-9]{1,20}))?")
 """Matches a percentage, or the upper end of a range."""
 
 
@@ -76,6 +77,7 @@ class ForeignRecipe(msgspec.Struct, frozen=True, gc=False, kw_only=True):
     servings: tuple[str, ...] = ()
     """All the texts that state the recipe's yield."""
     price: str = ""
+    is_on_sale: bool = True
 
 
 def _line_of(text: str) -> ForeignLine:
@@ -113,6 +115,9 @@ def take_recipes(
 
 def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, currency: str) -> None:
     title = plain_text(recipe.name, NAME_LENGTH_MAX)
+    if not recipe.is_on_sale:
+        reader.off_sale(title)
+        return
     reader.begin_product(title)
     name = reader.product_name("name", title)
     today = options.products.get(fold(title), _NEW)
@@ -121,10 +126,14 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         _line_of(one) if isinstance(one, str) else _plain_line(one)
         for one in recipe.lines[:RECIPE_LINES_MAX]
     ]
-    lines = [_line(reader, line, servings) for line in said if line.ingredient]
+    names = _bare_names(said)
+    if names:
+        lines = reader.lines_of(today)
+    else:
+        lines = [_line(reader, line, servings) for line in said if line.ingredient]
     if len(recipe.lines) > RECIPE_LINES_MAX:
         reader.loss(f"only its first {RECIPE_LINES_MAX} lines can be kept")
-    if any(line.amount and not line.ingredient for line in said) or (said and not lines):
+    if any(one.amount and not one.ingredient for one in said) or (said and not (lines or names)):
         reader.loss("a line names no ingredient")
     if not said and today.lines:
         reader.loss("it lists no ingredients, but the drink on the menu has a recipe")
@@ -135,7 +144,14 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         reader.fault("price", str(error))
     garnish = plain_text(recipe.garnish, DESCRIPTION_LENGTH_MAX)
     description = plain_text(recipe.description, DESCRIPTION_LENGTH_MAX) or today.description
-    if garnish and len(garnish) <= GARNISH_LENGTH_MAX and len(lines) < RECIPE_LINES_MAX:
+    if names:
+        description = with_ingredient_names(reader, description, names)
+    if (
+        garnish
+        and not names
+        and len(garnish) <= GARNISH_LENGTH_MAX
+        and len(lines) < RECIPE_LINES_MAX
+    ):
         lines.append(_line(reader, _garnish_line(garnish)))
     elif garnish and len(description) + len(garnish) < DESCRIPTION_LENGTH_MAX - 20:
         description = f"{description}\nGarnish: {garnish}".strip()
@@ -150,6 +166,21 @@ def _take(reader: MenuBuilder, recipe: ForeignRecipe, options: ReadOptions, curr
         reader.keep("description")
     if name is not None and section is not None:
         reader.product(reader.row, section, name, description, price_minor, lines, _details(recipe))
+
+
+def _bare_names(lines: list[ForeignLine]) -> list[str]:
+    """Returns the ingredients' names if no line has an amount, as on a printed menu."""
+    return [] if any(one.amount for one in lines) else [n for one in lines if (n := one.ingredient)]
+
+
+def with_ingredient_names(reader: MenuBuilder, description: str, names: Iterable[str]) -> str:
+    """Adds ingredients without amounts to the description, since they cannot make a recipe."""
+    if _NAMES_NOTE not in reader.notes:
+        reader.notes.append(_NAMES_NOTE)
+    listed = plain_text(", ".join(names), DESCRIPTION_LENGTH_MAX)
+    if listed in description:
+        return description
+    return _cut(f"{description}\n{listed}".strip(), DESCRIPTION_LENGTH_MAX)
 
 
 def _servings(reader: MenuBuilder, recipe: ForeignRecipe) -> int:

@@ -34,7 +34,12 @@ from bitebyte.domain.inventory.ingredient_details import (
     parse_own_conversion,
     spelled_unit,
 )
-from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX, PRICE_MINOR_MAX, SUBSTITUTES_MAX
+from bitebyte.domain.kernel.limits import (
+    MENU_FILE_ROWS_MAX,
+    PRICE_MINOR_MAX,
+    RECIPE_LINES_MAX,
+    SUBSTITUTES_MAX,
+)
 from bitebyte.domain.kernel.units import QuantityError, Unit, find_unit
 from bitebyte.domain.menu.choices import (
     NO_CHOICES,
@@ -44,25 +49,36 @@ from bitebyte.domain.menu.choices import (
 )
 from bitebyte.domain.menu.menu_import import ImportIngredient
 from bitebyte.domain.menu.product import Product, RecipeLine
+from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.measures.numbers import Number
 from bitebyte.files.menus.choices_text import write_choices, write_contents
 from bitebyte.files.menus.details_text import (
     DETAIL_FIELDS,
     DetailsError,
+    parse_abv,
     read_details,
     write_details,
 )
-from bitebyte.files.menus.external_recipes import take_recipes
+from bitebyte.files.menus.external_recipes import take_recipes, with_ingredient_names
 from bitebyte.files.menus.json_normalisation import FORMAT, VERSION, normalise_menu
-from bitebyte.files.menus.json_recipes import find_recipes, has_nameless_recipe, servings_in
+from bitebyte.files.menus.json_recipes import (
+    find_recipes,
+    has_nameless_recipe,
+    sale_flags_in,
+    servings_in,
+)
 from bitebyte.files.menus.menu_builder import MenuBuilder, ParsedMenu
 from bitebyte.files.menus.recipe_lines import PendingLine, ReadOptions
 from bitebyte.files.menus.recipe_yield import SERVINGS_MAX, read_servings
 from bitebyte.files.money.prices import PriceError, parse_price
+from bitebyte.files.tables.headers import stored_unit
 from bitebyte.files.text.lenient_json import TOO_DEEP, Object, Unreadable, load_json
 from bitebyte.read_models.menu_sections import menu_sections
 
 _TRACKINGS: Final = tuple(tracking.value for tracking in Tracking)
+_OF_A_PRODUCT: Final = (
+    "price", "price_minor", "description", "recipe", "choices", "abv", *DETAIL_FIELDS,
+)  # fmt: skip
 _QUANTITY: Final = ("amount", "unit")
 _NAMED_MAX: Final = 5
 """The most field names to quote when describing unrecognised JSON."""
@@ -227,7 +243,8 @@ def _read_threshold(
 ) -> tuple[int | None, str | None, str | None]:
     with _inside(reader, "low_stock_threshold/"):
         if item is not None and _fields(reader, item, required=_QUANTITY, strings=_QUANTITY):
-            typed, base_unit = (item["amount"], item["unit"]), unit.base_unit
+            base_unit = unit.base_unit
+            typed = item["amount"], stored_unit(item["unit"], base_unit, conversions)
             found = convert_typed(
                 *typed, base_unit=base_unit, conversions=conversions, allows_zero=True
             )
@@ -273,22 +290,32 @@ def _read_sections(reader: MenuBuilder, sections: list[Any], currency: str) -> N
 def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency: str) -> int:
     """Parses a product and returns its number of recipe lines."""
     said = servings_in(cast("Object", item)) if isinstance(item, dict) else {}
+    flags = sale_flags_in(cast("Object", item)) if isinstance(item, dict) else {}
+    names = _bare_names(cast("Object", item).get("ingredients")) if isinstance(item, dict) else []
     fields = _fields(
         reader,
         item,
         required=("name",) if _has_price_as_text(item) else ("name", "price_minor"),
-        allowed=("price", "price_minor", "description", "recipe", "choices", *DETAIL_FIELDS, *said),
-        strings=("name", "description", "price"),
+        allowed=(*_OF_A_PRODUCT, *said, *flags, *["ingredients"] * bool(names)),
+        strings=("name", "description", "price", "abv"),
     )
     if fields is None:
         return 0
     reader.title(fields["name"])
+    if False in flags.values():
+        reader.off_sale(fields["name"].strip())
+        return 0
+    for field in (field for field, flag in flags.items() if flag is None):
+        reader.fault(field, "must be true or false")
     name = reader.product_name("name", fields["name"])
     description = reader.description("description", fields.get("description", ""))
+    if names and description is not None:
+        description = with_ingredient_names(reader, description, names)
     price_minor = _read_price(reader, fields, currency)
     details = None
     try:
-        details = read_details(fields)
+        abv = {"abv_permille": parse_abv(fields["abv"])} if fields.get("abv") else {}
+        details = read_details(abv | fields)
     except DetailsError as error:
         reader.fault(error.field, str(error))
     if "choices" in fields:
@@ -300,7 +327,7 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
         servings = read_servings(text) or 0
         if not servings:
             reader.fault(field, f"must be one number of drinks, from 1 to {SERVINGS_MAX}")
-    if "ingredients" in fields:
+    if "ingredients" in fields and not names:
         reader.loss("`ingredients` is not read; the format has a list `recipe`")
     says_what_is_poured = "recipe" in fields or "choices" in fields
     if not says_what_is_poured and (today := reader.today(fields["name"])) is not None:
@@ -317,6 +344,13 @@ def _read_product(reader: MenuBuilder, section: str | None, item: Any, currency:
     ):
         reader.product(reader.row, section, name, description, price_minor, lines, details)
     return len(recipe)
+
+
+def _bare_names(value: Any) -> list[str]:
+    """Returns the items of a list such as `["Gin", "Campari"]`, or [] if any has an amount."""
+    items = cast("list[Any]", value) if isinstance(value, list) else []
+    are_names = all(_is_string(one) and not split_ingredient(one).amount for one in items)
+    return items if are_names and len(items) <= RECIPE_LINES_MAX else []
 
 
 def _has_price_as_text(item: Any) -> bool:

@@ -121,7 +121,7 @@ _FORMS: Final[dict[str, Callable[[Any], Any]]] = {
     "tracking": _as_choice,
     **dict.fromkeys(
         ("name", "description", "ingredient", "amount", "unit", "price", "glass", "method",
-         "tags", "substitutes"),
+         "tags", "substitutes", "abv"),
         _as_text,
     ),
 }  # fmt: skip

@@ -15,6 +15,8 @@ from typing import Any, Final, cast
 
 from bitebyte.domain.menu.product_details import WORDS_LENGTH_MAX
 from bitebyte.files.menus.external_recipes import ForeignLine, ForeignRecipe
+from bitebyte.files.tables.columns import means_on_sale
+from bitebyte.files.tables.headers import read_heading
 
 COCKTAILDB_LINES: Final = 15
 _UNITS: Final = {"topup": "top up"}
@@ -83,6 +85,18 @@ def servings_in(fields: Object) -> dict[str, str]:
         for key, value in fields.items()
         if key.replace("_", "").casefold() in _SERVINGS
         and (text := ", ".join(_yields(value))).strip("0.")
+    }
+
+
+def sale_flags_in(fields: Object) -> dict[str, bool | None]:
+    """Returns whether each field such as `is_active` or `status` says that the drink is on sale, by
+    key. An unknown value gives None."""
+    return {
+        key: means_on_sale(heading.meaning, str(value))
+        for key, value in fields.items()
+        if isinstance(value, str | int) and value != ""
+        if (heading := read_heading(key)).meaning in {"available", "archived"}
+        if not heading.qualifier
     }
 
 
@@ -176,6 +190,7 @@ def _mixed(fields: Object, names: dict[str, str]) -> ForeignRecipe:
         method=_text(fields.get("method")) or _short(fields.get("instructions")),
         tags=_words(fields.get("tags")),
         abv=_text(fields.get("abv")),
+        is_on_sale=False not in sale_flags_in(fields).values(),
     )
 
 

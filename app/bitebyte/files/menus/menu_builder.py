@@ -58,6 +58,8 @@ from bitebyte.files.text.printable import printable
 
 MIB: Final = 1024 * 1024
 _FAULT_LENGTH_MAX: Final = 300
+_NAMED_MAX: Final = 20
+"""The most drinks to list in a note."""
 _OVERLOOKED_MAX: Final = 10
 """The most unknown fields to list in a note."""
 _LINE_BREAKS: Final = re.compile(r"(?<!\s)\s*?[\t-\r\u2028\u2029]\s*")
@@ -125,6 +127,9 @@ class MenuBuilder:
         self.notes: list[str] = []
         self.header_row = 1
         self.mapping: TableMapping | None = None
+        self.skipped: list[str] = []
+        """The items that were skipped as archived or not for sale."""
+        self._hidden: dict[str, ImportProduct] = {}
         self._losses: dict[int, list[str]] = {}
         self._stock: list[tuple[int, str, int]] = []
         self._options = options
@@ -168,6 +173,13 @@ class MenuBuilder:
         """Records an unknown field, to be listed in a note."""
         if len(self._overlooked) < _OVERLOOKED_MAX:
             self._overlooked[printable(field[:NAME_LENGTH_MAX])] = None
+
+    def note_names(self, note: str, names: list[str]) -> None:
+        """Adds a note that lists these drinks, if there are any."""
+        if names:
+            more = f" and {len(names) - _NAMED_MAX} more" * (len(names) > _NAMED_MAX)
+            listed = ", ".join(name[:NAME_LENGTH_MAX] for name in names[:_NAMED_MAX])
+            self.notes.append(printable(f"{note}: {listed}{more}"))
 
     def fault(self, column: str, message: str, *, row: int | None = None) -> None:
         """Records an error in the current row, or in `row`."""
@@ -381,6 +393,16 @@ class MenuBuilder:
             product = msgspec.structs.replace(product, kept=kept)
         self._products.append((self._product_number, product, lines))
 
+    def off_sale(self, title: str) -> None:
+        """Handles a drink that the file marks as not for sale: one that is on the menu is hidden,
+        and any other is skipped."""
+        today = self.today(title)
+        if today is None:
+            self.skipped.append(title)
+        else:
+            hidden = msgspec.structs.replace(today, lines=(), kept=get_args(KeptField), hides=True)
+            self._hidden[fold(title)] = hidden
+
     def ingredient(self, ingredient: ImportIngredient) -> None:
         """Adds an ingredient definition. One under an alias is ignored; the bar's settings stay."""
         if self._own_name(ingredient.name) != ingredient.name:
@@ -444,6 +466,9 @@ class MenuBuilder:
             for number, product, lines in self._products
             if number not in self._faulty
         ]
+        # An old item that is archived may share its name with one that is on sale.
+        products += (one for name, one in self._hidden.items() if name not in self._product_rows)
+        self.note_names("skipped as archived or not for sale", self.skipped)
         self.end_products()
         self.path = ""
         if self._overlooked:

@@ -24,8 +24,10 @@ from bitebyte.domain.kernel.units import (
 from bitebyte.domain.menu.choices import Groups
 from bitebyte.domain.menu.menu_import import ImportProduct
 from bitebyte.files.measures.known_measures import OWN_UNITS
+from bitebyte.files.measures.numbers import starts_number
 from bitebyte.files.measures.parser import NO_SIZES, Reading, read_measure
 from bitebyte.files.measures.term import MeasureRefused
+from bitebyte.files.measures.tokens import tokenize
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.headers import phrases, words_of
@@ -187,6 +189,10 @@ def _read_amount(amount: str, unit: str, ingredient: str, sizes: Mapping[str, Qu
     except QuantityError as error:
         column = error.field if unit.strip() else "amount"
     try:
+        if amount.strip() and unit.strip() and not any(map(starts_number, tokenize(amount))):
+            # Otherwise any text next to `dash` would be one dash.
+            column = "amount"
+            read_measure(amount, ingredient=ingredient, sizes=sizes)
         return read_measure(typed_text(amount, unit), ingredient=ingredient, sizes=sizes)
     except MeasureRefused as refused:
         quoted = printable(typed_text(amount, unit)[:TYPED_LENGTH_MAX])

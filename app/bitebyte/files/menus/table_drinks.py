@@ -57,8 +57,6 @@ class DrinkReader:
         self._stock = next(iter(mapping.of("stock")), None)
         sizes = [one for one in mapping.of("size") if one.heading.meaning == "size"]
         self._group = sizes[0].header.partition("(")[0].strip() if sizes else GROUP
-        self.off_sale: list[str] = []
-        """The items that were skipped as archived or not for sale."""
         self.one_recipe: list[str] = []
         """Drinks whose sizes all use the same amounts."""
         self.mixed: list[str] = []
@@ -135,10 +133,11 @@ class DrinkReader:
             if is_on_sale and not is_parent_off:
                 kept.append(row)
         if not kept:
-            self.off_sale.append(title)
+            self._reader.off_sale(title)
         elif len(kept) < len(rows):
             numbers = {row.number for row in kept}
-            self.off_sale += (f"{title} {r.size}".strip() for r in rows if r.number not in numbers)
+            left_out = (row for row in rows if row.number not in numbers)
+            self._reader.skipped += (f"{title} {row.size}".strip() for row in left_out)
         return kept
 
     def _section(self, first: MenuRow, today: ImportProduct | None) -> str:
@@ -283,7 +282,7 @@ class DrinkReader:
                 line.amount,
                 line.unit,
                 is_optional=line.is_optional or bool(flags["optional"]),
-                is_garnish=flags["garnish"] if "garnish" in row.cells else None,
+                is_garnish=flags["garnish"] if "garnish" in row.cells else line.is_garnish,
                 substitutes=substitutes,
                 servings=servings,
             )

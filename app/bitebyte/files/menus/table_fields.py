@@ -9,6 +9,9 @@ from bitebyte.files.tables.headers import SIZE_WORDS, UNIT_WORDS, Words, words_o
 
 _PLAIN: Final = ("glass", "method", "tags", "allergens", "choices")
 _OF_RECIPES: Final = ("optional", "garnish", "substitutes", "servings")
+LISTS: Final = ("tags", "allergens")
+"""The fields whose numbered columns make one list."""
+LINE_FLAGS: Final = ("optional", "garnish")
 _FIELDS: Final = (
     Field("product", ("product", "recipe"), is_vital=True),
     Field(
@@ -24,7 +27,7 @@ _FIELDS: Final = (
     Field("size_name", ("option name",), repeats=True),
     Field("surcharge", ("surcharge",), "money"),
     Field("parent", ("parent",)),
-    Field("archived", ("archived",), "flag"),
+    Field("archived", ("archived",), "flag", repeats=True),
     Field("available", ("available",), "flag", repeats=True),
     Field("stock", ("stock|count|quantity|amount|measure",), "quantity"),
     Field("currency", ("currency",)),
@@ -39,12 +42,21 @@ _FIELDS: Final = (
     Field("unit", ("unit",), repeats=True),
     Field("servings", ("servings",), "number", is_vital=True),
     Field("abv", ("abv",), "number", is_vital=True),
-    *(Field(name, (name,)) for name in (*_PLAIN, "hours", *_OF_RECIPES[:3])),
+    *(
+        Field(name, (name,), repeats=name in {*LISTS, *LINE_FLAGS})
+        for name in (*_PLAIN, "hours", *_OF_RECIPES[:3], "brand")
+    ),
 )
 
 _CODE: Final = re.compile(r"[A-Z]{0,4}[-.# ]?[0-9][0-9 ./-]*")
 _VOLUME: Final = re.compile(r"[0-9][0-9.,]* ?(?:ml|cl|dl|l|oz)", re.IGNORECASE)
 _LAST_WORD: Final = re.compile(r"\s*[(\[]?\b\w+\.?[)\]]?$")
+_NO_FLAGS: Final = frozenset({"1", "-", "o", "j", "s"})
+"""A column of only these is a count, a size or a filler."""
+_NEVER_FLAGS: Final = frozenset(
+    {"other", "code", "tax", "cost", "discount", "surcharge", "abv", "amount", "quantity", "count",
+     *LINE_FLAGS}
+)  # fmt: skip
 _ROW_KINDS: Final = frozenset({"simple", "variable", "variation", "product", "variant", "grouped"})
 
 
@@ -99,6 +111,27 @@ def _settle(mapping: TableMapping) -> None:
             mapping.ask_which("price", sizes)
         mapping.require("price")
     mapping.require("product")
+    if not mapping.is_export:
+        _ask_about_ignored(mapping)
+
+
+def _ask_about_ignored(mapping: TableMapping) -> None:
+    """Asks about each remaining column that may change what guests get. A till's export has dozens
+    of other flags, and its own for this purpose are known."""
+    asked = {number for question in mapping.questions for number in question.numbers}
+    for column in mapping.of(""):
+        if column.is_stated or column.number in asked or not column.filled:
+            continue
+        meaning, values = column.heading.meaning, {one.casefold() for one in column.filled}
+        are_flags = values <= ON_SALE.keys() and not values <= _NO_FLAGS
+        if meaning in {"allergens", "brand"} or (meaning == "optional" and mapping.of("amount")):
+            mapping.ask_whether(meaning, column)
+        elif (meaning in {"available", "archived"} and not holds_numbers(column)) or (
+            are_flags and meaning not in _NEVER_FLAGS
+        ):
+            fields = ["available", "archived"]
+            first, other = reversed(fields) if meaning == "archived" else fields
+            mapping.ask_whether(first, column, other)
 
 
 def _choose_prices(mapping: TableMapping) -> None:
@@ -166,8 +199,10 @@ def _choose_flags(mapping: TableMapping) -> None:
     def says_flags(column: Column) -> bool:
         return any(value.casefold() in ON_SALE for value in column.filled)
 
-    mapping.choose("archived", fits=says_flags)
-    if mapping.of("available"):
+    for column in mapping.free("archived"):
+        if says_flags(column) and (not column.heading.qualifier or column.heading.is_bracketed):
+            mapping.assign(column, "archived")
+    if mapping.of("available") and mapping.is_export:
         return
     location = [one.heading.label for one in mapping.of("price")]
     flags = [

@@ -20,7 +20,7 @@ from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_details import spelled_unit
 from bitebyte.domain.kernel.currencies import format_price
-from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX, NAME_LENGTH_MAX
+from bitebyte.domain.kernel.limits import MENU_FILE_BYTES_MAX
 from bitebyte.domain.menu.choices import NO_CHOICES, BarChoices, Groups, with_ingredients
 from bitebyte.domain.menu.product import Product
 from bitebyte.files.menus.choices_text import write_choices
@@ -37,12 +37,9 @@ from bitebyte.files.tables.mapped_table import MappedTable, read_table
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.workbook_cells import holds_cells
 from bitebyte.files.text.file_kinds import STOCKTAKE
-from bitebyte.files.text.printable import printable
 from bitebyte.read_models.menu_sections import menu_sections
 
 _SHARE: Final = re.compile(r"0\.[0-9]+")
-_NAMED_MAX: Final = 20
-"""The most drinks to list in a note."""
 
 Row = dict[str, str]
 
@@ -70,14 +67,10 @@ def parse_csv(data: bytes, *, currency: str, options: ReadOptions = NO_OPTIONS) 
     for rows in drinks:
         drink_reader.read(rows)
     for note, names in (
-        ("skipped as archived or not for sale", drink_reader.off_sale),
         ("all sizes use the same amounts until you edit the choices of", drink_reader.one_recipe),
         ("stock levels were ignored for drinks with a recipe", drink_reader.mixed),
     ):
-        if names:
-            more = f" and {len(names) - _NAMED_MAX} more" * (len(names) > _NAMED_MAX)
-            listed = ", ".join(name[:NAME_LENGTH_MAX] for name in names[:_NAMED_MAX])
-            reader.notes.append(printable(f"{note}: {listed}{more}"))
+        reader.note_names(note, names)
     if table.error is not None:
         reader.row = table.error.row
         reader.fault_of_file(str(table.error))

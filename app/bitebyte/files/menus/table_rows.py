@@ -22,11 +22,11 @@ from bitebyte.domain.menu.product_details import TAG_LENGTH_MAX, TAGS_MAX
 from bitebyte.files.measures.ingredient_text import split_ingredient
 from bitebyte.files.menus.external_recipes import plain_text
 from bitebyte.files.menus.recipe_lines import is_never_stocked
-from bitebyte.files.menus.table_fields import ingredient_in_header
+from bitebyte.files.menus.table_fields import LINE_FLAGS, LISTS, ingredient_in_header
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.tables.column_mapping import Column
-from bitebyte.files.tables.columns import ON_SALE
-from bitebyte.files.tables.headers import kind_of
+from bitebyte.files.tables.columns import FLAGS, means_on_sale
+from bitebyte.files.tables.headers import kind_of, with_brand
 from bitebyte.files.tables.mapped_table import MappedTable
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.typed_cells import either_reading, without_grouping
@@ -51,6 +51,8 @@ class Line(msgspec.Struct, frozen=True):
     amount: str
     unit: str
     is_optional: bool = False
+    is_garnish: bool | None = None
+    """None unless the line has a garnish column of its own."""
 
 
 class MenuRow(msgspec.Struct):
@@ -133,6 +135,13 @@ class _Rows:
         self._mapped = [column for column in mapping.columns if column.field]
         self._of = {field.name: mapping.of(field.name) for field in mapping.layout.fields}
         self._components = self._names_by_code()
+        self._slots = _line_columns(*(self._of[name] for name in ("ingredient", "amount", "unit")))
+        self._line_flags = {
+            (column.field, column.heading.slot): column
+            for name in LINE_FLAGS
+            for column in self._of[name]
+            if column.heading.is_numbered
+        }
 
     def read(self) -> Iterator[MenuRow]:
         count = 0
@@ -140,9 +149,15 @@ class _Rows:
             faults = [("", ragged)] if (ragged := self._table.ragged(at)) else []
             cells: dict[str, str] = {}
             for column in self._mapped:
-                cells[column.field] = cells.get(column.field) or self._text(column, at)
+                before, text = cells.get(column.field), self._text(column, at)
+                if column.field in LISTS and before and text:
+                    cells[column.field] = f"{before}; {text}"
+                elif (column.field, column.heading.slot) not in self._line_flags:
+                    cells[column.field] = before or text
                 if column.number - 1 in row.dates and column.field in _NAMES:
                     faults.append((column.field, _DATE))
+            if cells.get("brand") and not self._of["ingredient"]:
+                cells["product"] = with_brand(cells["brand"], cells["product"])
             prices = [(one, one.values[at]) for one in self._of["price"] if one.values[at]]
             lines = list(self._lines(at, cells, faults))
             count += max(len(lines), len(prices))
@@ -179,13 +194,11 @@ class _Rows:
         """An item is on sale if it is not archived and each flag is set for some location."""
         kinds: dict[tuple[str, ...], bool] = {}
         for column in (*self._of["archived"], *self._of["available"]):
-            value = column.values[at].casefold()
-            if value and value not in ON_SALE:
+            is_on = means_on_sale(column.field, column.values[at])
+            if is_on is None:
                 faults.append((column.field, f"must be `yes`, `no` or empty in {column.quoted}"))
-            elif value:
-                is_flag = len(value) < len("archived") or column.field == "available"
-                is_on = ON_SALE[value] != (column.field == "archived" and is_flag)
-                name = (column.field, *column.heading.name)
+            elif column.values[at]:
+                name = (column.field, *(column.heading.name or (column.header,)))
                 kinds[name] = kinds.get(name, False) or is_on
         return all(kinds.values()) if kinds else None
 
@@ -210,9 +223,11 @@ class _Rows:
             for column in ingredients:
                 yield from _listed_lines(column.values[at])
             return
-        shared = units[0] if len(units) == 1 else None
-        for of_name, of_amount, of_unit in zip_longest(ingredients, amounts, units):
+        shared = units[0] if len(units) == 1 and not units[0].heading.is_numbered else None
+        for of_name, of_amount, of_unit in self._slots:
             name, amount = (one.values[at] if one else "" for one in (of_name, of_amount))
+            if name and len(ingredients) == 1:
+                name = with_brand(cells.get("brand", ""), name)
             if not ingredients and of_amount is not None:
                 name = ingredient_in_header(of_amount)
                 if not amount.strip("0.,-"):
@@ -243,7 +258,19 @@ class _Rows:
                     self._mapping.ask_decimal_sign(of_amount, amount)
                     faults.append(("amount", either_reading(either)))
                     continue
-            yield Line(name, amount, unit)
+            slot = None if of_name is None else of_name.heading.slot
+            optional, garnish = (self._flag(field, slot, at, faults) for field in LINE_FLAGS)
+            yield Line(name, amount, unit, bool(optional), garnish)
+
+    def _flag(
+        self, field: str, slot: int | None, at: int, faults: list[tuple[str, str]]
+    ) -> bool | None:
+        """Reads a flag of a numbered line. Returns None if the line has no such column."""
+        column = self._line_flags.get((field, slot))
+        flag = None if column is None else FLAGS.get(column.values[at].casefold())
+        if column is not None and flag is None:
+            faults.append((field, f"must be `yes`, `no` or empty in {column.quoted}"))
+        return flag
 
     def _amount(self, column: Column, amount: str, unit: str) -> str:
         """Removes thousands separators. No recipe takes thousands of ounces or litres, so `1.125
@@ -263,6 +290,18 @@ class _Rows:
 _DATE: Final = (
     "was converted to a date by the spreadsheet: format the cell as text and type the name again"
 )
+
+
+def _line_columns(*fields: list[Column]) -> list[tuple[Column | None, ...]]:
+    """Groups the columns of each recipe line: by their numbers if all have one, else by order."""
+    by_slot = [{one.heading.slot: one for one in columns} for columns in fields]
+    slots = {slot for columns in by_slot for slot in columns if slot is not None}
+    if any(None in one for one in by_slot[:2]) or list(map(len, by_slot)) != list(map(len, fields)):
+        return list(zip_longest(*fields))
+    return [
+        tuple(columns.get(slot) or columns.get(None) for columns in by_slot)
+        for slot in sorted(slots)
+    ]
 
 
 def _listed_lines(cell: str) -> Iterator[Line]:

@@ -11,7 +11,7 @@ from typing import Final, Literal
 
 import msgspec
 
-from bitebyte.domain.inventory.barcodes import BarcodeError, parse_barcode
+from bitebyte.domain.inventory.barcodes import BarcodeError, read_barcode
 from bitebyte.domain.inventory.ingredient_details import spelled_unit
 from bitebyte.domain.inventory.pack_counts import count_precision
 from bitebyte.domain.inventory.stocktake import STOCKTAKE_LINES_MAX
@@ -57,7 +57,7 @@ from bitebyte.files.tables.column_mapping import (
     TableMapping,
 )
 from bitebyte.files.tables.columns import TOTALS
-from bitebyte.files.tables.headers import kind_of, name_key, words_of
+from bitebyte.files.tables.headers import kind_of, name_key, with_brand, words_of
 from bitebyte.files.tables.mapped_table import MappedTable, read_table
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.typed_cells import bounded_price, either_reading
@@ -194,7 +194,7 @@ class _Reader:
         usable = [item for item in shelf if item.is_counted or self._is_delivery]
         self._by_name = {name_key(name): item for item in usable for name in item.aliases}
         self._by_name |= {name_key(item.name): item for item in usable}
-        self._by_barcode = {code: item for item in usable for code in item.barcodes}
+        self._by_barcode = {read_barcode(code): item for item in usable for code in item.barcodes}
         self._lines: dict[tuple[str, bool], StockLine] = {}
         self._errors: list[ImportRowError] = []
         self._doubts: list[tuple[StockLine, Doubt]] = []
@@ -218,7 +218,8 @@ class _Reader:
 
     def _read_row(self, at: int, number: int) -> None:
         table = self._table
-        name = " ".join(plain_characters(table.cell("ingredient", at)[:_TEXT_LENGTH_MAX]).split())
+        name = with_brand(*(table.cell(one, at) for one in ("brand", "ingredient")))
+        name = " ".join(plain_characters(name[:_TEXT_LENGTH_MAX]).split())
         columns = [column for column in self._amounts if column.values[at].strip("-–")]
         item = self._find(name, at, has_amount=bool(columns))
         if item is None and _is_subtotal(name):
@@ -250,8 +251,10 @@ class _Reader:
         name = name if name_key(name) in self._by_name else without_packing(name)
         item = self._by_name.get(name_key(name))
         if item is None:
+            code = self._table.cell("barcode", at)
+            code = "0" * (len(code) in {7, 11}) + code  # A spreadsheet drops a UPC's leading zero.
             with suppress(BarcodeError, KeyError):
-                return self._by_barcode[parse_barcode(self._table.cell("barcode", at))]
+                return self._by_barcode[read_barcode(code)]
         if has_amount and 0 < len(name) <= NAME_LENGTH_MAX and (item or not _is_subtotal(name)):
             self._names[printable(name)] = None
         return item

@@ -19,6 +19,7 @@ from bitebyte.files.tables.headers import (
 
 _SHARED: Final = (
     Field("ingredient", ("ingredient", "product"), is_vital=True),
+    Field("brand", ("brand",)),
     Field("barcode", ("barcode",)),
     Field("unit", ("unit",)),
     Field("size", ("size",), "quantity", is_vital=True),
@@ -37,7 +38,10 @@ _EACH: Final = ("each", "unit", "einheit", "unité", "unidad")
 
 def _choose_shared(mapping: TableMapping) -> None:
     choose_names(mapping, "ingredient")
-    for name in ("barcode", "size", "per_case"):
+    if not mapping.of("ingredient") and not mapping.is_asked("ingredient"):
+        for column in mapping.free("brand")[:1]:
+            mapping.assign(column, "ingredient")
+    for name in ("brand", "barcode", "size", "per_case"):
         mapping.choose(name, fits=lambda column: bool(column.filled))
     for column in mapping.of("size"):
         if column.heading.name == ("volume",) and not column.is_stated:  # Per unit or total?

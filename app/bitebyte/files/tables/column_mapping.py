@@ -202,6 +202,8 @@ class TableMapping:
         # `Cost (cents, net)` is still in cents after the user has mapped it to the price.
         words = column.heading.qualifier or (() if column.heading.name else words_of(column.header))
         parts = [(word,) for word in words if holds == "quantity" or (word,) in MONEY_SCALES]
+        if field == "size":  # In `Bottle (ml)`, the measure comes after the thing measured.
+            parts.reverse()
         units = (self.read_unit(one, holds) for one in (words, *parts))
         column.unit = column.unit or next(filter(None, units), "")
 

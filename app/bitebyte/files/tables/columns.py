@@ -54,3 +54,10 @@ ON_SALE: Final = {
     "s": True,
 }
 """The accepted values of a column such as `Status` or `Available for sale`."""
+
+
+def means_on_sale(field: str, value: str) -> bool | None:
+    """Reads a value of the field `available` or `archived`. Returns None for an unknown one."""
+    said = ON_SALE.get(value.casefold())
+    is_negated = field == "archived" and (value.casefold() in FLAGS or len(value) == 1)
+    return None if said is None else said != is_negated

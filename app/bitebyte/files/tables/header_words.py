@@ -55,6 +55,8 @@ MEANINGS: Final = {
     "ingredient": "ingredient, ingredients, ingredient name, component, stock item, zutat, zutaten,"
     " ingrediente, ingredientes, ingredienti, ingrediënten, składnik, ingredience, ingrediens,"
     " ing, ингредиент, 原料, 材料, 配料",
+    "brand": "brand, brand name, producer, distillery, brewery, winery, manufacturer, marke,"
+    " hersteller, marque, marca, 品牌",
     "amount": "amount",
     "quantity": "quantity, qty, measure, how much, # of, no of, number of, menge, anzahl, quantité,"
     " qté, nombre de, cantidad, cant, quantità, quantidade, qtd, hoeveelheid, aantal, ilość,"
@@ -70,7 +72,9 @@ MEANINGS: Final = {
     " rinde, porzioni, 份数, 杯数, 人份, batch size",
     "surcharge": "surcharge, price difference, aufpreis, supplément, suplemento, 加价",
     "size": "size, sizes, serving size, bottle size, unit size, pack size, volume, contents, größe,"
-    " content,"
+    " content, bottle volume, bottle capacity, bottle contents, can size, can volume, keg size,"
+    " keg volume, container size, container volume, unit volume, volume per bottle, size per"
+    " bottle, flascheninhalt, flaschenvolumen,"
     " groesse, inhalt, füllmenge, gebindegröße, flaschengröße, taille, format, contenance, tamaño,"
     " formato, contenido, 规格, 容量, 尺寸, 杯型",
     "variation": "variation, variations, variation name, variant, variant name, variant title,"
@@ -86,9 +90,11 @@ MEANINGS: Final = {
     " product option description, variant option one value",
     "parent": "parent, übergeordnetes produkt, superior, 父级",
     "archived": "archived, deleted, inactive, disabled, discontinued, hidden, archiviert, gelöscht,"
+    " hide, unavailable, not available, not active, not for sale, off menu, ausgeblendet,"
     " inaktiv, archivé, supprimé, archivado, eliminado, 已归档, 已存档, 已删除, 已下架, 停售,"
     " アーカイブ済み",
     "available": "available, available for sale, for sale, sellable, active, enabled, published,"
+    " on menu, on the menu, show on menu,"
     " visible, is variation visible, status, verfügbar, zum verkauf verfügbar, verfügbar für den"
     " verkauf, verkäuflich, aktiv, aktiviert, veröffentlicht, disponible, disponible à la vente,"
     " en vente, actif, activé, publié, statut, disponible para la venta, activo, habilitado,"

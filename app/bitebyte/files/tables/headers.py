@@ -2,11 +2,13 @@
 
 import re
 import unicodedata
+from collections.abc import Iterable
 from functools import lru_cache
 from typing import Final
 
 import msgspec
 
+from bitebyte.domain.inventory.ingredient_details import UnitConversion, spelled_unit
 from bitebyte.domain.kernel.names import fold
 from bitebyte.files.measures.known_measures import MEASURES, Measure
 from bitebyte.files.money.decimal_numbers import plain_characters
@@ -22,7 +24,9 @@ _WORD: Final = re.compile(
     rf"[{_IDEOGRAPH}]|[0-9]+(?:[.,][0-9]+)?|[^\W\d_{_IDEOGRAPH}]+°?|[#%$¢-¥\u20a0-\u20bf฿]"
 )
 _CAMEL: Final = re.compile(r"(?<=[a-z]{2})(?=[A-Z][a-z])")
-_SLOT: Final = re.compile(r"[1-9][0-9]?")
+_SLOT: Final = re.compile(r"[1-9]?[0-9]")
+_PATH: Final = re.compile(r"(.*?[^\W\d_])[\W_]*([1-9]?[0-9])[\W_]+([^\W\d_].*)")
+"""Matches a field of a numbered item: `ingredients/0/amount`, `Ingredient 1 unit`."""
 _AROUND: Final = " ()[]/-–:,.*_"
 
 Words = tuple[str, ...]
@@ -46,6 +50,11 @@ def _words_of(text: str) -> Words:
 def name_key(name: str) -> str:
     """Normalises a name for comparison: folded, with ASCII digits and quotes."""
     return fold(plain_characters(name))
+
+
+def with_brand(brand: str, name: str) -> str:
+    """Joins the cells of a brand and an item into one name, unless the item has the brand in it."""
+    return name if set(words_of(brand)) <= set(words_of(name)) else f"{brand} {name}".strip()
 
 
 def phrases(listed: str) -> frozenset[Words]:
@@ -79,8 +88,12 @@ class Heading(msgspec.Struct, frozen=True):
     is_leading: bool = False
     """Whether the header starts with `name`."""
     is_bracketed: bool = False
-    is_numbered: bool = False
-    """Whether the header has an index, as in `Ingredient 2`."""
+    slot: int | None = None
+    """The header's index, as in `Ingredient 2`."""
+
+    @property
+    def is_numbered(self) -> bool:
+        return self.slot is not None
 
 
 def read_heading(header: str) -> Heading:
@@ -91,12 +104,19 @@ def read_heading(header: str) -> Heading:
 @lru_cache(maxsize=_CACHED_MAX)
 def _read_heading(header: str) -> Heading:
     text = _CAMEL.sub(" ", unicodedata.normalize("NFKC", header)).removeprefix("str ")
+    if (of_line := _of_a_recipe_line(text)) is not None:
+        return of_line
     found = list(_WORD.finditer(text))
+    if len(found) > 1 and found[0][0].casefold() == "is":  # `is_active`
+        flag = _read_heading(text[found[1].start() :])
+        if flag.meaning in {"available", "archived"} and words_of(text) not in _MEANINGS:
+            return flag
     unnumbered = [match for match in found if not _SLOT.fullmatch(match[0])]
     whole = tuple(_plain(match[0]) for match in unnumbered)
     is_numbered = len(found) == len(unnumbered) + 1
     if whole in _MEANINGS and (is_numbered or len(found) == len(whole)):
-        return Heading(_MEANINGS[whole], whole, is_leading=True, is_numbered=is_numbered)
+        slot = next((int(match[0]) for match in found if match not in unnumbered), None)
+        return Heading(_MEANINGS[whole], whole, is_leading=True, slot=slot)
     words = tuple(_plain(match[0]) for match in found)
     if words in UNIT_WORDS:
         return Heading("measure", (), words, text, is_leading=True)
@@ -117,8 +137,20 @@ def _read_heading(header: str) -> Heading:
         f"{text[: found[start].start()]} {text[found[end - 1].end() :]}".strip(_AROUND),
         is_leading=start == 0,
         is_bracketed=bracket is not None and (start, end) == (0, before),
-        is_numbered=is_numbered,
+        slot=int(words[end]) if is_numbered else None,
     )
+
+
+def _of_a_recipe_line(text: str) -> Heading | None:
+    """Parses a column of a flattened list of recipe lines, or returns None for any other."""
+    path = _PATH.fullmatch(text)
+    if path is None or _MEANINGS.get(words_of(path[1])) not in {"ingredient", "recipe"}:
+        return None
+    field = _read_heading(path[3].rstrip("]"))
+    if field.meaning == "measure":  # `Ingredient 1 (ml)` is read like any header with a unit.
+        return None
+    meaning = "ingredient" if field.meaning == "product" else field.meaning
+    return msgspec.structs.replace(field, meaning=meaning, slot=int(path[2]))
 
 
 def _name_in(words: Words) -> tuple[int, int] | None:
@@ -169,3 +201,13 @@ def kind_of(unit: str) -> str:
     if isinstance(known, Measure):
         return known.unit if known.factor == 1 else " ".join(words)
     return known.name
+
+
+def stored_unit(unit: str, base_unit: str, conversions: Iterable[UnitConversion]) -> str:
+    """Returns the ingredient's own name for a unit: `bottle` for `Flaschen` or `btl`. A bottle of
+    something that is counted is a piece. Any other unit is returned unchanged."""
+    own, kind = [spelled_unit(one.unit) for one in conversions], kind_of(unit)
+    same = [one for one in own if one == unit.casefold()] or [u for u in own if kind_of(u) == kind]
+    if len(same) == 1:
+        return same[0]
+    return "piece" if base_unit == "mpc" and kind in {"bottle", "can", "bag", "jar"} else unit

@@ -7,7 +7,7 @@ import msgspec
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.barcode_commands import SaveIngredient
-from bitebyte.domain.inventory.barcodes import barcode_scope
+from bitebyte.domain.inventory.barcodes import barcode_scope, stored_forms
 from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL, Ingredient, Tracking
 from bitebyte.domain.inventory.ingredient_commands import CreateIngredient, UpdateIngredient
 from bitebyte.domain.inventory.ingredient_details import (
@@ -30,7 +30,7 @@ from bitebyte.service.inventory.ingredient_views import (
     kept_ingredients,
     with_details,
 )
-from bitebyte.service.inventory.stock_defaults import default_threshold
+from bitebyte.service.inventory.stock_defaults import default_threshold, with_usual_bottle
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.inventory.typed_quantities import (
     TypedQuantity,
@@ -132,8 +132,9 @@ class Inventory:
         `barcode_taken`, `unit_mismatch` or `validation_failed`."""
         kept_in = convert(TypedQuantity("1", unit))
         own = _conversions(conversions, kept_in.base_unit)
-        limit = threshold and convert_threshold(threshold, kept_in.unit, own or ())
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
+        sizes = with_usual_bottle(name, kept_in.base_unit, own or (), bar.value.timezone)
+        limit = threshold and convert_threshold(threshold, kept_in.unit, sizes)
         if wants_threshold and limit is None and tracking == Tracking.EXACT:
             details = IngredientDetails("", own or ())
             limit = default_threshold(name, kept_in.unit, details, bar.value.timezone)
@@ -179,7 +180,8 @@ class Inventory:
             conversions = _conversions(update.conversions, before.base_unit)
             stored = () if details is None else details.conversions
             own = stored if conversions is None else conversions
-            limit = update.threshold and convert_threshold(update.threshold, before.unit, own)
+            sizes = with_usual_bottle(before.name, before.base_unit, own, bar.timezone)
+            limit = update.threshold and convert_threshold(update.threshold, before.unit, sizes)
             has_none = limit is None and (is_upgraded or before.threshold_base is None)
             is_tracked = (update.tracking or before.tracking) == Tracking.EXACT
             if update.wants_threshold and has_none and is_tracked:
@@ -255,11 +257,12 @@ class Inventory:
         """Finds the ingredient with a normalised barcode, if any. Raises Denied `bar_not_found`."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         index = await self._backend.settle(intent)
-        claim = await self._backend.row(NameClaim, (barcode_scope(bar.value.id), barcode), intent)
-        if claim is None or not claim.holder_id:
-            return At(None, index)
-        kept = await kept_ingredients(self._backend, (claim.holder_id,))
-        return At(kept.get(claim.holder_id), index)
+        for code in stored_forms(barcode):
+            claim = await self._backend.row(NameClaim, (barcode_scope(bar.value.id), code), intent)
+            if claim is not None and claim.holder_id:
+                kept = await kept_ingredients(self._backend, (claim.holder_id,))
+                return At(kept.get(claim.holder_id), index)
+        return At(None, index)
 
     async def record_movement(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, movement: NewMovement

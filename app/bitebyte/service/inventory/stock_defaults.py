@@ -5,7 +5,12 @@ from typing import Final
 from bitebyte.classics.brands import identify
 from bitebyte.classics.library import Kind
 from bitebyte.classics.packs import BOTTLE, Pack, usual_pack
-from bitebyte.domain.inventory.ingredient_details import IngredientDetails, spelled_unit
+from bitebyte.domain.inventory.ingredient_details import (
+    IngredientDetails,
+    UnitConversion,
+    parse_conversion,
+    spelled_unit,
+)
 from bitebyte.domain.kernel.units import (
     KNOWN_UNITS,
     MILLIONTHS,
@@ -47,6 +52,17 @@ def own_pack(details: IngredientDetails) -> Pack | None:
     if details.pack_unit is None or details.pack_base is None:
         return None
     return Pack(spelled_unit(details.pack_unit), details.pack_base)
+
+
+def with_usual_bottle(
+    name: str, base_unit: str, conversions: tuple[UnitConversion, ...], timezone: str
+) -> tuple[UnitConversion, ...]:
+    """Adds the bottle in which stock levels show an ingredient that has no units of its own."""
+    pack = None if conversions else pack_of(name, base_unit, None, timezone)
+    if pack is None or pack.unit != BOTTLE:
+        return conversions
+    size = format_amount(pack.size_base, "ml")
+    return (parse_conversion("1", BOTTLE, size, "ml", base_unit=base_unit),)
 
 
 def default_threshold(

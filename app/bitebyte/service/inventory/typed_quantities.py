@@ -11,6 +11,7 @@ from bitebyte.domain.inventory.ingredient_details import (
 )
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import Quantity, QuantityError, find_unit, parse_quantity
+from bitebyte.files.tables.headers import stored_unit
 from bitebyte.service.kernel.errors import Denied
 
 
@@ -82,7 +83,7 @@ def convert_threshold(
     try:
         quantity = convert_typed(
             typed.amount,
-            typed.unit,
+            stored_unit(typed.unit, kept_in.base_unit, conversions),
             base_unit=kept_in.base_unit,
             conversions=conversions,
             allows_zero=True,

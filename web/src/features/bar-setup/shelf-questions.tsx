@@ -48,7 +48,7 @@ function Question({ question, kindName }: { question: ShelfQuestionAnswer; kindN
         required
         min={0}
         max={100}
-        step={0.1}
+        step="any"
         value={abv}
         onChange={(event) => setAbv(event.currentTarget.value)}
       />

@@ -88,7 +88,7 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
           <Field
             label={t`ABV (%)`}
             inputMode="decimal"
-            pattern="\d{1,3}([.,]\d)?"
+            pattern="\d{1,3}([.,]\d+)?"
             value={typed.abv}
             hint={t`Leave empty to calculate it from the ingredients`}
             error={

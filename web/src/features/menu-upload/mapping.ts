@@ -77,6 +77,7 @@ export function fieldName(field: string, isStock: boolean): string {
     optional: t`Optional`,
     garnish: t`Garnish`,
     substitutes: t`Substitutes`,
+    brand: t`Brand`,
     barcode: t`Barcode`,
     per_case: t`Units per case`,
     total: t`Line total`,

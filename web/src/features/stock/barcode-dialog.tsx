@@ -9,6 +9,7 @@ import { fold } from "~/lib/fold";
 import { describeError } from "~/lib/problem";
 import { useChangeIngredient, type Ingredient } from "./api";
 import { BarcodeEntry } from "./barcode-entry";
+import { normalizeBarcode } from "./read-barcode";
 
 const SHOWN_MAX = 6; // As many as fit above a phone's keyboard.
 
@@ -23,7 +24,7 @@ interface BarcodeDialogProps {
 export function BarcodeDialog({ bar, shelf, onFound, onClose }: BarcodeDialogProps) {
   const [unknown, setUnknown] = useState<string | null>(null);
   const look = (code: string) => {
-    const known = shelf.find(({ barcodes }) => barcodes.includes(code));
+    const known = shelf.find(({ barcodes }) => barcodes.some((one) => normalizeBarcode(one) === code));
     if (known === undefined) setUnknown(code);
     else onFound(known);
   };

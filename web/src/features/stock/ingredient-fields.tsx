@@ -69,7 +69,9 @@ export function AboutFields(props: Omit<FieldsProps<About>, "opened"> & { opened
 
 export function AlertFields({ opened, typed, error, onChange }: FieldsProps<Details>) {
   const unit = typed.alertUnit;
-  const units = new Set([opened.unit, unit, ...opened.conversions.map((conversion) => conversion.unit)]);
+  const newPack = typed.packSize.trim() && typed.packUnit.trim(); // It is saved together with the alert.
+  const own = opened.conversions.map((conversion) => conversion.unit);
+  const units = new Set([opened.unit, unit, ...own, ...(newPack ? [newPack] : [])]);
   return (
     <FieldRow>
       <Field
@@ -155,7 +157,7 @@ export function ContentsFields({ opened, typed, onChange }: FieldsProps<Contents
         type="number"
         min={0}
         max={100}
-        step={0.1}
+        step="any"
         value={typed.abv}
         onChange={(event) => onChange({ abv: event.currentTarget.value })}
       />

@@ -17,7 +17,7 @@ export async function createBarcodeReader(): Promise<ReadBarcode> {
   const Native = (globalThis as { BarcodeDetector?: DetectorClass }).BarcodeDetector;
   const known = (await Native?.getSupportedFormats().catch(() => [])) ?? [];
   if (Native !== undefined && FORMATS.every((format) => known.includes(format))) {
-    const detector = new Native({ formats: FORMATS });
+    const detector = new Native({ formats: [...FORMATS, ...known.filter((format) => format === "upc_e")] });
     return async (video) => (await detector.detect(video))[0]?.rawValue ?? null;
   }
   const { readBarcodeOf } = await import("./barcode-library");
@@ -28,5 +28,21 @@ export async function createBarcodeReader(): Promise<ReadBarcode> {
 export function normalizeBarcode(typed: string): string | null {
   const digits = typed.replaceAll(/[\s-]/g, "");
   if (!/^(\d{8}|\d{12,14})$/.test(digits)) return null;
-  return digits.length === 12 ? `0${digits}` : digits;
+  const code = expandUpcE(digits) ?? digits;
+  return code.length === 12 ? `0${code}` : code;
+}
+
+/** The UPC-A that a small can's UPC-E stands for; null for any other code. */
+function expandUpcE(digits: string): string | null {
+  if (!/^0\d{7}$/.test(digits)) return null;
+  const mode = Number(digits[6]);
+  const body =
+    mode < 3
+      ? `${digits.slice(0, 3)}${mode}0000${digits.slice(3, 6)}`
+      : mode < 5
+        ? `${digits.slice(0, mode + 1)}00000${digits.slice(mode + 1, 6)}`
+        : `${digits.slice(0, 6)}0000${mode}`;
+  const code = body + digits.slice(7);
+  const weighed = code.split("").reduce((sum, digit, at) => sum + Number(digit) * (at % 2 === 0 ? 3 : 1), 0);
+  return weighed % 10 === 0 ? code : null;
 }

@@ -16,7 +16,7 @@ from bitebyte.api.schemas.inventory.batches import BatchRecipeAnswer, batch_reci
 from bitebyte.api.schemas.menu.product_details import AllergenName
 from bitebyte.api.schemas.prices import Price, price_of
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
-from bitebyte.domain.inventory.barcodes import BARCODES_MAX, parse_barcode
+from bitebyte.domain.inventory.barcodes import BARCODES_MAX, read_barcode
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ingredient_details import (
     CONVERSIONS_MAX,
@@ -87,7 +87,7 @@ Conversions = Annotated[
 Barcode = Annotated[
     str,
     Field(max_length=BARCODE_TEXT_MAX, examples=["5000299225004"]),
-    AfterValidator(parse_barcode),
+    AfterValidator(read_barcode),
 ]
 
 
