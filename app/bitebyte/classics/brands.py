@@ -2,68 +2,52 @@
 
 A wrong match puts a wrong drink on the menu, or calls an alcoholic one alcohol-free. So a name does
 not match if it also names another product (`Rhubarb gin`, `Bacardi Mojito`), or if the strength
-contradicts it. A name that leaves the strength open (`Harbour seltzer`) is an uncertain match.
+contradicts it: the kind is then only a candidate to ask about. A name that leaves the strength open
+(`Harbour seltzer`) is an uncertain match. Only whole words count, in any order.
 """
 
 import functools
 import re
-from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final, NamedTuple
 
 from bitebyte.classics.library import Kind, library
-from bitebyte.read_models.search_index import search_words
-
-Words = tuple[str, ...]
+from bitebyte.classics.vocabulary import (
+    Family,
+    Phrase,
+    Words,
+    is_misspelling,
+    name_words,
+    vocabulary,
+    without_links,
+)
 
 _NAMES_CACHED_MAX: Final = 4_096
 """A large bar has 300 ingredients, and every change on its shelf page matches all of them."""
 _PHRASE_WORDS_MAX: Final = 10
-"""The most words in a library name or alias. Each Chinese character counts as a word."""
+"""The most words in the name of a drink or maker. Each Chinese character counts as a word."""
 _UNBRANDED: Final = frozenset({"kitchen", "garnishes"})
 """Groups in which an unknown word indicates a different product, not a brand: `Oat cream`."""
 
 _ABV_PERMILLE_BY_GROUP: Final = {"spirits": range(300, 801), "liqueurs": range(105, 801)}
 """Premixed drinks are sold at up to 10 %, and bottled cocktails seldom reach 30 %."""
 _PROOFS: Final = range(50, 200)
-"""Bare numbers that may be a proof, as in `Bacardi 151`. Smaller ones are usually ages."""
+"""Bare numbers that may be a proof, as in `Bacardi 151`."""
+_AGES: Final = range(5, 31)
+"""Numbers that may be an age. A younger rum is often white."""
 
-_SIZE: Final = re.compile(r"\b[0-9]+[.,][0-9]+ ?c?l\b|\b0[.,][1-9][0-9]*(?![0-9]| ?%)", re.I)
-_PERCENT: Final = re.compile(r"(?<![0-9])([0-9]{1,3})(?:[.,]([0-9]+))? ?%")
-_AMOUNT: Final = re.compile(r"([0-9]+x)?[0-9]+(ml|cl|l|oz|g|kg|x|y|yo)?")
+_SIZE: Final = re.compile(
+    r"\b(?:[0-9]+ ?[x\u00d7] ?)?[0-9]+(?:[.,][0-9]+)? ?"
+    r"(?:[mcd]?l|ltr?|lit(?:re|er)s?|(?:fl\.? ?)?oz|k?g|pack|pk)\b"
+    r"|\b0[.,][1-9][0-9]*(?![0-9]| ?%)|\b[0-9]+ ?x\b|\bx ?[0-9]+\b",
+    re.I,
+)
+_PERCENT: Final = re.compile(r"(?<![0-9])([0-9]{1,3})(?:[.,]([0-9]+))? ?[%\u00b0]")
+_PROOF: Final = re.compile(r"\b([0-9]{2,3})[ -]?proof\b", re.I)
+_GLUED_AGE: Final = re.compile(r"(?<=[0-9])(?:yo?|yrs?)\b", re.I)
 
-_NEUTRAL: Final = frozenset(
-    search_words(
-        "fresh frisch frischer fresco frais 鲜 organic bio house premium old dry the "
-        "de d of au a la and ml cl l oz g kg leaf slice piece x litre liter bottle keg "
-        "vol abv alc no year years anos ans jahre original classic reserve label"
-    )
-)
-_SOFT_BRANDS: Final = frozenset(
-    search_words(
-        "Schweppes Fever-Tree Thomas Henry Britvic Canada Goldberg Monin Tropicana Granini"
-    )
-)
-"""Makers of mixers and syrups whose name does not suggest alcohol."""
-_MAYBE_ALCOHOLIC: Final = frozenset(search_words("seltzer beer 啤"))
+_MAYBE_ALCOHOLIC: Final = "seltzer beer 啤"
 """Hard seltzer and alcoholic ginger beer are often listed under the name of the soft drink."""
-_PREMIXES: Final = (
-    "cocktail", "cocktails", "ice", "breezer", "cooler", "RTD", "premixed", "G&T", "highball",
-    "spritz", "punch", "sour", "mule", "fizz", "smash", "colada", "鸡尾酒", "预调",
-)  # fmt: skip
-"""Words that mark a premixed drink, in addition to the names of the classics."""
-_OTHER_PRODUCT: Final = frozenset(
-    search_words(
-        "alcoholic hard free non zero virgin alkoholfrei alkoholfreier sin sans cero 无 0 "
-        "spiced flavored flavoured infused overproof washed cask barrel black gold "
-        "vanilla caramel toffee chocolate cinnamon hazelnut almond peanut walnut pepper chili "
-        "strawberry rhubarb mango melon watermelon apricot pear plum banana berry citron limon "
-        "fire rose rosato bianco cider vinegar mix premix jam peel zest powder extract "
-        "味 汁 浆 果 蜜 莓 桃 椰 姜 橙 柠 奶 咖 糖 茶 黑 粉"
-    )
-)
-"""Words that mark a different product. So do the names of all other kinds: `Honey whiskey` is
-rejected because of `Honey syrup`."""
 
 
 class KindMatch(NamedTuple):
@@ -75,136 +59,293 @@ class KindMatch(NamedTuple):
     """The declared ABV, falling back to the one in the name and then to the kind's typical ABV."""
 
 
-class _Index(NamedTuple):
-    kinds: dict[Words, Kind]
-    """Kinds by each of their names and aliases."""
-    own_words: dict[str, set[str]]
-    """The words in each kind's names and aliases, by kind name."""
-    telling_words: frozenset[str]
-    """Words that identify a product, as opposed to a brand."""
-    mixed_drinks: frozenset[Words]
+class Recognition(NamedTuple):
+    """A match, candidates to ask about, or neither."""
+
+    match: KindMatch | None
+    candidates: tuple[Kind, ...]
+    """The kinds that the name may mean, best first. Empty if the match is certain."""
+
+    @property
+    def kind(self) -> Kind | None:
+        """The kind, if it is certain."""
+        return self.match.kind if self.match is not None and self.match.is_certain else None
+
+
+class _Label(NamedTuple):
+    """A name, and what the vocabulary finds in it."""
+
+    words: Words
+    spans: dict[Words, int]
+    """Each run of words, and where it first starts."""
+    phrases: list[Phrase]
+    families: list[Family]
+    """The families that it names, itself or by a maker."""
+
+
+class _Reading(NamedTuple):
+    """A label read as one kind."""
+
+    kind: Kind
+    phrases: list[Phrase]
+    others: frozenset[str]
+    """The words that the kind does not explain."""
+    overrules_brand: bool
+    is_contradicted: bool
 
 
 @functools.lru_cache(maxsize=_NAMES_CACHED_MAX)
-def identify(name: str, abv_permille: int | None = None) -> KindMatch | None:
-    """Matches a name, and the strength if one is declared, to a kind; None if no kind fits.
+def recognise(name: str, abv_permille: int | None = None) -> Recognition:
+    """Matches a name, and the strength if one is declared, to a kind or to candidates.
 
-    The result is never uncertain when a strength is declared, so declaring one settles any doubt.
+    A match is never uncertain when a strength is declared, so declaring one settles any doubt.
     """
+    label = _label(_words(name))
+    readings = _readings(label)
+    fitting = [one for one in readings if not one.is_contradicted]
+    best = [one for one in fitting if _rank(one) == _rank(fitting[0])]
     stated = _stated_abv_permille(name)
-    words = _words(_PERCENT.sub(" ", name))
-    found = _find_kind(words)
-    if found is None:
-        return None
-    kind, place = found
-    mixed = [
-        span
-        for span in _spans(words)
-        if words[span] in _index().mixed_drinks
-        and not place.start <= span.start < span.stop <= place.stop
-    ]
-    # `Bacardi Mojito` is a mojito, but `Aviation gin` may be a gin.
-    if any(span.stop > place.start for span in mixed):
-        return None
-    # On a juice or a cream, a percentage need not be alcohol.
-    known = stated if abv_permille is None and kind.abv_permille else abv_permille
-    if known is not None:
-        return KindMatch(kind, True, known) if known in _strengths_of(kind) else None
-    is_certain = not mixed and not stated and _is_plain(kind, words, place)
-    return KindMatch(kind, is_certain, kind.abv_permille)
+    found = _match(best[0], label, stated, abv_permille) if len(best) == 1 else None
+    if found is not None:
+        return Recognition(found, () if found.is_certain else (found.kind,))
+    candidates = _candidates(label, readings)
+    if not candidates and (respelled := _respelled(label.words)) != label.words:
+        label = _label(respelled)
+        candidates = _candidates(label, _readings(label))
+    return Recognition(None, candidates)
+
+
+def identify(name: str, abv_permille: int | None = None) -> KindMatch | None:
+    """Returns the match of `recognise`, or None if there are at most candidates."""
+    return recognise(name, abv_permille).match
 
 
 def kind_of(name: str) -> Kind | None:
     """Returns the kind of an ingredient with no declared ABV, or None if it is uncertain."""
-    found = identify(name)
-    return found.kind if found is not None and found.is_certain else None
+    return recognise(name).kind
+
+
+def family_names(kind: Kind) -> tuple[str, ...]:
+    """Returns the names of the kind's family, such as whiskey for bourbon."""
+    family = vocabulary().families.get(kind.name)
+    return () if family is None else family.names
+
+
+def is_plain_name(name: str, kind: Kind) -> bool:
+    """Returns whether the name is just the kind's own, in any language, with no brand or style."""
+    family, words = vocabulary().families.get(kind.name), without_links(_words(name))
+    names = family.names if family is not None and family.default == kind.name else ()
+    spellings = (*library().spellings(kind.name), *names)
+    return any(words == without_links(name_words(one)) for one in spellings)
 
 
 def find_kinds(text: str) -> list[Kind]:
-    """Returns the text's best match, then every kind with the text in a name or alias."""
-    sought = " ".join(_words(text))
-    found = [] if (best := identify(text)) is None else [best.kind]
-    if sought:
-        found += [kind for words, kind in _index().kinds.items() if sought in " ".join(words)]
-    return list(dict.fromkeys(found))
+    """Returns the text's match or candidates, then the kinds that it may be the start of."""
+    found, typed = recognise(text), _words(text)
+    kinds = list(found.candidates if found.kind is None else [found.kind])
+    if typed:
+        phrases = [one for listed in vocabulary().phrases.values() for one in listed]
+        phrases = [one for one in phrases if set(typed[:-1]) <= set(one.words)]
+        # `gin` is a word of its own, so it is not the start of `ginger`.
+        begun = [one for one in phrases if typed[-1] in one.words] or [
+            one for one in phrases if any(word.startswith(typed[-1]) for word in one.words)
+        ]
+        names = {one.kind.name for one in begun}
+        kinds += [kind for kind in library().kinds.values() if kind.name in names]
+    return list(dict.fromkeys(kinds))
 
 
-def _find_kind(words: Words) -> tuple[Kind, slice] | None:
-    """Finds the longest name or alias that no other word contradicts; returns its kind and span."""
-    for span in _spans(words):
-        kind = _index().kinds.get(words[span])
-        if kind is None:
+def _words(name: str) -> Words:
+    """Splits a name into words, dropping strengths and sizes (`0.7 l` must not look like 0%)."""
+    bare = _SIZE.sub(" ", _PROOF.sub(" ", _PERCENT.sub(" ", name)))
+    words = name_words(_GLUED_AGE.sub(" year", bare))
+    return tuple(
+        "aged" if word == "year" and at and _is_in(words[at - 1], _AGES) else word
+        for at, word in enumerate(words)
+    )
+
+
+def _label(words: Words) -> _Label:
+    known = vocabulary()
+    spans = {
+        words[start : start + length]: start
+        for start in reversed(range(len(words)))
+        for length in range(1, min(len(words) - start, _PHRASE_WORDS_MAX) + 1)
+    }
+    families = [
+        family
+        for span in spans
+        if (family := known.family_names.get(span) or known.makers.get(span))
+    ]
+    # A brand implies its family, and a number an age: `Bacardi 10` is `Bacardi aged rum`.
+    present = set(words).union(["aged"] if any(_is_in(word, _AGES) for word in words) else [])
+    brands = (one.kind.name for one in _phrases(present, spans) if one.is_brand)
+    for family in (*families, *filter(None, map(known.families.get, brands))):
+        present.update(name_words(family.names[0]))
+    phrases = [one for one in _phrases(present, spans) if not one.required.isdisjoint(words)]
+    if not phrases and any(span in known.makers for span in spans):
+        phrases = [one for one in _phrases(present, spans) if "aged" in one.required]
+    return _Label(words, spans, phrases, families)
+
+
+def _phrases(present: set[str], spans: dict[Words, int]) -> list[Phrase]:
+    """Returns the phrases whose words are all present. Chinese ones must keep their order."""
+    return [
+        one
+        for word in sorted(present)
+        for one in vocabulary().phrases.get(word, ())
+        if one.required <= present and (one.words[0].isascii() or one.words in spans)
+    ]
+
+
+def _readings(label: _Label) -> list[_Reading]:
+    """Reads the label as each kind that it mentions, best first."""
+    phrases = label.phrases
+    if not phrases:
+        for name, family in vocabulary().family_names.items():
+            rest = set(label.words).difference(name, vocabulary().neutral)
+            if family.default and name in label.spans and not rest:
+                phrases = [Phrase(library().kinds[family.default], name, frozenset(name), False)]
+    kinds = {one.kind.name: one.kind for one in phrases}
+    readings = (_reading(kind, label._replace(phrases=phrases)) for kind in kinds.values())
+    return sorted(readings, key=_rank)
+
+
+def _rank(reading: _Reading) -> tuple[bool, int]:
+    return reading.overrules_brand, -max(len(one.required) for one in reading.phrases)
+
+
+def _reading(kind: Kind, label: _Label) -> _Reading:
+    known = vocabulary()
+    family = known.families.get(kind.name)
+    own = [one for one in label.phrases if one.kind is kind]
+    explained = {*known.own_words[kind.name], *(word for one in own for word in one.words)}
+    for span in label.spans:
+        is_maker = family is not None and known.makers.get(span) is family
+        is_soft = not kind.abv_permille and span in known.soft_brands
+        if is_maker or is_soft or span in known.qualifiers[kind.name]:
+            explained.update(span)
+    rivals = [one for one in label.phrases if not one.required - known.neutral <= explained]
+    # A distiller makes several kinds of its family: `Bacardi dark rum`, `Gordon's sloe gin`.
+    overruled = [
+        one
+        for one in rivals
+        if one.is_brand
+        and one.kind.group != "liqueurs"
+        and family is not None
+        and known.families.get(one.kind.name) is family
+        and not all(it.is_brand for it in own)
+    ]
+    explained.update(word for one in overruled for word in one.words)
+    others = frozenset(label.words) - explained - known.neutral
+    is_contradicted = len(rivals) > len(overruled) or any(
+        _is_telling(word) or (kind.group in _UNBRANDED and not word.isdigit()) for word in others
+    )
+    return _Reading(kind, own + overruled, others, bool(overruled), is_contradicted)
+
+
+def _is_telling(word: str) -> bool:
+    """Returns whether the word names a product, or resembles a flavour: `Rasberry`, `Erdbeere`."""
+    known = vocabulary()
+    if word in known.telling or word.endswith(known.flavour_endings):
+        return True
+    return any(is_misspelling(word, one) for one in known.flavours)
+
+
+def _match(
+    reading: _Reading, label: _Label, stated: int | None, declared: int | None
+) -> KindMatch | None:
+    kind = reading.kind
+    named = {word for one in reading.phrases for word in one.required}
+    start = next((at for at, word in enumerate(label.words) if word in named), 0)
+    ends = list(_mixed_drink_ends(reading, label))
+    # `Bacardi Mojito` is a mojito, but `Aviation gin` may be a gin.
+    if any(end > start for end in ends):
+        return None
+    # On a juice or a cream, a percentage need not be alcohol.
+    known = stated if declared is None and kind.abv_permille else declared
+    if known is not None and known not in _strengths_of(kind):
+        return None
+    if declared is not None:
+        return KindMatch(kind, True, declared)
+    is_open = bool(ends or stated) or any(_is_in(word, _PROOFS) for word in reading.others)
+    is_certain = (known is not None or not is_open) and _is_plain(reading, label, start)
+    return KindMatch(kind, is_certain, kind.abv_permille if known is None else known)
+
+
+def _mixed_drink_ends(reading: _Reading, label: _Label) -> Iterator[int]:
+    """Yields the end of each mixed drink in the name, unless it is part of the kind's own name."""
+    known = vocabulary()
+    for span, start in label.spans.items():
+        if span not in known.mixed_drinks:
             continue
-        others = _unexplained(kind, (*words[: span.start], *words[span.stop :]))
-        if kind.group in _UNBRANDED:
-            if all(map(_AMOUNT.fullmatch, others)):
-                return kind, span
-        elif others.isdisjoint(_index().telling_words):
-            return kind, span
-    return None
+        is_part = span != label.words and reading.others.isdisjoint(span)
+        if not is_part and all(one.words != span for one in reading.phrases):
+            yield start + len(span)
 
 
-def _spans(words: Words) -> Iterator[slice]:
-    """Yields every run of words that could be a name, longest first."""
-    for length in range(min(len(words), _PHRASE_WORDS_MAX), 0, -1):
-        for start in range(len(words) - length + 1):
-            yield slice(start, start + length)
-
-
-def _unexplained(kind: Kind, words: Words) -> set[str]:
-    brands = () if kind.abv_permille else _SOFT_BRANDS
-    return set(words).difference(_index().own_words[kind.name], _NEUTRAL, brands)
-
-
-def _is_plain(kind: Kind, words: Words, place: slice) -> bool:
-    """Returns whether the name alone shows that the ingredient has about the kind's typical ABV."""
+def _is_plain(reading: _Reading, label: _Label, start: int) -> bool:
+    """Returns whether no unknown word may make this a different product of the kind."""
+    known, kind = vocabulary(), reading.kind
+    unknown = {word for word in reading.others if not word[0].isdigit()}
     if not kind.abv_permille:
-        return _MAYBE_ALCOHOLIC.isdisjoint(words) and all(
-            map(_AMOUNT.fullmatch, _unexplained(kind, words))
+        is_soft = not known.soft_brands.isdisjoint(label.spans)
+        return not unknown and (
+            is_soft or set(label.words).isdisjoint(name_words(_MAYBE_ALCOHOLIC))
         )
+    family = known.families.get(kind.name)
+    if family is not None and family.has_editions:
+        start = min([start, *(at for span, at in label.spans.items() if span in known.makers)])
+    elif any(not one.is_brand and one.required <= set(label.words) for one in reading.phrases):
+        return True
     # An unknown word before the kind is a brand (`Acme gin`). After it, it may be another product
     # of that brand (`Smirnoff Spin`).
-    return all(
-        _AMOUNT.fullmatch(word) and not (word.isdigit() and int(word) in _PROOFS)
-        for word in _unexplained(kind, words[place.stop :])
+    return unknown.isdisjoint(label.words[start:])
+
+
+def _candidates(label: _Label, readings: Iterable[_Reading]) -> tuple[Kind, ...]:
+    """Returns the kinds that the label mentions, or else those of its family."""
+    known, kinds = vocabulary(), library().kinds
+    found = [one.kind for one in readings]
+    for family in label.families:
+        if not any(name_words(family.names[0])[0] in known.own_words[one.name] for one in found):
+            found += [kinds[name] for name in family.kinds]
+    # The noun comes last in English and German, and first in French and Spanish.
+    forms = known.forms.intersection(label.words[:1] + label.words[-1:])
+    if any(kind.abv_permille for kind in found) or "liqueur" in label.words:
+        # In `Lime vodka`, the lime is only a flavour.
+        found = [kind for kind in found if kind.group not in _UNBRANDED]
+    return tuple(dict.fromkeys(kind for kind in found if forms <= known.own_words[kind.name]))
+
+
+def _respelled(words: Words) -> Words:
+    """Replaces each unknown word that is one letter away from a word in the name of a kind."""
+    known = vocabulary()
+    return tuple(
+        word
+        if word in known.telling or word in known.neutral
+        else next((one for one in known.phrases if is_misspelling(word, one)), word)
+        for word in words
     )
+
+
+def _is_in(word: str, numbers: range) -> bool:
+    return word.isdecimal() and len(word) <= 3 and int(word) in numbers
 
 
 def _strengths_of(kind: Kind) -> range:
     """Returns the plausible ABV range in permille, which is only 0 for an alcohol-free kind."""
-    typical = kind.abv_permille
-    return _ABV_PERMILLE_BY_GROUP.get(kind.group, range(typical // 2, typical * 2 + 1))
+    typical, family = kind.abv_permille, vocabulary().families.get(kind.name)
+    usual = _ABV_PERMILLE_BY_GROUP.get(kind.group, range(typical // 2, typical * 2 + 1))
+    if family is not None and kind.group == "spirits":
+        return range(max(usual.start, family.abv_permille_min), usual.stop)
+    return usual
 
 
 def _stated_abv_permille(name: str) -> int | None:
-    """Returns the first percentage in the name, rounded up. `100%` is purity and is skipped."""
+    """Returns the first percentage in the name, rounded up, or else its US proof. `100%` is purity
+    and is skipped."""
     for whole, decimals in _PERCENT.findall(name):
         if int(whole) < 100:
             return int(whole + (decimals or "0")[0]) + bool(decimals[1:].strip("0"))
-    return None
-
-
-def _words(text: str) -> Words:
-    """Splits a name into words, dropping apostrophes and sizes (`0.7 l` must not look like 0%)."""
-    joined = text.replace("'", "").replace("\N{RIGHT SINGLE QUOTATION MARK}", "")
-    return tuple(search_words(_SIZE.sub("", joined)))
-
-
-@functools.cache
-def _index() -> _Index:
-    known = library()
-    kinds, own_words = dict[Words, Kind](), defaultdict[str, set[str]](set)
-    for kind in known.kinds.values():
-        for words in map(_words, (*known.spellings(kind.name), *kind.aliases)):
-            assert len(words) <= _PHRASE_WORDS_MAX, words
-            assert kinds.setdefault(words, kind) is kind, f"{words} names two kinds"
-            own_words[kind.name].update(words)
-    # A single Chinese character is ambiguous, because brand names use the same characters.
-    telling = {word for words in own_words.values() for word in words if len(word) > 1}
-    drinks = (
-        name
-        for one in known.classics.values()
-        for name in (*known.spellings(one.name), *one.aliases)
-    )
-    mixed_drinks = frozenset(map(_words, (*drinks, *_PREMIXES)))
-    return _Index(kinds, own_words, _OTHER_PRODUCT | telling, mixed_drinks)
+    return None if (proof := _PROOF.search(name)) is None else int(proof[1]) * 5

@@ -33,6 +33,8 @@ class Kind(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     stand_ins: tuple[str, ...] = ()
     gives: tuple[str, ...] = ()
     is_common: bool = False
+    brands: tuple[str, ...] = ()
+    qualifiers: tuple[str, ...] = ()
 
     @property
     def base_unit(self) -> str:

@@ -16,7 +16,7 @@ from typing import Final
 import msgspec
 
 from bitebyte.domain.kernel.unicode_normalization import normalize
-from bitebyte.read_models.search_synonyms import OTHER_LANGUAGE, split_compound
+from bitebyte.read_models.search_synonyms import OTHER_LANGUAGE, singular, split_compound
 
 QUERY_WORDS_MAX: Final = 8
 """Query words beyond this number are ignored."""
@@ -135,7 +135,7 @@ class SearchIndex:
         parts = split_compound(word)
         if parts:
             _keep_best(scores, self._find_all(parts))
-        return scores or self._find_misspelled(word)
+        return scores or self._find_in_both_languages(singular(word)) or self._find_misspelled(word)
 
     def _find_all(self, parts: Sequence[str]) -> dict[int, int]:
         """Scores the items that match every part of a compound word, in either language."""

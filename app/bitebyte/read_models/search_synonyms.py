@@ -56,3 +56,13 @@ def _splits(word: str) -> Iterator[tuple[str, str]]:
             first = word[:at].removesuffix(link) if link else word[:at]
             if first in OTHER_LANGUAGE:
                 yield first, last
+
+
+def singular(word: str) -> str:
+    """Removes an English plural ending from a folded word. The result is only for comparison."""
+    if len(word) <= _PART_LENGTH_MIN or word.endswith("ss"):
+        return word
+    if word.endswith(("ches", "shes", "sses", "oes")) and word != "sloes":
+        return word[:-2]
+    stem = word.removesuffix("s")
+    return f"{stem[:-2]}y" if stem.endswith("ie") else stem

@@ -7,6 +7,7 @@ from typing import Final
 
 import msgspec
 
+from bitebyte.classics.brands import family_names, recognise
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.menu.product import Product
@@ -139,13 +140,14 @@ def _texts_of(
 ) -> list[SearchText]:
     details = product.details
     foreign = [one.name for name in ingredient_names for one in translations.get(name, ())]
+    kinds = [word for name in ingredient_names for word in _kind_names(name)]
     section = [one.name for one in translations.get(product.section, ())]
     return [
         SearchText(product.name, _NAME),
         *(SearchText(translation.name, _NAME) for translation in details.translations),
         *(
             SearchText(name, _INGREDIENT, is_ingredient=True)
-            for name in (*ingredient_names, *foreign)
+            for name in (*ingredient_names, *foreign, *kinds)
         ),
         *(SearchText(tag, _INGREDIENT) for tag in (*details.tags, *details.allergens)),
         SearchText(f"{product.section} {details.glass}", _REST),
@@ -156,6 +158,14 @@ def _texts_of(
             for translation in details.translations
         ),
     ]
+
+
+def _kind_names(ingredient_name: str) -> tuple[str, ...]:
+    """Returns what a guest may call a bottle: Maker's Mark is bourbon, and whiskey."""
+    found = recognise(ingredient_name).match
+    if found is None or not found.kind.abv_permille:
+        return ()
+    return (found.kind.name, *family_names(found.kind))
 
 
 def find_in(menu: ReadyMenu, index: SearchIndex, words: str) -> list[int]:

@@ -11,7 +11,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.classics.brands import find_kinds, identify, kind_of
+from bitebyte.classics.brands import find_kinds, kind_of, recognise
 from bitebyte.classics.library import Kind, library
 from bitebyte.classics.menu_file import VolumeUnit, drink_entry, menu_entry
 from bitebyte.classics.packs import JUICES
@@ -474,7 +474,7 @@ def _outlook(
         tuple(purchases(matches, shelf)),
         frozenset(listed_as(stocked.product_names)),
         tuple(find_kinds(find)),
-        (best := identify(find)) is not None and not best.is_certain,
+        bool(recognise(find).candidates),
     )
 
 

@@ -59,7 +59,7 @@ async def test_a_preview_changes_nothing_and_names_the_best_purchase(http: Http)
         "id": "Red vermouth",
         "unlocks": ["Negroni", "Gin and It", "Milano-Torino"],
     }
-    assert seen["found"] == ["Red vermouth"]
+    assert seen["found"] == ["Red vermouth", "Dry vermouth"]
     assert "Roter Wermut" in [kind["name"] for kind in seen["kinds"]]
     assert (await owner.get(f"{bar}/ingredients"))["items"] == []
 

@@ -1,0 +1,154 @@
+"""Splits a name into comparable words, and indexes the words that the library knows."""
+
+import functools
+import re
+import tomllib
+from collections import defaultdict
+from collections.abc import Iterable, Mapping
+from importlib import resources
+from typing import Any, Final, NamedTuple
+
+import msgspec
+
+from bitebyte.classics.library import Kind, library
+from bitebyte.read_models.search_index import is_within, search_words
+from bitebyte.read_models.search_synonyms import singular
+
+Words = tuple[str, ...]
+
+_MISSPELLED_LENGTH_MIN: Final = 6
+_LINKS: Final = frozenset(search_words("the of and with de d di du del l la le a al au con y et"))
+_ELISION: Final = re.compile(r"\b([dl])['\u2019]", re.I)
+_APOSTROPHE: Final = re.compile(r"['\u2019`\u00b4\u2122]")
+_DOUBLED: Final = re.compile(r"([a-z])\1")
+
+
+class Family(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
+    """Kinds that share a name, such as the whiskeys. `vocabulary.toml` explains the fields."""
+
+    names: tuple[str, ...]
+    kinds: tuple[str, ...]
+    default: str = ""
+    makers: str = ""
+    qualifiers: str = ""
+    abv_permille_min: int = 0
+    has_editions: bool = False
+
+
+class Phrase(NamedTuple):
+    """A name, alias or brand of a kind."""
+
+    kind: Kind
+    words: Words
+    required: frozenset[str]
+    """Its words other than links such as `of`."""
+    is_brand: bool
+
+
+class Vocabulary(NamedTuple):
+    phrases: Mapping[str, list[Phrase]]
+    """Each phrase under one of its required words."""
+    own_words: Mapping[str, frozenset[str]]
+    """The words in the names and aliases of each kind and its family, by kind name."""
+    qualifiers: Mapping[str, frozenset[Words]]
+    """Further phrases that suit each kind, by kind name."""
+    families: Mapping[str, Family]
+    """By the name of each of their kinds."""
+    family_names: Mapping[Words, Family]
+    makers: Mapping[Words, Family]
+    neutral: frozenset[str]
+    forms: frozenset[str]
+    flavours: frozenset[str]
+    flavour_endings: Words
+    telling: frozenset[str]
+    """The words that identify a product, as opposed to a brand. Includes forms and flavours."""
+    soft_brands: frozenset[Words]
+    mixed_drinks: frozenset[Words]
+
+
+def name_words(text: str) -> Words:
+    """Returns a name's words without case, accents, plurals or differences in spelling."""
+    spellings = _spellings()
+    return tuple(part for word in _stems(text) for part in spellings.get(word, (word,)))
+
+
+def without_links(words: Iterable[str]) -> frozenset[str]:
+    return frozenset(words) - _LINKS
+
+
+def is_misspelling(word: str, other: str) -> bool:
+    """Returns whether two words are one edit apart. Short words are too often so by chance."""
+    shorter, longer = sorted((len(word), len(other)))
+    is_close = longer >= _MISSPELLED_LENGTH_MIN and longer - shorter <= 1
+    return is_close and word[0] == other[0] and is_within(word, other, 1)
+
+
+@functools.cache
+def vocabulary() -> Vocabulary:
+    known, data = library(), _data()
+    families = [msgspec.convert(fields, Family) for fields in data["families"].values()]
+    by_kind = {name: family for family in families for name in family.kinds}
+    phrases, own_words = defaultdict[str, list[Phrase]](list), dict[str, frozenset[str]]()
+    kinds, qualifiers = dict[frozenset[str], Kind](), dict[str, frozenset[Words]]()
+    for kind in known.kinds.values():
+        names = (*known.spellings(kind.name), *kind.aliases)
+        for name in dict.fromkeys((*names, *kind.brands)):
+            words = name_words(name)
+            phrase = Phrase(kind, words, without_links(words), name not in names)
+            assert kinds.setdefault(phrase.required, kind) is kind, f"{name} names two kinds"
+            phrases[max(sorted(phrase.required), key=len)].append(phrase)
+        family = by_kind.get(kind.name, Family((), ()))
+        sort = "liqueur" if kind.group == "liqueurs" else ""
+        own_words[kind.name] = frozenset(name_words(" ".join((*names, *family.names, sort))))
+        qualifiers[kind.name] = _listed(",".join((*kind.qualifiers, family.qualifiers)))
+    neutral = _LINKS.union(name_words(data["neutral"]))
+    forms, flavours, variants = (
+        frozenset(name_words(data[key])) for key in ("forms", "flavours", "variants")
+    )
+    named = " ".join(name for kind in known.kinds for name in known.spellings(kind))
+    # A single Chinese character is ambiguous, because brand names use the same characters.
+    of_kinds = {word for word in name_words(named) if len(word) > 1}
+    drinks = (
+        name
+        for one in known.classics.values()
+        for name in (*known.spellings(one.name), *one.aliases)
+    )
+    return Vocabulary(
+        dict(phrases),
+        own_words,
+        qualifiers,
+        by_kind,
+        {name_words(name): family for family in families for name in family.names},
+        {maker: family for family in families for maker in _listed(family.makers)},
+        neutral,
+        forms,
+        flavours,
+        name_words(data["flavour_endings"]),
+        (forms | flavours | variants | of_kinds) - neutral,
+        _listed(data["soft_brands"]),
+        _listed(data["mixed_drinks"]).union(map(name_words, drinks)),
+    )
+
+
+def _stems(text: str) -> Words:
+    words = search_words(_APOSTROPHE.sub("", _ELISION.sub(r"\1 ", text)))
+    # Doubled letters are the most common misspelling: `Proseco`, `Limoncelo`.
+    return tuple(
+        _DOUBLED.sub(r"\1", word) if len(word) > 4 else word for word in map(singular, words)
+    )
+
+
+def _listed(text: str) -> frozenset[Words]:
+    return frozenset(filter(None, map(name_words, text.split(","))))
+
+
+@functools.cache
+def _spellings() -> dict[str, Words]:
+    listed: dict[str, str] = _data()["spellings"]
+    return {other: _stems(word) for word, others in listed.items() for other in _stems(others)}
+
+
+@functools.cache
+def _data() -> dict[str, Any]:
+    path = resources.files("bitebyte.classics").joinpath("vocabulary.toml")
+    return tomllib.loads(path.read_text(encoding="utf-8"))
