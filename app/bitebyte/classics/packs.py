@@ -7,6 +7,7 @@ Spirits come in 700 ml in Europe and in 750 ml in the United States, and wine in
 from typing import Final, NamedTuple
 
 from bitebyte.classics.library import Group, Kind
+from bitebyte.domain.kernel.units import Quantity, format_amount
 
 BOTTLE: Final = "bottle"
 
@@ -66,3 +67,12 @@ def usual_pack(kind: Kind, timezone: str) -> Pack | None:
         return None
     size = (timezone.startswith(_AMERICAN_ZONES) and usual.size_in_america) or usual.size
     return Pack(usual.unit, size * _BASE_UNITS, usual.bought)
+
+
+def squeezed_from(fruit: Kind, juice: Quantity) -> Quantity | None:
+    """Returns how much of the fruit usually gives this volume, or None if it is not squeezed."""
+    usual = _BY_KIND.get(JUICES.get(fruit.name, ""))
+    if usual is None or juice.base_unit != "ul":
+        return None
+    base = -(-juice.base // usual.size)
+    return Quantity(format_amount(base, "piece"), "piece", base, fruit.base_unit)

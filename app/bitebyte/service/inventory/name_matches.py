@@ -41,6 +41,10 @@ class Found(NamedTuple):
     is_certain: bool = False
     """Whether the first may be used without asking."""
 
+    @property
+    def match(self) -> IngredientView | None:
+        return self.candidates[0] if self.is_certain else None
+
 
 class _Entry(NamedTuple):
     kept: IngredientView

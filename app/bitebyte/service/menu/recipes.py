@@ -1,11 +1,15 @@
 """Parses typed recipes and prices against a bar's ingredients, for both previews and saving."""
 
-from collections.abc import Callable
+import asyncio
+from collections.abc import Callable, Collection
+from contextlib import suppress
 from dataclasses import dataclass
 from fractions import Fraction
 
 import msgspec
 
+from bitebyte.classics.brands import kind_of
+from bitebyte.classics.packs import squeezed_from
 from bitebyte.domain.inventory.costs import cost_of
 from bitebyte.domain.inventory.ingredient import Tracking
 from bitebyte.domain.inventory.ingredient_commands import ingredient_scope
@@ -19,7 +23,12 @@ from bitebyte.files.measures.parser import NO_SIZES, Reading
 from bitebyte.files.menus.recipe_lines import LineRefused, read_amount
 from bitebyte.read_models.servings import sum_minor
 from bitebyte.service.bars.bars import Bars
-from bitebyte.service.inventory.ingredient_views import IngredientView, kept_ingredients
+from bitebyte.service.inventory.ingredient_views import (
+    IngredientView,
+    kept_ingredients,
+    with_details,
+)
+from bitebyte.service.inventory.name_matches import Found, NameMatcher, is_measured_in
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.inventory.typed_quantities import TypedQuantity, convert, convert_for
 from bitebyte.service.kernel.backend import Backend
@@ -57,6 +66,8 @@ class ReadLine(msgspec.Struct, frozen=True):
     notes: tuple[str, ...] = ()
     cost: Fraction | None = None
     """The cost in minor units."""
+    candidates: tuple[str, ...] = ()
+    """The names of the bar's ingredients that a new one may duplicate."""
 
 
 class ReadRecipe(msgspec.Struct, frozen=True):
@@ -147,17 +158,35 @@ class Recipes:
             {one.ingredient.id: one for one in kept.values() if one.ingredient.bar_id == bar_id},
             ids,
             lambda: self._backend.ids.new_id(self._backend.now_ms()),
+            await self._find(bar_id, [name for name in names if fold(name) not in ids]),
         )
         lines = tuple(page.read(number, entry) for number, entry in enumerate(recipe))
         return ReadRecipe(lines, tuple(page.new.values()), tuple(page.refusals))
+
+    async def _find(self, bar_id: str, names: Collection[str]) -> dict[str, Found]:
+        """Matches names that no ingredient has."""
+        if not names:
+            return {}
+        await self._backend.settle_flushed(ReadIntent())
+        ingredients = await self._backend.queries.ingredients_all(bar_id)
+        kept = await with_details(self._backend, ingredients)
+        matcher = NameMatcher(kept, await self._backend.queries.aliases(bar_id))
+        # In a thread, because matching a large bar for the first time would delay orders.
+        return await asyncio.to_thread(lambda: {name: matcher.find(name) for name in names})
 
 
 class _Page:
     """Parses the lines of one recipe in order, collecting new ingredients and errors."""
 
     def __init__(
-        self, kept: dict[str, IngredientView], ids: dict[str, str], new_id: Callable[[], str]
+        self,
+        kept: dict[str, IngredientView],
+        ids: dict[str, str],
+        new_id: Callable[[], str],
+        found: dict[str, Found],
     ) -> None:
+        self._found = found
+        """The matches of the names that are not in `ids`."""
         self._kept = kept
         self._ids = ids
         """Ingredient ids by folded name."""
@@ -170,22 +199,26 @@ class _Page:
         """Parses one line, and appends any error to `refusals`."""
         pointer = f"/recipe/{number}"
         ingredient_id = entry.ingredient_id or self._ids.get(fold(entry.ingredient), "")
-        known = self._kept.get(ingredient_id)
+        known, reading = self._kept.get(ingredient_id), None
+        found = self._found.get(entry.ingredient, Found())
+        if found.match is not None and (reading := self._amount_of(entry, found.match)):
+            known, ingredient_id = found.match, found.match.ingredient.id
         name = entry.ingredient if known is None else known.ingredient.name
         is_new = not ingredient_id
         try:
-            reading = self._amount(entry, name, known, pointer)
+            reading = reading or self._amount(entry, name, known, pointer)
             quantity = reading.quantity
             if is_new:
                 ingredient_id = self._make(name, quantity, f"{pointer}/amount")
             substitutes = [
                 self._ids.get(fold(one))
+                or self._matched_id(one, quantity)
                 or self._make(one, quantity, f"{pointer}/substitutes/{place}")
                 for place, one in enumerate(entry.substitutes, len(entry.substitute_ids))
             ]
         except Denied as refusal:
             self.refusals.append(refusal)
-            return ReadLine(name, is_new)
+            return ReadLine(name, is_new, candidates=_candidates(found, "") if is_new else ())
         line = RecipeLineInput(
             ingredient_id=ingredient_id,
             amount=quantity.amount,
@@ -197,7 +230,29 @@ class _Page:
             substitute_ids=(*entry.substitute_ids, *substitutes),
         )
         cost = None if known is None else cost_of(quantity.base, known.cost)
-        return ReadLine(name, is_new, line, reading.notes, cost)
+        candidates = _candidates(found, quantity.base_unit) if is_new else ()
+        return ReadLine(name, is_new, line, reading.notes, cost, candidates)
+
+    def _amount_of(self, entry: RecipeEntry, match: IngredientView) -> Reading | None:
+        """Parses the amount for a matched ingredient. Returns None if it is not measured that way:
+        a slice of lemon does not come out of the lemon juice."""
+        name, base_unit = match.ingredient.name, match.ingredient.base_unit
+        has_substitutes = entry.substitutes or entry.substitute_ids
+        with suppress(Denied):
+            # Substitutes are used in the same amount, so it must stay in the unit that was typed.
+            known = msgspec.structs.replace(match, details=None) if has_substitutes else match
+            return self._amount(entry, name, known, "")
+        with suppress(Denied):
+            typed, fruit = self._amount(entry, entry.ingredient, None, ""), kind_of(name)
+            pieces = fruit and squeezed_from(fruit, typed.quantity)
+            if pieces and pieces.base_unit == base_unit and not has_substitutes:
+                return msgspec.structs.replace(typed, quantity=pieces)
+        return None
+
+    def _matched_id(self, name: str, quantity: Quantity) -> str:
+        match = self._found.get(name, Found()).match
+        fits = match is not None and match.ingredient.base_unit == quantity.base_unit
+        return match.ingredient.id if match is not None and fits else ""
 
     def _amount(
         self, entry: RecipeEntry, name: str, known: IngredientView | None, pointer: str
@@ -236,6 +291,11 @@ class _Page:
         elif made.base_unit != quantity.base_unit:
             raise _mismatch(pointer, name, quantity.unit, made.unit)
         return made.id
+
+
+def _candidates(found: Found, base_unit: str) -> tuple[str, ...]:
+    fitting = (one for one in found.candidates if not base_unit or is_measured_in(one, base_unit))
+    return tuple(one.ingredient.name for one in fitting)
 
 
 def _measures(known: IngredientView | None) -> IngredientUnits | None:

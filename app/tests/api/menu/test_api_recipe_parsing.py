@@ -173,3 +173,41 @@ async def test_a_pack_has_a_price_as_people_write_it(merchant: Http, bar: Bar) -
     assert changed.json()["pack"]["price_minor"] == 2_150
     refused = await merchant.send("PATCH", path, {"pack": {"unit": "l", "price": "dear"}})
     assert refused.json()["errors"][0]["pointer"] == "/pack/price"
+
+
+@pytest.mark.parametrize("is_tracked", [True, False])
+async def test_a_brand_and_a_juice_come_from_the_shelf(
+    merchant: Http, bar: Bar, is_tracked: bool
+) -> None:
+    path = f"/bars/{bar.slug}"
+    await merchant.send("PATCH", f"{path}/shelf", {"add": ["Lime"], "track": is_tracked})
+    before = await _names(merchant, bar)
+    recipe = [
+        {"ingredient": "Tanqueray", "amount": "6 cl"},
+        {"ingredient": "Lime juice", "amount": "15", "unit": "ml"},
+        {"ingredient": "limes", "amount": "1/4"},
+        {"ingredient": "Tonic water", "amount": "1 cl", "substitute_names": ["Beefeater"]},
+    ]
+    saved = await merchant.post(f"{path}/products", {**NEGRONI, "recipe": recipe})
+    gin, juice, lime, tonic = saved["recipe"]
+    assert [gin["ingredient_id"]] == tonic["substitutes"] == [bar.gin]
+    assert (juice["ingredient_id"], juice["base"]) == (lime["ingredient_id"], 500)
+    assert await _names(merchant, bar) == before
+
+
+async def test_a_doubtful_name_is_offered_until_the_bar_remembers_it(
+    merchant: Http, bar: Bar
+) -> None:
+    path = f"/bars/{bar.slug}"
+
+    async def read(name: str, amount: str = "5 cl") -> tuple[str, bool, list[str]]:
+        body = {"recipe": [{"ingredient": name, "amount": amount}]}
+        (line,) = (await merchant.post(f"{path}/recipe-readings", body, status=200))["lines"]
+        return line["ingredient"], line["is_new"], line["candidates"]
+
+    assert await read("Rhubarb gin") == ("Rhubarb gin", True, ["Gin"])
+    assert await read("Ginger ale") == ("Ginger ale", True, [])
+    assert await read("Tanqueray", "5 g") == ("Tanqueray", True, [])
+    alias = {"name": "Rhubarb gin", "ingredient_id": bar.gin}
+    await merchant.send("PUT", f"{path}/ingredient-aliases", alias)
+    assert await read("rhubarb gin") == ("Gin", False, [])

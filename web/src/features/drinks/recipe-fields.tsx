@@ -6,6 +6,7 @@ import { Field, Input } from "~/components/field";
 import { FieldGroup } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { SuggestField } from "~/components/suggest-field";
+import { fold } from "~/lib/fold";
 import { formatMoney } from "~/lib/money";
 import { formatQuantity, quantityForField } from "~/lib/quantity";
 import type { Reading } from "./editor-api";
@@ -69,6 +70,7 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
   const isBad = news.error !== undefined && !isHere; // Half a word is no mistake yet.
   const note = isBad ? news.error : describeLine(line, news, currency);
   const name = line.ingredient.trim() || t`ingredient ${number}`;
+  const candidates = news.read?.candidates ?? [];
   return (
     // Only listens for where somebody is: nothing happens by it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
@@ -110,6 +112,15 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
       <p id={`${id}-note`} className={styles.note} data-invalid={isBad}>
         {note}
       </p>
+      {candidates.length > 0 && (
+        <div className={`cluster ${styles.nested}`}>
+          {candidates.map((ingredient) => (
+            <Button key={ingredient} onClick={() => onEdit({ ingredient })}>
+              {t`Use ${ingredient}`}
+            </Button>
+          ))}
+        </div>
+      )}
       {isOpen && (
         <div className={`stack ${styles.nested}`}>
           <div className="cluster">
@@ -141,11 +152,12 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
   );
 }
 
-function describeLine({ amount }: TypedLine, { read }: LineNews, currency: string | undefined): string {
+function describeLine({ amount, ingredient: typed }: TypedLine, { read }: LineNews, currency: string | undefined): string {
   if (read === undefined) return "";
-  const { quantity, cost_minor: cost, is_new: isNew, notes } = read;
+  const { ingredient, quantity, cost_minor: cost, is_new: isNew, notes } = read;
   return [
     isNew && t`New ingredient`,
+    !isNew && fold(ingredient) !== fold(typed.trim()) && t`Counts as ${ingredient}`,
     quantity !== null && quantityForField(quantity) !== amount.trim() && `= ${formatQuantity(quantity)}`,
     typeof cost === "number" && currency !== undefined && t`costs ${formatMoney(cost, currency)}`,
     ...notes,

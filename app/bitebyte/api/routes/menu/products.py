@@ -61,8 +61,9 @@ RecipeAmount = Annotated[
 
 
 class RecipeLineRequest(RequestModel):
-    """The amount of one ingredient per serving, referenced by id or name. A new name creates an
-    ingredient, which is assumed in stock until it is counted. Optional ingredients are not
+    """The amount of one ingredient per serving, referenced by id or name. A name that certainly
+    means one of the bar's ingredients, such as Tanqueray for Gin, uses it. Any other name creates
+    an ingredient, which is assumed in stock until it is counted. Optional ingredients are not
     reserved."""
 
     ingredient_id: Id | None = None

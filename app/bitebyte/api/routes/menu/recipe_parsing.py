@@ -33,10 +33,12 @@ class ReadingRequest(RequestModel):
 
 class ReadLineAnswer(TypedDict):
     """`quantity` is null if the amount cannot be parsed, and `cost_minor` if the ingredient has no
-    price. `is_new`: saving would create the ingredient."""
+    price. `is_new`: saving would create the ingredient, and `candidates` then names the bar's
+    ingredients that may be meant. Otherwise `ingredient` is the bar's name for it."""
 
     ingredient: str
     is_new: bool
+    candidates: list[str]
     quantity: QuantityAnswer | None
     notes: list[str]
     cost_minor: int | None
@@ -95,6 +97,7 @@ def _line_answer(read: ReadLine) -> ReadLineAnswer:
     return {
         "ingredient": read.name,
         "is_new": read.is_new,
+        "candidates": list(read.candidates),
         "quantity": None
         if line is None
         else {
