@@ -28,6 +28,7 @@ _PHRASE_WORDS_MAX: Final = 10
 """The most words in the name of a drink or maker. Each Chinese character counts as a word."""
 _UNBRANDED: Final = frozenset({"kitchen", "garnishes"})
 """Groups in which an unknown word indicates a different product, not a brand: `Oat cream`."""
+_COMPOUND_PART_MIN: Final = 5
 
 _ABV_PERMILLE_BY_GROUP: Final = {"spirits": range(300, 801), "liqueurs": range(105, 801)}
 """Premixed drinks are sold at up to 10 %, and bottled cocktails seldom reach 30 %."""
@@ -245,11 +246,14 @@ def _reading(kind: Kind, label: _Label) -> _Reading:
 
 
 def _is_telling(word: str) -> bool:
-    """Returns whether the word names a product, or resembles a flavour: `Rasberry`, `Erdbeere`."""
+    """Returns whether the word names a product, or resembles a flavour: `Rasberry`, `Honeybee`."""
     known = vocabulary()
     if word in known.telling or word.endswith(known.flavour_endings):
         return True
-    return any(is_misspelling(word, one) for one in known.flavours)
+    return any(
+        is_misspelling(word, one) or (len(one) >= _COMPOUND_PART_MIN and word.startswith(one))
+        for one in known.flavours
+    )
 
 
 def _match(
@@ -269,7 +273,8 @@ def _match(
     if declared is not None:
         return KindMatch(kind, True, declared)
     is_open = bool(ends or stated) or any(_is_in(word, _PROOFS) for word in reading.others)
-    is_certain = (known is not None or not is_open) and _is_plain(reading, label, start)
+    is_plain = _is_plain(reading, label, start, has_strength=known is not None)
+    is_certain = is_plain and (known is not None or not is_open)
     return KindMatch(kind, is_certain, kind.abv_permille if known is None else known)
 
 
@@ -284,7 +289,7 @@ def _mixed_drink_ends(reading: _Reading, label: _Label) -> Iterator[int]:
             yield start + len(span)
 
 
-def _is_plain(reading: _Reading, label: _Label, start: int) -> bool:
+def _is_plain(reading: _Reading, label: _Label, start: int, *, has_strength: bool) -> bool:
     """Returns whether no unknown word may make this a different product of the kind."""
     known, kind = vocabulary(), reading.kind
     unknown = {word for word in reading.others if not word[0].isdigit()}
@@ -297,7 +302,11 @@ def _is_plain(reading: _Reading, label: _Label, start: int) -> bool:
     if family is not None and family.has_editions:
         start = min([start, *(at for span, at in label.spans.items() if span in known.makers)])
     elif any(not one.is_brand and one.required <= set(label.words) for one in reading.phrases):
-        return True
+        # Without a brand, a word after the kind may be the product itself: `Scotch bonnet`.
+        if start or has_strength or any(one.is_brand for one in reading.phrases):
+            return True
+    elif kind.group == "spirits":
+        unknown.update(word for word in reading.others if len(word) == 4)  # `Don Julio 1942`
     # An unknown word before the kind is a brand (`Acme gin`). After it, it may be another product
     # of that brand (`Smirnoff Spin`).
     return unknown.isdisjoint(label.words[start:])

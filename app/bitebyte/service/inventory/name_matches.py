@@ -64,6 +64,10 @@ class NameMatcher:
         """Maps the `name_key` of every ingredient and alias to the ingredient's name."""
         return {key: one.ingredient.name for key, one in (self._aliases | self._own).items()}
 
+    def own_name(self, name: str) -> str:
+        """Returns the ingredient's name for a remembered alias, and any other name unchanged."""
+        return self.names().get(name_key(name), name)
+
     def find(self, name: str) -> Found:
         """Returns a match, candidates to ask about, or nothing."""
         key = name_key(name)

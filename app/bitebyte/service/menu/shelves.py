@@ -40,6 +40,7 @@ from bitebyte.read_models.drink_labels import Label
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
 from bitebyte.service.inventory.ingredients import IngredientUpdate, Inventory
+from bitebyte.service.inventory.name_matches import NameMatcher
 from bitebyte.service.inventory.stock_levels import StockLevels, juice_per_piece, shelf_kind_of
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend
@@ -112,7 +113,7 @@ class ShelfOutlook(msgspec.Struct, frozen=True):
     """The classics that are already among the bar's products."""
     found: tuple[Kind, ...]
     is_found_uncertain: bool = False
-    """True if the search text may mean either the first of `found` or a product of another ABV."""
+    """True if the search text may mean one of `found`, or a different product."""
 
 
 class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
@@ -158,6 +159,10 @@ class Shelves:
         """Previews the shelf with these kinds added and removed, without changing anything."""
         stocked = await self._stocked(caller, bar_ref, intent)
         _refuse_unusable(stocked.value, add, remove)
+        if find:
+            kept = (one for alike in stocked.value.kinds.values() for one in alike)
+            aliases = await self._backend.queries.aliases(stocked.value.bar.id)
+            find = NameMatcher(kept, aliases).own_name(find)
         # Each preview takes a few milliseconds, which must not delay orders.
         outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find)
         return At(outlook, stocked.index)

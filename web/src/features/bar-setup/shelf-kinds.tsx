@@ -45,7 +45,7 @@ export function KindSearch({ value, onChange }: KindSearchProps) {
 
 export function UncertainMatch() {
   return (
-    <Notice tone="warn">{t`Check the label first. A hard seltzer or a premixed drink is a different product.`}</Notice>
+    <Notice tone="warn">{t`Check the label first. A flavoured, alcohol-free or premixed version is a different product, and so is a hard seltzer.`}</Notice>
   );
 }
 
@@ -99,7 +99,7 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKinds
       ) : found.length === 0 ? (
         <p role="status">{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>
       ) : (
-        <Chips legend={t`Counts as`}>{found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}</Chips>
+        <Chips legend={isUncertain ? t`Is it one of these?` : t`Counts as`}>{found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}</Chips>
       )}
     </>
   );

@@ -151,8 +151,8 @@ class ShelfQuestionAnswer(TypedDict):
 class ShelfAnswer(TypedDict):
     """The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
     most drinks. `found` lists the ids of the kinds that match `find`, best first.
-    `found_uncertain`: `find` may instead name a product of another strength, such as a hard
-    seltzer."""
+    `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
+    flavoured gin."""
 
     kinds: list[ShelfKindAnswer]
     classics: list[ClassicAnswer]
