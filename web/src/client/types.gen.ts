@@ -5788,9 +5788,14 @@ export type QuoteLineAnswer = {
  * ReadLineAnswer
  *
  * `quantity` is null if the amount cannot be parsed, and `cost_minor` if the ingredient has no
- * price. `is_new`: saving would create the ingredient.
+ * price. `is_new`: saving would create the ingredient, and `candidates` then names the bar's
+ * ingredients that may be meant. Otherwise `ingredient` is the bar's name for it.
  */
 export type ReadLineAnswer = {
+    /**
+     * Candidates
+     */
+    candidates: Array<string>;
     /**
      * Cost Minor
      */
@@ -6130,8 +6135,9 @@ export type RecipeLineAnswer = {
 /**
  * RecipeLineRequest
  *
- * The amount of one ingredient per serving, referenced by id or name. A new name creates an
- * ingredient, which is assumed in stock until it is counted. Optional ingredients are not
+ * The amount of one ingredient per serving, referenced by id or name. A name that certainly
+ * means one of the bar's ingredients, such as Tanqueray for Gin, uses it. Any other name creates
+ * an ingredient, which is assumed in stock until it is counted. Optional ingredients are not
  * reserved.
  */
 export type RecipeLineRequest = {
@@ -6996,8 +7002,8 @@ export type SessionAnswer = {
  *
  * The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
  * most drinks. `found` lists the ids of the kinds that match `find`, best first.
- * `found_uncertain`: `find` may instead name a product of another strength, such as a hard
- * seltzer.
+ * `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
+ * flavoured gin.
  */
 export type ShelfAnswer = {
     /**

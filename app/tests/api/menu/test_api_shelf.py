@@ -216,3 +216,17 @@ async def test_party_mode_charges_nothing_and_gives_the_prices_back(http: Http) 
     assert placed["total_minor"] == 0
     assert not (await patch(owner, path, party_mode=False))["party_mode"]
     assert (await menu(owner, path))["Martini"]["price_minor"] == before > 0
+
+
+async def test_searches_know_families_and_the_names_that_the_bar_remembers(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    kinds = ["Bourbon", "Red vermouth", "Angostura bitters", "Gin", "Tonic water"]
+    await patch(owner, f"{bar}/shelf", add=kinds)
+    await add(owner, bar, "Manhattan", "Gin and Tonic")
+    for words, names in {"whisky": ["Manhattan"], "no whisky": ["Gin and Tonic"]}.items():
+        found = await owner.get(f"{bar}/menu", params={"q": words})
+        assert [one["name"] for part in found["sections"] for one in part["products"]] == names
+    ids = {one["name"]: one["id"] for one in (await owner.get(f"{bar}/ingredients"))["items"]}
+    alias = {"name": "House pour", "ingredient_id": ids["Bourbon"]}
+    await owner.send("PUT", f"{bar}/ingredient-aliases", alias)
+    assert (await owner.get(f"{bar}/shelf", params={"find": "house pour"}))["found"] == ["Bourbon"]

@@ -38,7 +38,7 @@ const READING = {
   net_price_minor: 900,
   margin_minor: 800,
   errors: [],
-  lines: [{ ingredient: "Gin", is_new: false, quantity: null, notes: [], cost_minor: 100 }],
+  lines: [{ ingredient: "Gin", is_new: false, candidates: [], quantity: null, notes: [], cost_minor: 100 }],
 };
 
 /** What was sent to be saved, with its key. */

@@ -1,0 +1,67 @@
+"""The matcher on model-labelled names as shops, labels and recipe sites spell them."""
+
+import csv
+from collections import Counter
+from pathlib import Path
+
+import pytest
+
+from bitebyte.classics.brands import find_kinds, recognise
+
+with (Path(__file__).parent / "names.csv").open(encoding="utf-8") as file:
+    NAMES = list(csv.DictReader(file))
+
+
+def outcome(row: dict[str, str]) -> str:
+    found = recognise(row["name"], round(float(row["abv"]) * 10) if row["abv"] else None)
+    if found.kind is not None:
+        return "right" if found.kind.name == row["kind"] else "wrong"
+    if found.candidates:
+        return "asked"
+    return "unknown" if row["kind"] else "right"
+
+
+def test_no_name_is_silently_wrong() -> None:
+    assert [row["name"] for row in NAMES if outcome(row) == "wrong"] == []
+
+
+def test_the_figures_in_the_manual_hold() -> None:
+    """If they change, update docs/running-a-bar/shelf.md."""
+    assert Counter((row["set"], outcome(row)) for row in NAMES) == {
+        ("tuning", "right"): 251,
+        ("tuning", "asked"): 52,
+        ("held-out", "right"): 100,
+        ("held-out", "asked"): 9,
+        ("held-out", "unknown"): 1,
+    }
+
+
+@pytest.mark.parametrize(
+    ("name", "candidate"),
+    [
+        ("Jack Daniel's Whiskey Sour", "Bourbon"),
+        ("Warner's Honeybee Gin", "Gin"),
+        ("Scotch bonnet", "Blended Scotch"),
+        ("Don Julio 1942", "Blanco tequila"),
+        ("Acme rum", "White rum"),
+        ("Diet Coke", "Cola"),
+        ("Whole egg", "Egg white"),
+    ],
+)
+def test_a_name_that_may_be_another_product_is_asked_about(name: str, candidate: str) -> None:
+    found = recognise(name)
+    assert (found.kind, found.candidates[0].name) == (None, candidate)
+
+
+@pytest.mark.parametrize(
+    ("text", "kinds"),
+    [
+        ("apple juice", ["Apple juice"]),
+        ("eggs", ["Egg white"]),
+        ("gin", ["Gin", "Old Tom gin", "Sloe gin"]),
+    ],
+)
+def test_a_search_completes_words_but_does_not_look_inside_them(
+    text: str, kinds: list[str]
+) -> None:
+    assert [kind.name for kind in find_kinds(text)] == kinds

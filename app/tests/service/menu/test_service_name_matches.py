@@ -1,0 +1,48 @@
+"""Names in recipes and files, matched to a bar's own ingredients."""
+
+import pytest
+
+from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.service.inventory.ingredient_views import IngredientView
+from bitebyte.service.inventory.name_matches import NameMatcher
+
+
+def matcher(names: str) -> NameMatcher:
+    rows = (
+        Ingredient(name, "", name, "ml", "ul", "ample", 0, 0, None, None, None, False, None, 0)
+        for name in names.split(", ")
+    )
+    return NameMatcher((IngredientView(row, None) for row in rows), {})
+
+
+@pytest.mark.parametrize(
+    ("stocked", "name", "candidates", "is_certain"),
+    [
+        ("Beefeater, Gin", "Tanqueray", "Gin, Beefeater", True),
+        ("Beefeater", "gin", "Beefeater", True),
+        ("Strawberry", "strawberries", "Strawberry", True),
+        ("Fino, Sherry - Amontillado", "Amontillado sherry", "Sherry - Amontillado, Fino", True),
+        ("Beefeater", "Tanqueray", "Beefeater", False),
+        ("Beefeater, Roku", "gin", "Beefeater, Roku", False),
+        ("Bourbon, Gin", "whiskey", "Bourbon", False),
+        ("Bourbon", "rye", "Bourbon", False),
+        ("Gin", "Gordon's 0.0", "Gin", False),
+        ("Coke 330 ml", "Coke 500 ml", "Coke 330 ml", False),
+        ("Orange bitters", "Bitter orange", "Orange bitters", False),
+        ("Jägermeister", "Jagermeistr", "Jägermeister", False),
+        ("Gin, White rum", "Coconut rum", "", False),
+        ("Gin, Sloe gin", "Ginger ale", "", False),
+        ("Pineapple juice", "apple juice", "", False),
+    ],
+)
+def test_a_name_is_a_match_a_question_or_nothing(
+    stocked: str, name: str, candidates: str, is_certain: bool
+) -> None:
+    found = matcher(stocked).find(name)
+    assert ", ".join(one.ingredient.name for one in found.candidates) == candidates
+    assert found.is_certain == is_certain
+
+
+def test_a_file_is_offered_only_an_ingredient_that_its_unit_suits() -> None:
+    matches = matcher("Bourbon").match([("whiskey", "ul"), ("whisky", "mg")])
+    assert [one.ingredient and one.ingredient.name for one in matches] == ["Bourbon", None]
