@@ -11,6 +11,7 @@ from bitebyte.domain.bars.business_days import BusinessDays
 from bitebyte.domain.bars.guests import Guest
 from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.bars.tables import FloorPlan
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.level_commands import CorrectStockLevel
 from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent
 from bitebyte.domain.kernel.command import Command
@@ -20,7 +21,7 @@ from bitebyte.domain.kernel.names import NameClaim
 from bitebyte.domain.kernel.optional_fields import to_json
 from bitebyte.domain.kernel.results import Accepted, Applied
 from bitebyte.domain.kernel.roster import has_level
-from bitebyte.domain.kernel.view import View
+from bitebyte.domain.kernel.view import View, find
 from bitebyte.domain.menu.branding import BarLook
 from bitebyte.domain.menu.menu_import import MenuImport
 from bitebyte.domain.menu.prices import Club, PriceRules
@@ -75,6 +76,9 @@ def audited(
     changes = _changes(before, row)
     if isinstance(row, MenuImport) and has_level(view, 10):
         changes += _count_imported(applied)
+    if isinstance(row, Ingredient) and row.removed_at_ms:
+        into = find(view, Ingredient, row.merged_into_id) if row.merged_into_id else None
+        changes = () if into is None else (AuditChange("name", row.name, into.name),)
     event = AuditEvent(
         id=command.id,
         bar_id=row.id if isinstance(row, Bar) else row.bar_id,  # pyright: ignore[reportAttributeAccessIssue]  all others of AUDITED have one

@@ -74,6 +74,8 @@ from bitebyte.domain.menu import (
     translations,
 )
 from bitebyte.domain.menu.former_declarations import with_former_declarations
+from bitebyte.domain.merging import commands as merging
+from bitebyte.domain.merging.guard import with_removal_guard
 from bitebyte.domain.notifications import (
     destinations,
     inbox,
@@ -125,6 +127,7 @@ _MODULES: Final = (
         stocktake_commands,
     ),
     (delivery_commands, reversal_commands, batch_recipe_commands, batch_production),
+    (merging,),
     (
         product_commands,
         product_with_ingredients,
@@ -156,7 +159,9 @@ _MODULES: Final = (
 
 HANDLERS: Final[Mapping[type[AnyCommand], HandlerSpec]] = {
     handling.command: with_preconditions(
-        with_first_result(with_set_off(with_accounting(with_former_declarations(handling))))
+        with_first_result(
+            with_set_off(with_accounting(with_former_declarations(with_removal_guard(handling))))
+        )
     )
     for modules in _MODULES
     for module in modules

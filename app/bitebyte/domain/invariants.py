@@ -24,6 +24,7 @@ from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.idempotency import IdempotencyRecord, kept_row
 from bitebyte.domain.kernel.names import NameClaim, fold
+from bitebyte.domain.menu.choices import ProductChoices, ingredients_of
 from bitebyte.domain.menu.favourites import Favourites
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.orders.order import LineChangeKind, OpenOrders, Order, ReservationState
@@ -31,6 +32,7 @@ from bitebyte.domain.orders.order_stock import (
     by_ingredient,
     consumed_by,
     reserved_by,
+    with_stock_ids,
 )
 from bitebyte.domain.orders.status import SOLD, TRANSITIONS, OrderStatus, Phase, StockEffect
 from bitebyte.domain.tab_invariants import money_adds_up
@@ -58,6 +60,11 @@ class _State:
         self.orders = {order.id: order for order in self.all(Order)}
         self.alerts = {alert.id: alert for alert in self.all(Alert)}
 
+    def kept_id(self, ingredient_id: str) -> str:
+        """Returns the id of the ingredient that this one was merged into, or else its own."""
+        one = self.ingredients.get(ingredient_id)
+        return self.kept_id(one.merged_into_id) if one and one.merged_into_id else ingredient_id
+
     def all(self, kind: type[E]) -> list[E]:
         return [row for row in self._by_kind[kind] if isinstance(row, kind)]
 
@@ -76,6 +83,7 @@ def check(rows: Iterable[Entity]) -> list[str]:
         *_optional_uses_fit_their_drinks(state),
         *_what_left_the_bar_is_what_orders_held(state),
         *_batches_are_sound(state),
+        *_removed_ingredients_are_unused(state),
         *_reversals_are_sound(state),
         *_aliases_are_counted(state),
         *_alerts_are_sound(state),
@@ -189,8 +197,11 @@ def _what_left_the_bar_is_what_orders_held(state: _State) -> Iterator[str]:
         elif movement.order_id not in state.orders:
             yield f"movement {movement.id} is of an order that does not exist"
         else:
-            left[movement.order_id, movement.kind][movement.ingredient_id] -= movement.delta_base
-    for order in state.orders.values():
+            kept_id = state.kept_id(movement.ingredient_id)
+            left[movement.order_id, movement.kind][kept_id] -= movement.delta_base
+    has_merges = any(one.merged_into_id for one in state.ingredients.values())
+    for stored in state.orders.values():
+        order = with_stock_ids(stored, state.kept_id) if has_merges else stored
         held = by_ingredient(order.reservation)
         for use in order.optional_uses:
             held[use.ingredient_id] += use.serving_base * order.lines[use.line_index].quantity
@@ -223,6 +234,24 @@ def _batches_are_sound(state: _State) -> Iterator[str]:
             movement.kind == MovementKind.BATCH_YIELD and movement.delta_base < 0
         ):
             yield f"movement {movement.id} is a {movement.kind} of {movement.delta_base}"
+
+
+def _removed_ingredients_are_unused(state: _State) -> Iterator[str]:
+    removed = [one for one in state.ingredients.values() if one.removed_at_ms]
+    if not removed:
+        return
+    groups = {one.product_id: one.groups for one in state.all(ProductChoices)}
+    used = {
+        line.ingredient_id
+        for row in state.all(BatchRecipes)
+        for recipe in row.recipes
+        for line in (recipe.makes, *recipe.lines)
+    }.union(*(ingredients_of(one, groups.get(one.id, ())) for one in state.all(Product)))
+    for one in removed:
+        if one.on_hand or one.shortfall or one.open_alert_id or not one.is_out:
+            yield f"ingredient {one.id} is removed, but has stock, orders or an alert"
+        if one.id in used:
+            yield f"ingredient {one.id} is removed, but a recipe uses it"
 
 
 def _reversals_are_sound(state: _State) -> Iterator[str]:
@@ -288,7 +317,11 @@ def _names_are_held_once(state: _State) -> Iterator[str]:
     named = [
         *(("email", person.email, person.id) for person in _people(state)),
         *(("slug", bar.slug, bar.id) for bar in state.all(Bar)),
-        *((f"ingredient:{i.bar_id}", i.name, i.id) for i in state.ingredients.values()),
+        *(
+            (f"ingredient:{i.bar_id}", i.name, i.id)
+            for i in state.ingredients.values()
+            if not i.removed_at_ms
+        ),
         *((f"product:{p.bar_id}", p.name, p.id) for p in state.all(Product)),
         *(
             (barcode_scope(state.ingredients[row.ingredient_id].bar_id), code, row.ingredient_id)

@@ -28,6 +28,7 @@ from bitebyte.service.inventory.alerts import Alerts
 from bitebyte.service.inventory.batches import Batches
 from bitebyte.service.inventory.deliveries import Deliveries
 from bitebyte.service.inventory.ingredients import Inventory
+from bitebyte.service.inventory.merges import IngredientMerges
 from bitebyte.service.inventory.reversals import StockReversals
 from bitebyte.service.inventory.stock_files import StockFiles
 from bitebyte.service.inventory.stock_levels import StockLevels
@@ -85,6 +86,7 @@ class Services:
     cluster: Cluster
     deliveries: Deliveries
     reversals: StockReversals
+    merges: IngredientMerges
     destinations: Destinations
     email_addresses: EmailAddresses
     events: Events
@@ -173,6 +175,7 @@ def build_services(
         cluster=Cluster(backend),
         deliveries=Deliveries(backend, bars, metrics.stock),
         reversals=StockReversals(backend, bars),
+        merges=IngredientMerges(backend, bars),
         destinations=Destinations(backend, administrators, mailer, courier, push, mail_quota),
         email_addresses=EmailAddresses(backend, mailer, new_token),
         events=Events(backend, bars),

@@ -217,6 +217,10 @@ MATRIX: Final[dict[str, Access]] = {
     ),
     "reverse_delivery": Access(OWNER, refusals=BARTENDER_REFUSED),
     "reverse_stock_movement": Access(OWNER, refusals=BARTENDER_REFUSED),
+    "merge_ingredient": Access(
+        OWNER, {"into_id": "{ingredient_id}"}, status=422, refusals=BARTENDER_REFUSED
+    ),
+    "remove_ingredient": Access(OWNER, status=409, refusals=BARTENDER_REFUSED),
     "save_batch_recipe": Access(
         OWNER,
         {

@@ -17,6 +17,18 @@ async def restrict_ordering(ask: Ask, bar: str, customer_token: str) -> None:
         await ask(method, f"{bar}/blocked-customers/{customer['id']}")
 
 
+async def tidy_ingredients(ask: Ask, bar: str) -> None:
+    """Merges a stocked duplicate into another ingredient, and removes that one."""
+    twin, kept = [
+        await ask("POST", f"{bar}/ingredients", {"name": name, "unit": "ml"})
+        for name in ("Suze", "Gentian liqueur")
+    ]
+    received = {"ingredient_id": twin["id"], "kind": "receive", "amount": "700", "unit": "ml"}
+    await ask("POST", f"{bar}/stock-movements", received)
+    await ask("POST", f"/api/v1/ingredients/{twin['id']}/merge", {"into_id": kept["id"]})
+    await ask("DELETE", f"/api/v1/ingredients/{kept['id']}")
+
+
 async def grant_reset(ask: Ask, email: str) -> None:
     """Leaves an unused link."""
     await ask("POST", "/admin/v1/site/password-reset-links", {"email": email}, token="")

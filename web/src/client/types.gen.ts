@@ -2256,6 +2256,7 @@ export type IncompleteRecipeAnswer = {
  * An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
  * `allergens` and `abv_permille` are null until they are declared. For a house-made ingredient
  * they are derived from `batch_recipe`, and null while a component is undeclared.
+ * One with `removed_at` was removed, or merged into `merged_into_id`, and is in no list.
  */
 export type IngredientAnswer = {
     /**
@@ -2297,6 +2298,10 @@ export type IngredientAnswer = {
     is_out: boolean;
     low_stock_threshold: QuantityAnswer | null;
     /**
+     * Merged Into Id
+     */
+    merged_into_id: string | null;
+    /**
      * Name
      */
     name: string;
@@ -2305,6 +2310,10 @@ export type IngredientAnswer = {
      */
     open_alert_id: string | null;
     pack: PackAnswer | null;
+    /**
+     * Removed At
+     */
+    removed_at: string | null;
     stock: StockAnswer;
     /**
      * Tracking
@@ -3533,6 +3542,20 @@ export type MenuSectionAnswer = {
      * Translations
      */
     translations: Array<NameTranslationAnswer>;
+};
+
+/**
+ * MergeRequest
+ *
+ * The ingredient to merge into.
+ */
+export type MergeRequest = {
+    /**
+     * Into Id
+     *
+     * Id of the ingredient to keep.
+     */
+    into_id: string;
 };
 
 /**
@@ -22969,6 +22992,90 @@ export type BlockGuestResponses = {
 
 export type BlockGuestResponse = BlockGuestResponses[keyof BlockGuestResponses];
 
+export type RemoveIngredientData = {
+    body?: never;
+    headers?: {
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: never;
+    url: '/api/v1/ingredients/{ingredient_id}';
+};
+
+export type RemoveIngredientErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type RemoveIngredientError = RemoveIngredientErrors[keyof RemoveIngredientErrors];
+
+export type RemoveIngredientResponses = {
+    /**
+     * Removed
+     */
+    204: void;
+};
+
+export type RemoveIngredientResponse = RemoveIngredientResponses[keyof RemoveIngredientResponses];
+
 export type GetIngredientData = {
     body?: never;
     headers?: {
@@ -23576,6 +23683,90 @@ export type CorrectStockLevelResponses = {
 };
 
 export type CorrectStockLevelResponse = CorrectStockLevelResponses[keyof CorrectStockLevelResponses];
+
+export type MergeIngredientData = {
+    body: MergeRequest;
+    headers?: {
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: never;
+    url: '/api/v1/ingredients/{ingredient_id}/merge';
+};
+
+export type MergeIngredientErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type MergeIngredientError = MergeIngredientErrors[keyof MergeIngredientErrors];
+
+export type MergeIngredientResponses = {
+    /**
+     * The ingredient that is kept
+     */
+    200: IngredientAnswer;
+};
+
+export type MergeIngredientResponse = MergeIngredientResponses[keyof MergeIngredientResponses];
 
 export type StreamTopicsData = {
     body?: never;

@@ -9,6 +9,9 @@ from bitebyte.domain.kernel.optional_fields import Since
 SHORTFALL_LEVEL: Final = 11
 """The command level from which orders can need more than is on hand."""
 
+REMOVAL_LEVEL: Final = 11
+"""The command level from which an ingredient can be merged or removed."""
+
 
 class Tracking(enum.StrEnum):
     """How precisely an ingredient's stock is tracked."""
@@ -54,6 +57,9 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     """When the level was last counted or known to be zero. Earlier pours cannot be returned."""
     last_correction: Annotated[str, Since(SHORTFALL_LEVEL)] = ""
     """`new_bottle` or `some_left` until the stock changes again, so that a repeat adds nothing."""
+    removed_at_ms: Annotated[int, Since(REMOVAL_LEVEL)] = 0
+    """When it was removed or merged, or 0. The row stays, because history refers to it."""
+    merged_into_id: Annotated[str, Since(REMOVAL_LEVEL)] = ""
 
     @property
     def key(self) -> Key:

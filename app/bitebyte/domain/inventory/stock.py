@@ -64,7 +64,9 @@ def set_stock(
             changes, ingredient, on_hand, reserved, at_ms, may_refill=may_refill
         )
     else:
-        is_empty = ingredient.is_out and ingredient.tracking == EXACT
+        is_empty = ingredient.is_out and (
+            ingredient.tracking == EXACT or ingredient.removed_at_ms > 0
+        )
         found = on_hand
         if is_empty and not is_count:
             found = on_hand - ingredient.on_hand if may_refill else 0
@@ -173,7 +175,7 @@ def settle_alert(
         and _alert_of(changes, after).reason == SHORTAGE
     ):
         return after
-    return _resolve_alert(changes, after, at_ms)
+    return resolve_alert(changes, after, at_ms)
 
 
 def open_alert(
@@ -227,7 +229,8 @@ def _alert_of(changes: Changeset, ingredient: Ingredient) -> Alert:
     return alert
 
 
-def _resolve_alert(changes: Changeset, ingredient: Ingredient, at_ms: int) -> Ingredient:
+def resolve_alert(changes: Changeset, ingredient: Ingredient, at_ms: int) -> Ingredient:
+    """Resolves the open alert. The caller must store the returned ingredient."""
     alert = _alert_of(changes, ingredient)
     changes.put(
         msgspec.structs.replace(

@@ -1,8 +1,10 @@
 """The stock that an order has reserved or consumed, and its stock ledger entries."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
+
+from msgspec.structs import replace
 
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.kernel.changeset import Changeset
@@ -34,6 +36,27 @@ def consumed_by(order: Order) -> Counter[str]:
         if taken := use.made_base + use.served_base:
             consumed[use.ingredient_id] += taken
     return consumed
+
+
+def with_stock_ids(order: Order, moved: Callable[[str], str]) -> Order:
+    """Returns the order with `moved` applied to each ingredient that it reserves or uses."""
+
+    def of(lines: Iterable[ReservationLine]) -> tuple[ReservationLine, ...]:
+        return tuple(replace(one, ingredient_id=moved(one.ingredient_id)) for one in lines)
+
+    return replace(
+        order,
+        reservation=of(order.reservation),
+        optional_uses=tuple(
+            replace(use, ingredient_id=moved(use.ingredient_id)) for use in order.optional_uses
+        ),
+        history=tuple(
+            replace(step, reason=replace(step.edit, unserved=of(step.edit.unserved)))
+            if step.edit
+            else step
+            for step in order.history
+        ),
+    )
 
 
 def first_poured_at_ms(order: Order) -> int:

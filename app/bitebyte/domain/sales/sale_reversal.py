@@ -20,7 +20,7 @@ from bitebyte.domain.billing.till_requests import (
 from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_earlier_batches
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
-from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, set_stock
+from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, open_alert_keys, set_stock
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, with_extra_reads
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
@@ -34,6 +34,7 @@ from bitebyte.domain.orders.order_stock import (
     first_poured_at_ms,
     record_movement,
     reserved_by,
+    with_stock_ids,
 )
 from bitebyte.domain.orders.placement import order_event_payload
 from bitebyte.domain.orders.status import OrderStatus, Phase
@@ -69,6 +70,7 @@ def undo_sale(books: TabWriter, command: UndoSale) -> Order:
     if OrderStatus(order.status).phase is Phase.CALLED_OFF:
         raise Refusal("invalid_transition", f"The order is {order.status} already.")
     _refund(books, command)
+    order = with_stock_ids(order, lambda one: _kept_id(changes, one))
     _return_stock(books, command, order)
     undone = _cancelled(command, uncount_order(changes, order) if order.is_counted else order)
     changes.put(undone)
@@ -161,6 +163,13 @@ def _paid_minor(tab: Tab, order_id: str) -> dict[int, int]:
     }
 
 
+def _kept_id(view: View, ingredient_id: str) -> str:
+    """Follows merges, which move only the orders that are open or have just ended."""
+    while into_id := require(view, Ingredient, ingredient_id).merged_into_id:
+        ingredient_id = into_id
+    return ingredient_id
+
+
 def _return_stock(books: TabWriter, command: UndoSale, order: Order) -> None:
     changes, changed = books.changes, list[Ingredient]()
     consumed, reserved = consumed_by(order), reserved_by(order)
@@ -216,4 +225,18 @@ def _reads(view: View, command: UndoSale) -> ReadSet:
         ]
 
 
-HANDLERS: Final = (with_extra_reads(till_handler(UndoSale, undo_sale, "owner", level=9), _reads),)
+def _reads_merged(view: View, command: UndoSale) -> ReadSet:
+    yield [Order.at(command.order_id)]
+    order = find(view, Order, command.order_id)
+    if order is None:
+        return
+    ids = [one.ingredient_id for one in (*order.reservation, *order.optional_uses)]
+    yield list(map(Ingredient.at, ids))
+    while ids := [x for one in ids if (x := require(view, Ingredient, one).merged_into_id)]:
+        yield [*map(Ingredient.at, ids), *earlier_batch_keys(order.bar_id, ids)]
+        yield open_alert_keys(view, ids)
+
+
+_UNDO: Final = with_extra_reads(till_handler(UndoSale, undo_sale, "owner", level=9), _reads)
+
+HANDLERS: Final = (with_extra_reads(_UNDO, _reads_merged),)

@@ -26,6 +26,7 @@ from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.legacy.commands import PlaceChosenOrder
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CommitRecipes
+from bitebyte.domain.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.edits import EditOrder
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.placement import PlaceOrder
@@ -72,6 +73,8 @@ _IS_BULK: Final[Mapping[type, Callable[[Any], bool]]] = {
     ReverseStockEntry: lambda _: True,
     SaveBatchRecipe: lambda _: True,
     RemoveBatchRecipe: lambda _: True,
+    MergeIngredient: lambda _: True,
+    RemoveIngredient: lambda _: True,
     RedateRows: lambda _: True,
     CommitMenuImport: lambda _: True,
     EditWithRenames: lambda _: True,

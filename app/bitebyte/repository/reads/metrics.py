@@ -67,12 +67,12 @@ SELECT count(*) FILTER (WHERE reserved > on_hand OR reserved < 0) AS oversold,
        count(*) AS all_of_them
 FROM (SELECT *, tracking = 'exact' AS is_counted,
              CASE WHEN tracking = 'exact' THEN on_hand <= reserved ELSE is_out END AS is_gone
-      FROM ingredients) i
+      FROM ingredients WHERE removed_at_ms = 0) i
 """
 _INGREDIENTS: Final = """
 SELECT b.slug AS bar, i.name, i.base_unit, i.on_hand - i.reserved AS available, i.threshold_base
 FROM ingredients i JOIN bars b ON b.id = i.bar_id
-WHERE i.tracking = 'exact' ORDER BY i.id LIMIT $1
+WHERE i.tracking = 'exact' AND i.removed_at_ms = 0 ORDER BY i.id LIMIT $1
 """
 _ALERTS: Final = """
 SELECT state AS status, count(*) AS count, min(opened_at_ms) AS oldest_at_ms

@@ -41,6 +41,7 @@ from bitebyte.repository.reads.inbox import (
     inbox_sources,
     notifications_of,
 )
+from bitebyte.repository.reads.ingredient_uses import IngredientUses
 from bitebyte.repository.reads.notification_queries import NotificationQueries
 from bitebyte.repository.reads.reports import ReportQueries
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS, ReversalQueries
@@ -150,10 +151,11 @@ ORDER BY name_folded, bars.id LIMIT {PAGE_ITEMS_MAX}
 """
 _INGREDIENTS: Final = f"""
 SELECT {INGREDIENTS.select_list} FROM ingredients
-WHERE bar_id = $1 AND (name_folded, id) > ($2, $3) ORDER BY name_folded, ingredients.id LIMIT $4
+WHERE bar_id = $1 AND removed_at_ms = 0 AND (name_folded, id) > ($2, $3)
+ORDER BY name_folded, ingredients.id LIMIT $4
 """
 _INGREDIENTS_ALL: Final = f"""
-SELECT {INGREDIENTS.select_list} FROM ingredients WHERE bar_id = $1
+SELECT {INGREDIENTS.select_list} FROM ingredients WHERE bar_id = $1 AND ($2 OR removed_at_ms = 0)
 ORDER BY name_folded, ingredients.id
 """
 _PRODUCTS: Final = f"""
@@ -165,9 +167,10 @@ _CONTENTS: Final = (
     f"SELECT {INGREDIENT_CONTENTS.select_list} FROM ingredient_contents WHERE bar_id = $1"
 )
 _BATCH_RECIPES: Final = f"SELECT {BATCH_RECIPES.select_list} FROM batch_recipes WHERE bar_id = $1"
-_ALIASES: Final = (
-    "SELECT scope, name, holder_id FROM name_claims WHERE scope = $1 AND holder_id <> ''"
-)
+_ALIASES: Final = """
+SELECT scope, name, holder_id FROM name_claims WHERE scope = $2
+AND holder_id IN (SELECT id::text FROM ingredients WHERE bar_id = $1 AND removed_at_ms = 0)
+"""
 _MENU_VERSION: Final = "SELECT menu_version FROM bars WHERE id = $1"
 _RECIPE_REVISIONS: Final = f"""
 SELECT {RECIPE_REVISIONS.select_list} FROM recipe_revisions WHERE product_id = $1
@@ -191,11 +194,18 @@ LEFT JOIN LATERAL (
     ORDER BY of_one.at_ms DESC, of_one.id DESC LIMIT 1
 ) AS stock_movements ON true
 WHERE ingredients.bar_id = $1 AND ingredients.created_at_ms <= $2
+AND (removed_at_ms = 0 OR removed_at_ms > $2)
 ORDER BY name_folded, ingredients.id
 """
 _USED_BY_DAY: Final = f"""
-SELECT ingredient_id::text, width_bucket(at_ms, $2::bigint[]) - 1, sum(-delta_base)::bigint
-FROM ({NET_MOVEMENTS}) AS net_movements
+WITH RECURSIVE kept (source_id, kept_id) AS (
+    SELECT id, id::text FROM ingredients WHERE bar_id = $1 AND removed_at_ms = 0
+    UNION ALL
+    SELECT id, kept_id FROM ingredients JOIN kept ON merged_into_id = source_id::text
+    WHERE bar_id = $1
+)
+SELECT kept_id, width_bucket(at_ms, $2::bigint[]) - 1, sum(-delta_base)::bigint
+FROM ({NET_MOVEMENTS}) AS net_movements JOIN kept ON source_id = ingredient_id
 WHERE at_ms >= ($2::bigint[])[1] AND kind IN ('consume', 'waste', 'batch_use')
 GROUP BY 1, 2 HAVING sum(delta_base) < 0
 """
@@ -207,6 +217,11 @@ SELECT name FROM ingredients WHERE id = ANY ($1::uuid[]) AND EXISTS (
     SELECT FROM stock_movements
     WHERE ingredient_id = ingredients.id AND at_ms >= $2 AND kind IN ('count', 'adjust')
     AND order_id IS NULL
+    -- The adjustment of a merge moves stock, and says nothing about the level.
+    AND (kind = 'count' OR NOT EXISTS (
+        SELECT FROM ingredients AS merged WHERE merged.bar_id = ingredients.bar_id
+        AND merged.merged_into_id = ingredients.id::text AND merged.removed_at_ms = at_ms
+    ))
 ) ORDER BY name_folded, id
 """
 _STOCKTAKES: Final = _by_time(STOCKTAKES, "started_at_ms", "bar_id = $1")
@@ -250,6 +265,7 @@ class Queries:
         self.notifying = NotificationQueries(pool)
         self.future_rows = FutureRows(pool)
         self.reports = ReportQueries(pool)
+        self.ingredient_uses = IngredientUses(pool)
         self.reversals = ReversalQueries(pool)
 
     async def bars(self, limit: int, cursor: str | None = None) -> Page[Bar]:
@@ -297,13 +313,15 @@ class Queries:
             INGREDIENTS, _by_name("ingredients"), limit, _INGREDIENTS, *after, ids=(bar_id,)
         )
 
-    async def ingredients_all(self, bar_id: str) -> tuple[Ingredient, ...]:
-        """Returns all of the bar's ingredients, by folded name."""
-        return await self._all(INGREDIENTS, _INGREDIENTS_ALL, (bar_id,))
+    async def ingredients_all(
+        self, bar_id: str, *, with_removed: bool = False
+    ) -> tuple[Ingredient, ...]:
+        """Returns all of the bar's ingredients, by folded name. History needs the removed ones."""
+        return await self._all(INGREDIENTS, _INGREDIENTS_ALL, (bar_id,), with_removed)
 
     async def aliases(self, bar_id: str) -> dict[str, str]:
         """Returns a mapping from the bar's aliases to ingredient ids."""
-        claims = await self._all(TABLES[NameClaim.KIND], _ALIASES, (), alias_scope(bar_id))
+        claims = await self._all(TABLES[NameClaim.KIND], _ALIASES, (bar_id,), alias_scope(bar_id))
         return {claim.name: claim.holder_id for claim in claims}
 
     async def choices(self, bar_id: str) -> BarChoices:
@@ -315,7 +333,7 @@ class Queries:
         recipes = await self._all(BATCH_RECIPES, _BATCH_RECIPES, (bar_id,))
         if not recipes:
             return BarChoices(groups, declared, declared)
-        ingredients = await self.ingredients_all(bar_id)
+        ingredients = await self.ingredients_all(bar_id, with_removed=True)
         rows = Rows()
         rows.store((*recipes, *contents, *ingredients))
         return BarChoices(groups, contents_in(rows, bar_id, [x.id for x in ingredients]), declared)

@@ -125,7 +125,8 @@ LEFT JOIN (
                FILTER (WHERE at_ms < $3 AND kind = 'count') AS missing
     FROM ({NET_MOVEMENTS}) AS net_movements WHERE at_ms >= $2 GROUP BY ingredient_id
 ) AS moved ON moved.ingredient_id = ingredients.id
-WHERE bar_id = $1 AND created_at_ms < $3 AND (tracking = 'exact' OR moved.ingredient_id IS NOT NULL)
+WHERE bar_id = $1 AND created_at_ms < $3
+AND ((tracking = 'exact' AND removed_at_ms = 0) OR moved.ingredient_id IS NOT NULL)
 ORDER BY name_folded, ingredients.id
 """
 _STOCK_STEPS: Final = f"""

@@ -93,7 +93,8 @@ class Deliveries:
         bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
         index = await self._backend.settle_flushed(intent)
         page = await self._backend.queries.deliveries(bar.id, limit, cursor)
-        ingredients = {one.id: one for one in await self._backend.queries.ingredients_all(bar.id)}
+        ever = await self._backend.queries.ingredients_all(bar.id, with_removed=True)
+        ingredients = {one.id: one for one in ever}
         reversals = await self._backend.rows(list(map(first_reversal_key, page.items)))
         items = tuple(
             Received(one, bar.currency, ingredients, first_reversal_key(one) in reversals)

@@ -81,7 +81,7 @@ async def with_details(
 
 def named_at(pointer: str, kept: IngredientView | None, bar_id: str) -> IngredientView:
     """Returns the ingredient of a request line if the bar has it, or raises Denied."""
-    if kept is None or kept.ingredient.bar_id != bar_id:
+    if kept is None or kept.ingredient.bar_id != bar_id or kept.ingredient.removed_at_ms:
         raise Denied(
             "ingredient_not_found",
             "This ingredient does not exist in this bar.",

@@ -9,6 +9,8 @@ from tab_scene import TabScene
 from bitebyte.domain.bars.staff import InviteStaff, JoinStaff
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.domain.legacy.commands import ExpireOrder
+from bitebyte.domain.menu.product import Product
+from bitebyte.domain.merging.commands import MergeIngredient
 from bitebyte.domain.orders.edits import EditOrder, LineEdit
 from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.orders.recalls import RecallOrder
@@ -165,6 +167,16 @@ def test_undoing_a_sale_puts_nothing_back_into_an_empty_bottle(is_served: bool) 
     found = StockCount(ingredient_id=bar.gin, quantity_base=700_000, amount="700", unit="ml")
     bar.accepted(bar.say(CountStock, stocktake_id=begun.id, counts=(found,)))
     assert bar.stock(bar.gin) == (700, 0)
+
+
+def test_undoing_an_old_sale_returns_stock_to_the_ingredient_that_a_merge_kept() -> None:
+    bar = Counter()
+    bar.upgrade()
+    before, order, kept = bar.stock(bar.gin), bar.sell(is_served=True), bar.ingredient("Dry gin")
+    drinks = tuple(row.id for row in bar.state.rows.values() if isinstance(row, Product))
+    bar.accepted(bar.say(MergeIngredient, ingredient_id=bar.gin, into_id=kept, product_ids=drinks))
+    bar.undo(order)
+    assert (bar.stock(kept), bar.stock(bar.gin)) == (before, (0, 0))
 
 
 def test_undoing_a_sale_on_a_shared_tab_refunds_only_that_sale_by_its_own_payment() -> None:

@@ -78,6 +78,7 @@ from bitebyte.domain.inventory.ledger import StockMovement
 from bitebyte.domain.inventory.ledger_versions import LedgerVersion
 from bitebyte.domain.inventory.reversal import possible_movement_ids
 from bitebyte.domain.kernel import limits
+from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST, ClusterMember
 from bitebyte.domain.kernel.view import require
@@ -99,6 +100,7 @@ from bitebyte.domain.menu import (
 from bitebyte.domain.menu.choices import NamedContents
 from bitebyte.domain.menu.menu_import import ImportProduct, ImportRecipeLine, NamedChoices
 from bitebyte.domain.menu.section_renames import Rename
+from bitebyte.domain.merging import commands as merging
 from bitebyte.domain.notifications import (
     destinations,
     inbox,
@@ -118,7 +120,7 @@ from bitebyte.domain.orders import (
     transitions,
 )
 from bitebyte.domain.orders.customer_rules import BLOCKED_CUSTOMERS_MAX, OPEN_DRINKS_MAX_MAX
-from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales import (
     counter_sales,
@@ -256,6 +258,34 @@ def _batches(bar: FullBar) -> Steps:
         once["idempotency_key"] = bar.new_id()
         yield bar.say(batch_production.MakeBatch, batches_millionths=1_000_000, **of, **once)
     yield bar.say(batch_recipe_commands.RemoveBatchRecipe, ingredient_id=made[-1].ingredient_id)
+
+
+def _merge(bar: FullBar) -> Steps:
+    """An ingredient of all drinks and of the largest orders."""
+    source_id, into_id = bar.ingredient_ids[0], bar.ingredient_ids[-1]
+    drink_ids = list(bar.product_ids)
+    while len(drink_ids) < merging.MERGED_DRINKS_MAX:
+        drink = bar.drink(0) | {"name": text(f"Copy {len(drink_ids)}")}
+        drink_ids.append(bar.do(product_commands.CreateProduct, **drink).id)
+    placing = {"business_day": full_bar.DAY, "request_hash": "0" * 64}
+    lines = (OrderLineInput(drink_ids[0], 1),) * limits.ORDER_LINES_MAX
+    order_ids = [
+        bar.do(placement.PlaceOrder, lines=lines, idempotency_key=bar.new_id(), **placing).id
+        for _ in range(merging.MERGED_ORDERS_MAX)
+    ]
+    yield bar.say(
+        merging.MergeIngredient,
+        ingredient_id=source_id,
+        into_id=into_id,
+        product_ids=tuple(drink_ids),
+        order_ids=tuple(order_ids),
+    )
+    kept = {"unit": "ml", "base_unit": "ul", "tracking": "exact"}
+    unused_id = bar.do(ingredient_commands.CreateIngredient, name=text("Unused"), **kept).id
+    names = tuple(fold(text(n)) for n in range(aliases.ALIASES_MAX - 1))
+    for name in names:
+        bar.do(aliases.SetIngredientAlias, name=name, ingredient_id=unused_id)
+    yield bar.say(merging.RemoveIngredient, ingredient_id=unused_id, aliases=names)
 
 
 def _menu(bar: FullBar) -> Steps:
@@ -639,6 +669,7 @@ CASES: Final[dict[str, Callable[[FullBar], Steps]]] = {
     "ingredients": _goods,
     "delivery": _delivery,
     "house-made ingredients": _batches,
+    "merge of 500 drinks and 200 orders": _merge,
     "menu": _menu,
     "file of 100 drinks": partial(_import, drinks=100),
     "file of 5,000 drinks": partial(_import, drinks=limits.MENU_FILE_ROWS_MAX),

@@ -30,6 +30,8 @@ const nameActions = (): Readonly<Record<string, string>> => ({
   declare_contents: t`edited an ingredient’s ABV or allergens`,
   save_batch_recipe: t`changed a batch recipe`,
   remove_batch_recipe: t`removed a batch recipe`,
+  merge_ingredient: t`merged an ingredient`,
+  remove_ingredient: t`removed an ingredient`,
   update_ingredient: t`changed an ingredient`,
   transition_order: t`closed order`,
   recall_order: t`recalled order`,

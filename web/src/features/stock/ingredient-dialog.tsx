@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { Dialog } from "~/components/dialog";
+import { ActionMenu } from "~/components/staff/actions";
 import { Form } from "~/components/staff/form";
 import { Loaded } from "~/components/staff/section";
 import { useBar } from "~/lib/bar";
@@ -14,8 +15,9 @@ import { BatchRecipeForm, EarlierStock } from "./batch-recipe-form";
 import type { About } from "./ingredient-details";
 import { AboutFields } from "./ingredient-fields";
 import { IngredientForm } from "./ingredient-form";
+import { MergeForm, RemoveForm } from "./merge-forms";
 
-type Step = "edit" | "batch" | "recipe";
+type Step = "edit" | "batch" | "recipe" | "merge" | "remove";
 
 interface IngredientDialogProps {
   bar: string;
@@ -34,6 +36,10 @@ export function IngredientDialog({ bar, ingredient, firstStep = "edit", onClose 
     <Dialog title={name} onClose={onClose}>
       {step === "recipe" ? (
         <BatchRecipeForm {...props} />
+      ) : step === "merge" ? (
+        <MergeForm {...props} onCancel={() => setStep("edit")} />
+      ) : step === "remove" ? (
+        <RemoveForm {...props} onCancel={() => setStep("edit")} />
       ) : step === "batch" && recipe ? (
         <BatchForm {...props} recipe={recipe} />
       ) : (
@@ -49,6 +55,12 @@ export function IngredientDialog({ bar, ingredient, firstStep = "edit", onClose 
                 {recipe ? t`Edit batch recipe` : t`Add batch recipe`}
               </Button>
             )}
+            <ActionMenu
+              actions={[
+                isOwner && { label: t`Merge into another ingredient`, onAction: () => setStep("merge") },
+                isOwner && { label: t`Remove ingredient`, isDanger: true, onAction: () => setStep("remove") },
+              ]}
+            />
           </div>
           <EarlierStock bar={bar} ingredient={ingredient} />
           <Loaded query={place} label={t`Loading stock`}>

@@ -14,10 +14,16 @@ export function MovementsView({ bar, ingredientId }: { bar: string; ingredientId
   const movements = useMovements(bar, ingredientId);
   return (
     <Loaded query={useIngredient(ingredientId)} label={t`Loading stock history`}>
-      {({ name, stock, tracking }) => (
+      {({ name, stock, tracking, removed_at }) => (
         <Section
           title={name}
-          hint={tracking === "exact" ? t`${formatQuantity(stock.on_hand)} on hand now.` : t`Not currently tracked.`}
+          hint={
+            removed_at
+              ? t`This ingredient was removed or merged into another.`
+              : tracking === "exact"
+                ? t`${formatQuantity(stock.on_hand)} on hand now.`
+                : t`Not currently tracked.`
+          }
         >
           <Loaded query={movements} label={t`Loading stock history`}>
             {({ pages }) => <Movements bar={bar} lines={pages.flatMap(({ items }) => items)} />}

@@ -179,7 +179,8 @@ class PackAnswer(TypedDict):
 class IngredientAnswer(TypedDict):
     """An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
     `allergens` and `abv_permille` are null until they are declared. For a house-made ingredient
-    they are derived from `batch_recipe`, and null while a component is undeclared."""
+    they are derived from `batch_recipe`, and null while a component is undeclared.
+    One with `removed_at` was removed, or merged into `merged_into_id`, and is in no list."""
 
     id: str
     bar_id: str
@@ -199,6 +200,8 @@ class IngredientAnswer(TypedDict):
     open_alert_id: str | None
     version: int
     created_at: str
+    removed_at: str | None
+    merged_into_id: str | None
 
 
 class IngredientPage(TypedDict):
@@ -383,6 +386,8 @@ def ingredient_answer(kept: IngredientView) -> IngredientAnswer:
         if kept.house_made is None
         else batch_recipe_answer(kept, kept.house_made),
         "created_at": time_answer(ingredient.created_at_ms),
+        "removed_at": time_answer(ingredient.removed_at_ms) if ingredient.removed_at_ms else None,
+        "merged_into_id": ingredient.merged_into_id or None,
     }
 
 

@@ -148,7 +148,9 @@ def _ledger_line(movement: StockMovement, ledger: Ledger, links: LedgerLinks) ->
         "actor_name": ledger.names.get(movement.actor_id, ""),
         "order_number": ledger.order_numbers.get(movement.order_id or ""),
         "delivery_id": delivery_id,
-        "is_reversible": link is None and (delivery_id is not None or is_manual_entry(movement)),
+        "is_reversible": link is None
+        and not ledger.ingredients[movement.ingredient_id].removed_at_ms
+        and (delivery_id is not None or is_manual_entry(movement)),
         "is_reversed": link is not None and reverses is None,
         "reverses_id": None if reverses is None else reverses.movement_id,
         "is_counted_since": reverses is not None and reverses.count_id is not None,

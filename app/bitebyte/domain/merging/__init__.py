@@ -1,0 +1,1 @@
+"""Merges and removes ingredients, which changes the stock, the menu and orders in one command."""

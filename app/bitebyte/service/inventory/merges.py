@@ -1,0 +1,80 @@
+"""Merges and removes ingredients."""
+
+from typing import Final
+
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.inventory.aliases import AliasCount
+from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.merging.commands import (
+    MERGED_DRINKS_MAX,
+    MERGED_ORDERS_MAX,
+    MergeIngredient,
+    RemoveIngredient,
+)
+from bitebyte.service.bars.bars import Bars
+from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.preconditions import until_unchanged, watch
+from bitebyte.service.kernel.reads import At, ReadIntent
+
+_LATEST: Final = ReadIntent()
+
+
+class IngredientMerges:
+    def __init__(self, backend: Backend, bars: Bars) -> None:
+        self._backend = backend
+        self._bars = bars
+
+    async def merge(
+        self, caller: Caller, ingredient_id: str, into_id: str, expected_version: int | None
+    ) -> At[IngredientView]:
+        """Returns the ingredient that is kept. Raises Denied as `MergeIngredient` is refused."""
+        done = await self._propose(caller, ingredient_id, into_id, expected_version)
+        (kept,) = await with_details(self._backend, (done.value,))
+        return At(kept, done.index)
+
+    async def remove(self, caller: Caller, ingredient_id: str, expected_version: int | None) -> int:
+        """Returns the log index. Raises Denied as `RemoveIngredient` is refused."""
+        return (await self._propose(caller, ingredient_id, None, expected_version)).index
+
+    async def _propose(
+        self, caller: Caller, ingredient_id: str, into_id: str | None, expected_version: int | None
+    ) -> At[Ingredient]:
+        backend, uses = self._backend, self._backend.queries.ingredient_uses
+        await backend.catch_up()
+        one = await backend.row(Ingredient, (ingredient_id,), _LATEST)
+        if one is None or not await self._bars.is_staff(caller, one.bar_id, _LATEST):
+            raise Denied("ingredient_not_found", "This ingredient does not exist.")
+
+        async def attempt() -> At[Ingredient]:
+            unchanged = await watch(
+                backend, (Bar.at(one.bar_id), "menu_version"), (AliasCount.at(one.bar_id), "")
+            )
+            await backend.settle_flushed(_LATEST)
+            # One more than the limit lets the handler refuse.
+            product_ids = await uses.product_ids(one, MERGED_DRINKS_MAX + 1)
+            aliases = await uses.aliases(one)
+            if into_id is None:
+                removal = RemoveIngredient(
+                    ingredient_id=one.id,
+                    expected_version=expected_version,
+                    product_ids=product_ids,
+                    aliases=aliases,
+                    unchanged=unchanged,
+                )
+                return await backend.propose(caller, removal)
+            at_ms = backend.now_ms()
+            merge = MergeIngredient(
+                ingredient_id=one.id,
+                into_id=into_id,
+                expected_version=expected_version,
+                product_ids=product_ids,
+                order_ids=await uses.order_ids(one, product_ids, at_ms, MERGED_ORDERS_MAX + 1),
+                aliases=aliases,
+                unchanged=unchanged,
+            )
+            return await backend.propose(caller, merge)
+
+        return await until_unchanged(backend, attempt, has_callers_version=True)
