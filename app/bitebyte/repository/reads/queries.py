@@ -25,7 +25,7 @@ from bitebyte.domain.kernel.ids import is_id
 from bitebyte.domain.kernel.limits import HOME_ORDER_WAIT_S
 from bitebyte.domain.kernel.names import NameClaim, fold
 from bitebyte.domain.kernel.view import Rows
-from bitebyte.domain.menu.choices import BarChoices
+from bitebyte.domain.menu.choices import BarChoices, ingredients_of
 from bitebyte.domain.menu.product import Product, ProductStatus, RecipeRevision
 from bitebyte.domain.notifications.webhook import Webhooks
 from bitebyte.domain.orders.order import Order
@@ -318,6 +318,19 @@ class Queries:
     ) -> tuple[Ingredient, ...]:
         """Returns all of the bar's ingredients, by folded name. History needs the removed ones."""
         return await self._all(INGREDIENTS, _INGREDIENTS_ALL, (bar_id,), with_removed)
+
+    async def menu_rows(
+        self, bar_id: str, *, statuses: tuple[ProductStatus, ...] = (ProductStatus.ACTIVE,)
+    ) -> tuple[tuple[Product, ...], BarChoices, tuple[Ingredient, ...]]:
+        """Returns the products, choices and ingredients. The last include all that the others
+        name, even one that is merged or removed between the queries."""
+        products = await self.products(bar_id, statuses=statuses)
+        choices = await self.choices(bar_id)
+        ever = await self.ingredients_all(bar_id, with_removed=True)
+        named = set[str]()
+        if any(one.removed_at_ms for one in ever):
+            named = named.union(*(ingredients_of(one, choices.of(one.id)) for one in products))
+        return products, choices, tuple(x for x in ever if not x.removed_at_ms or x.id in named)
 
     async def aliases(self, bar_id: str) -> dict[str, str]:
         """Returns a mapping from the bar's aliases to ingredient ids."""

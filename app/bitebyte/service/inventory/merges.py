@@ -5,6 +5,9 @@ from typing import Final
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.aliases import AliasCount
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.menu.import_commands import COMMITTED, wanted_ingredients
+from bitebyte.domain.menu.menu_import import MenuImport
 from bitebyte.domain.merging.commands import (
     MERGED_DRINKS_MAX,
     MERGED_ORDERS_MAX,
@@ -16,10 +19,25 @@ from bitebyte.service.inventory.ingredient_views import IngredientView, with_det
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.offload import computed
 from bitebyte.service.kernel.preconditions import until_unchanged, watch
 from bitebyte.service.kernel.reads import At, ReadIntent
 
 _LATEST: Final = ReadIntent()
+
+
+async def refuse_outdated_import(backend: Backend, upload: MenuImport) -> None:
+    """Raises Denied if the file names an ingredient that went after the upload. An import knows
+    only names, so it would create that one again. Call this after `watch_menu`."""
+    if upload.state == COMMITTED:
+        return
+    await backend.settle_flushed(_LATEST)
+    ever = await backend.queries.ingredients_all(upload.bar_id, with_removed=True)
+    if gone := [one.name for one in ever if one.removed_at_ms >= upload.created_at_ms]:
+        wanted = await computed(lambda: wanted_ingredients(upload), lines=len(upload.products))
+        if name := next((one for one in gone if fold(one) in wanted), None):
+            detail = f"{name} has been merged or removed since the upload. Upload the file again."
+            raise Denied("import_has_errors", detail)
 
 
 class IngredientMerges:

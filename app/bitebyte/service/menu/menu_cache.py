@@ -114,8 +114,8 @@ class MenuCache:
         async with self._loading:
             # Read the version first, so that the rest is at least as new.
             version = await queries.menu_version(bar_id)
-            products, choices = await queries.products(bar_id), await queries.choices(bar_id)
-            names = {one.id: one.name for one in await queries.ingredients_all(bar_id)}
+            products, choices, ingredients = await queries.menu_rows(bar_id)
+            names = {one.id: one.name for one in ingredients}
             said = (await self._backend.row_or(MenuTranslations(bar_id))).items
 
             def prepare() -> MenuSource:

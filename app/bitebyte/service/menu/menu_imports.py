@@ -43,6 +43,7 @@ from bitebyte.service.file_io.file_thread import FileThread
 from bitebyte.service.file_io.unmapped_table import Unmapped
 from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells, write_workbook
 from bitebyte.service.inventory.ingredient_views import measures_by_name, with_details
+from bitebyte.service.inventory.merges import refuse_outdated_import
 from bitebyte.service.inventory.name_matches import NameMatch, NameMatcher
 from bitebyte.service.inventory.stock_defaults import default_threshold
 from bitebyte.service.kernel.backend import Backend
@@ -128,13 +129,12 @@ class MenuImports:
         """
         bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
         await self._backend.settle_flushed(intent)
-        # Read products first: ingredients are never deleted, so every recipe's will be found.
-        products = await self._backend.queries.products(bar.id, statuses=tuple(ProductStatus))
-        kept = await self._backend.queries.ingredients_all(bar.id)
+        products, choices, kept = await self._backend.queries.menu_rows(
+            bar.id, statuses=tuple(ProductStatus)
+        )
         described = await with_details(self._backend, kept)
         details = [one.details for one in described if one.details is not None]
         aliases = await self._backend.queries.aliases(bar.id)
-        choices = await self._backend.queries.choices(bar.id)
 
         def read() -> tuple[ParsedMenu, CreateMenuImport, tuple[NameMatch, ...]]:
             matcher, today = NameMatcher(described, aliases), menu_of_today(products, kept)
@@ -198,6 +198,7 @@ class MenuImports:
 
         async def attempt() -> At[MenuImport]:
             unchanged = await watch_menu(self._backend, upload.bar_id)
+            await refuse_outdated_import(self._backend, upload)
             command = await with_section_renames(
                 self._backend,
                 upload.bar_id,
@@ -217,9 +218,7 @@ class MenuImports:
         `bar_not_found`, or Busy."""
         bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
         index = await self._backend.settle_flushed(intent)
-        products = await self._backend.queries.products(bar.id)
-        choices = await self._backend.queries.choices(bar.id)
-        ingredients = await self._backend.queries.ingredients_all(bar.id)
+        products, choices, ingredients = await self._backend.queries.menu_rows(bar.id)
         details = await self._details(ingredients)
         write: dict[FileFormat, Callable[[], bytes]] = {
             "csv": lambda: to_csv(bar, products, ingredients, choices).encode(),
@@ -236,9 +235,9 @@ class MenuImports:
         key = ImportChoices.at(menu_import.id)
         row = (await self._backend.rows((key,))).get(key)
         uploaded = row if isinstance(row, ImportChoices) else None
-        choices = await self._backend.queries.choices(bar.id)
-        products = await self._backend.queries.products(bar.id, statuses=tuple(ProductStatus))
-        ingredients = await self._backend.queries.ingredients_all(bar.id)
+        products, choices, ingredients = await self._backend.queries.menu_rows(
+            bar.id, statuses=tuple(ProductStatus)
+        )
         details = await self._details(ingredients)
 
         def explain() -> ImportOutcome:

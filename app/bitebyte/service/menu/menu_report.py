@@ -56,16 +56,13 @@ class MenuReports:
         """Builds the report for staff, including hidden products. Raises Denied `bar_not_found`."""
         bar = (await self._bars.find_as_staff(caller, bar_ref, intent)).value
         index = await self._backend.settle_flushed(intent)
-        products = await self._backend.queries.products(
+        products, choices, named = await self._backend.queries.menu_rows(
             bar.id, statuses=(ProductStatus.ACTIVE, ProductStatus.HIDDEN)
         )
-        kept = await with_details(
-            self._backend, await self._backend.queries.ingredients_all(bar.id)
-        )
+        kept = await with_details(self._backend, named)
         ingredients = {one.ingredient.id: one.ingredient for one in kept}
         costs = {one.ingredient.id: one.cost for one in kept if one.cost is not None}
         reports = list[ProductReport]()
-        choices = await self._backend.queries.choices(bar.id)
         terms = await terms_of(self._backend, bar.id)
         for own in products:
             groups = choices.of(own.id)

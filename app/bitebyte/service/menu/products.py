@@ -209,10 +209,10 @@ class Products:
         `bar_not_found`."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         index = await self._backend.settle_flushed(intent)
-        products = await self._backend.queries.products(bar.value.id, statuses=tuple(ProductStatus))
-        kept = await self._backend.queries.ingredients_all(bar.value.id)
+        products, choices, kept = await self._backend.queries.menu_rows(
+            bar.value.id, statuses=tuple(ProductStatus)
+        )
         by_id = {ingredient.id: ingredient for ingredient in kept}
-        choices = await self._backend.queries.choices(bar.value.id)
         currency = bar.value.currency
         return At(
             tuple(

@@ -28,6 +28,7 @@ async def test_a_merge_moves_drinks_and_orders_once(scene: BarScene) -> None:
         seen = {"If-Match": f'"{made["version"]}"'}
         path = f"/orders/{made['id']}/transitions"
         made = await owner.post(path, {"to": to}, headers=seen, status=200)
+    upload = await owner.post(f"{at}/menu-imports", await owner.get(f"{at}/menu-export"))
     merge = f"/ingredients/{bar.gin}/merge"
     await owner.post(merge, {"into_id": scene.other_bar.gin}, status=404)
 
@@ -44,6 +45,7 @@ async def test_a_merge_moves_drinks_and_orders_once(scene: BarScene) -> None:
     assert (await owner.get(f"/ingredients/{bar.gin}"))["merged_into_id"] == kept["id"]
     for path in (*LISTS, "products", "queue", "stock-forecast"):
         assert bar.gin not in str(await owner.get(f"{at}/{path}")), path
+    await owner.post(f"{at}/menu-imports/{upload['id']}/commit", status=409)
     (logged, *_) = (await owner.get(f"{at}/audit"))["items"]
     assert (logged["action"], logged["changes"][0]["after"]) == ("merge_ingredient", "Dry gin")
 
