@@ -29,6 +29,7 @@ from bitebyte.api.routes.inventory import (
 )
 from bitebyte.api.routes.menu import (
     arrangement,
+    bottle_lists,
     choices,
     favourites,
     guest_menu,
@@ -127,6 +128,7 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         arrangement,
         translations,
         shelf,
+        bottle_lists,
         choices,
         price_rules,
         recipe_parsing,

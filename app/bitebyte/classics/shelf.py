@@ -54,7 +54,7 @@ class Purchase(msgspec.Struct, frozen=True):
 def identify_ingredient(ingredient: Ingredient, contents: AnyContents | None) -> KindMatch | None:
     """Like `identify`, but also returns None if the unit does not suit recipes (mint in grams)."""
     abv_permille = None if contents is None else contents.abv_permille
-    found = identify(ingredient.name, abv_permille)
+    found = identify(matched_name(ingredient, contents), abv_permille)
     if found is None or found.kind.base_unit != ingredient.base_unit:
         return None
     if isinstance(contents, BatchContents) and abv_permille is None:
@@ -62,6 +62,12 @@ def identify_ingredient(ingredient: Ingredient, contents: AnyContents | None) ->
         is_contradicted = contents.has_alcohol and not found.kind.abv_permille
         return None if is_contradicted else found._replace(is_certain=False)
     return found
+
+
+def matched_name(ingredient: Ingredient, contents: AnyContents | None) -> str:
+    """Returns the name that decides the kind: that of the kind that the host chose, if any."""
+    chosen = contents.counts_as if isinstance(contents, IngredientContents) else None
+    return ingredient.name if chosen is None else chosen
 
 
 def by_kind(

@@ -44,6 +44,7 @@ from bitebyte.service.menu.menu import Menus
 from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.menu_report import MenuReports
 from bitebyte.service.menu.menu_search import MenuSearch
+from bitebyte.service.menu.own_bottles import OwnBottles
 from bitebyte.service.menu.prices import Prices
 from bitebyte.service.menu.products import Products
 from bitebyte.service.menu.recipes import Recipes
@@ -122,6 +123,7 @@ class Services:
     sales: Sales
     second_factors: SecondFactors
     sessions: Sessions
+    own_bottles: OwnBottles
     shelves: Shelves
     staff: Staffing
     stock_levels: StockLevels
@@ -158,6 +160,7 @@ def build_services(
     looks = BarLooks(backend, bars)
     inventory = Inventory(backend, bars, metrics.stock)
     stock_levels = StockLevels(backend, bars, inventory, metrics.stock)
+    bottles = OwnBottles(backend, bars, inventory, stock_levels, file_thread)
     menu_imports = MenuImports(backend, bars, file_thread)
     translations = Translations(backend, bars)
     mailer, mail_quota = Mailer(backend, webhook_client), MailQuota(backend.clock)
@@ -211,7 +214,10 @@ def build_services(
         sales=Sales(backend, bars, tabs, order_meter),
         second_factors=SecondFactors(backend),
         sessions=Sessions(backend, passwords, throttle, new_token, metrics.requests),
-        shelves=Shelves(backend, bars, inventory, menu_imports, looks, translations, stock_levels),
+        own_bottles=bottles,
+        shelves=Shelves(
+            backend, bars, inventory, menu_imports, looks, translations, stock_levels, bottles
+        ),
         staff=Staffing(backend, bars, new_token),
         stock_levels=stock_levels,
         stock_outlook=StockOutlook(backend, bars),

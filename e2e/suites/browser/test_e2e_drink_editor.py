@@ -62,11 +62,17 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         assert not owner.overflows_sideways()
         assert owner.small_targets() == []
         page.get_by_role("button", name="Add to menu").click()
+        page.get_by_role("dialog").get_by_label("Campari").select_option(label="½ bottle")
+        page.get_by_role("dialog").get_by_label("Amalfi lemon").select_option(label="Not tracked")
+        owner.shoot("drink-new-ingredients")
+        page.get_by_role("button", name="Start tracking").click()
         expect(page.get_by_test_id("bar-drink").filter(has_text="Enzoni")).to_be_visible()
         order_from_menu(page, bar, "Enzoni")
 
         # The lemons are counted from now on.
         page.goto(f"/work/{bar.slug}/stock")
+        campari = page.get_by_test_id("ingredient").filter(has_text="Campari")
+        expect(campari.get_by_test_id("available")).to_have_text("32 cl")
         page.get_by_role("button", name="Edit Amalfi lemon").click()
         page.get_by_text("sells out automatically").click()
         page.get_by_label("Quantity").fill("6")

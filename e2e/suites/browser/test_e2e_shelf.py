@@ -34,6 +34,20 @@ def order(client: Client, drink: str, quantity: int) -> None:
     client.place_order(SLUG, {"lines": lines}, key=f"{drink.replace(' ', '-')}-{quantity}")
 
 
+def add_own_bottles(host: Person) -> None:
+    page = host.page
+    page.get_by_role("button", name="Add a list").tap()
+    page.get_by_label("One bottle on each line").fill("2 x Aperol 1 l\nZirbel")
+    look(host, "1-list")
+    page.get_by_role("button", name="Continue").tap()
+    unknown = page.get_by_role("group", name="Zirbel")
+    unknown.get_by_label("Counts as").select_option(label="Another liqueur")
+    unknown.get_by_label("ABV (%)").fill("32.94")
+    look(host, "1-list-kinds")
+    page.get_by_role("button", name="Add 2 bottles").tap()
+    expect(page.get_by_role("checkbox", name="Aperol")).to_be_checked()
+
+
 def fill_shelf(host: Person) -> None:
     page = host.page
     page.goto(SHELF)
@@ -42,6 +56,7 @@ def fill_shelf(host: Person) -> None:
     page.get_by_role("button", name="Start tracking").tap()
     expect(page.get_by_test_id("level").filter(has_text="Campari")).to_contain_text("1 bottle")
     page.get_by_role("radio", name="Add").tap()
+    add_own_bottles(host)
     tick_bottles(page, ("Tonic water", "Lime", "Lemon juice", "Red vermouth", "Gin"))
     page.get_by_role("radio", name="½").tap()
     look(host, "2-ticks")

@@ -1,6 +1,6 @@
 """Lets an owner declare an ingredient's allergens and ABV."""
 
-from typing import Final
+from typing import Annotated, Final
 
 import msgspec
 
@@ -13,6 +13,7 @@ from bitebyte.domain.inventory.stock import emit_stock_changed
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, FieldError
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.menu.choice_commands import put_contents_of
@@ -28,6 +29,8 @@ class DeclareContents(
     abv_permille: int | None
     allergens: tuple[str, ...] | None
     expected_version: int | None = None
+    counts_as: Annotated[str | None, Since(11)] = None
+    """None keeps the kind that was chosen before."""
 
 
 def declare_contents(view: View, command: DeclareContents) -> Applied[Ingredient]:
@@ -47,7 +50,9 @@ def declare_contents(view: View, command: DeclareContents) -> Applied[Ingredient
     changes = Changeset(view, command.id)
     fault = put_contents_of(
         changes,
-        IngredientContents(before.id, before.bar_id, command.abv_permille, command.allergens),
+        IngredientContents(
+            before.id, before.bar_id, command.abv_permille, command.allergens, command.counts_as
+        ),
     )
     if fault is not None:
         error = FieldError(f"/{fault[0]}", fault[1])

@@ -119,8 +119,10 @@ def put_contents_of(changes: Changeset, said: IngredientContents) -> tuple[str, 
     )
     if fault is None:
         allergens = said.allergens and tuple(sorted(set(said.allergens)))
-        after = msgspec.structs.replace(said, allergens=allergens)
-        if after != find_or(changes, IngredientContents(said.ingredient_id, said.bar_id)):
+        before = find_or(changes, IngredientContents(said.ingredient_id, said.bar_id))
+        counts_as = before.counts_as if said.counts_as is None else said.counts_as
+        after = msgspec.structs.replace(said, allergens=allergens, counts_as=counts_as)
+        if after != before:
             changes.put(after)
     return fault
 

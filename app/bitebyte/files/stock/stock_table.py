@@ -212,6 +212,10 @@ class _Reader:
             if len(self._lines) > STOCKTAKE_LINES_MAX:
                 most = f"a file can have at most {STOCKTAKE_LINES_MAX:,} ingredients"
                 raise SheetError(row.number, most)
+        if self._errors and not self._by_name:
+            self._notes.append(
+                "to add bottles that the bar does not have yet, use Add a list on the shelf"
+            )
         lines, errors, notes = tuple(self._lines.values()), tuple(self._errors), tuple(self._notes)
         doubts, names = tuple(self._doubts), tuple(self._names)
         return StockFile(self._table.mapping, lines, errors, notes, doubts, names)

@@ -221,6 +221,7 @@ class Inventory:
         abv_permille: int | None,
         allergens: tuple[str, ...] | None,
         expected_version: int | None,
+        counts_as: str | None = None,
     ) -> At[IngredientView]:
         """Raises Denied `ingredient_not_found`, `owner_required` or `stale_version`."""
         declared = await self._backend.propose(
@@ -230,6 +231,7 @@ class Inventory:
                 abv_permille=abv_permille,
                 allergens=allergens,
                 expected_version=expected_version,
+                counts_as=counts_as,
             ),
         )
         return At(await self._with_details(declared.value), declared.index)

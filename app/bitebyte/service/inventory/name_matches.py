@@ -14,7 +14,7 @@ import msgspec
 from bitebyte.classics.brands import Recognition, is_plain_name, recognise
 from bitebyte.classics.library import Kind
 from bitebyte.classics.packs import JUICES
-from bitebyte.classics.shelf import is_in_stock
+from bitebyte.classics.shelf import is_in_stock, matched_name
 from bitebyte.classics.vocabulary import is_misspelling, name_words, without_links
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.units import UNITS
@@ -105,7 +105,10 @@ class NameMatcher:
             _Entry(
                 one,
                 _sorted_words(one.ingredient.name),
-                recognise(one.ingredient.name, one.contents and one.contents.abv_permille),
+                recognise(
+                    matched_name(one.ingredient, one.contents),
+                    one.contents and one.contents.abv_permille,
+                ),
             )
             for one in sorted(self._kept.values(), key=lambda one: not is_in_stock(one.ingredient))
         ]

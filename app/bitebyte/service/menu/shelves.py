@@ -49,10 +49,19 @@ from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.branding import BarLooks
 from bitebyte.service.menu.menu_imports import MenuImports
+from bitebyte.service.menu.own_bottles import (
+    OwnBottle,
+    OwnBottles,
+    kind_of_own_name,
+    settle_bottles,
+)
 from bitebyte.service.menu.translations import Translations
 
 ATTEMPTS_MAX: Final = 8
 """Each failed attempt means that another save has taken one of its few steps for a bottle."""
+
+_BOTTLES_AT_ONCE: Final = 50
+"""Enough to share log writes, and few enough to leave room for orders."""
 
 _OVERTAKEN: Final = frozenset({"name_taken", "stale_version"})
 """The refusals that mean that the shelf has changed since it was read."""
@@ -71,8 +80,8 @@ class Stocked(msgspec.Struct, frozen=True):
     bar: Bar
     kinds: Mapping[str, Sequence[IngredientView]]
     """Ingredients by the name of their kind, whether in stock or not."""
-    folded_names: frozenset[str]
-    """The folded names of all of the bar's ingredients."""
+    folded_names: Mapping[str, IngredientView]
+    """All of the bar's ingredients, by folded name."""
     product_names: tuple[str, ...]
     """Includes archived products, whose names are still taken."""
     questions: tuple[ShelfQuestion, ...] = ()
@@ -114,6 +123,7 @@ class ShelfOutlook(msgspec.Struct, frozen=True):
     found: tuple[Kind, ...]
     is_found_uncertain: bool = False
     """True if the search text may mean one of `found`, or a different product."""
+    found_bottle: Kind | None = None
 
 
 class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
@@ -131,6 +141,8 @@ class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
     """Whether the kinds in `add` that have a usual pack become tracked."""
     packs_millionths: Mapping[str, int] = {}
     """The opening stock of those kinds, where it is not the usual purchase."""
+    bottles: Sequence[OwnBottle] = ()
+    """Bottles with a name of their own. They are added first, and are always tracked."""
 
 
 @dataclass(frozen=True)
@@ -145,6 +157,7 @@ class Shelves:
     _looks: BarLooks
     _translations: Translations
     _levels: StockLevels
+    _bottles: OwnBottles
 
     async def outlook(
         self,
@@ -185,6 +198,8 @@ class Shelves:
         self, caller: Caller, bar_ref: str, intent: ReadIntent, change: ShelfChange
     ) -> At[list[str]]:
         found = await self._stocked(caller, bar_ref, intent)
+        if change.bottles:
+            found, change = await self._add_bottles(caller, intent, found, change)
         stocked, index = found.value, found.index
         _refuse_unusable(stocked, change.add, change.remove)
         there = (stocked.shelf().keys() | change.add) - set(change.remove)
@@ -208,11 +223,42 @@ class Shelves:
             ),
             return_exceptions=True,
         )
-        for outcome in outcomes:
-            if isinstance(outcome, BaseException):
-                raise outcome
-            index = max(index, outcome)
+        index = max(index, _last_index(outcomes))
         return At([name for name in library().kinds if name in there], index)
+
+    async def _add_bottles(
+        self, caller: Caller, intent: ReadIntent, found: At[Stocked], change: ShelfChange
+    ) -> tuple[At[Stocked], ShelfChange]:
+        """Returns the shelf with the bottles on it, and the rest of the change. That gains what is
+        made from them, such as syrup from sugar."""
+        stocked = found.value
+        bottles = await asyncio.to_thread(settle_bottles, change.bottles, stocked.folded_names)
+        self._levels.require_tracking_support()
+        index = found.index
+        for start in range(0, len(bottles), _BOTTLES_AT_ONCE):
+            outcomes = await asyncio.gather(
+                *(
+                    self._bottles.add(
+                        caller,
+                        stocked.bar,
+                        intent,
+                        one,
+                        stocked.folded_names.get(fold(one.bottle.name)),
+                        change.volume_unit,
+                    )
+                    for one in bottles[start : start + _BOTTLES_AT_ONCE]
+                ),
+                return_exceptions=True,
+            )
+            index = max(index, _last_index(outcomes))
+        intent = msgspec.structs.replace(intent, min_index=index)
+        found = await self._stocked(caller, stocked.bar.id, intent)
+        made = {
+            name for one in bottles if one.bottle.packs_millionths != 0 for name in one.kind.gives
+        }
+        made -= {*found.value.kinds, *change.add, *change.remove}
+        add = (*change.add, *sorted(one for one in made if not found.value.blocking_question(one)))
+        return found, msgspec.structs.replace(change, add=add)
 
     async def add_classics(
         self,
@@ -419,6 +465,16 @@ class Shelves:
                     await self._declare(caller, fresh.value, kind, is_checked=False)
 
 
+def _last_index(outcomes: Iterable[int | BaseException]) -> int:
+    """Returns the highest log index of concurrent steps, or raises the first failure."""
+    index = 0
+    for outcome in outcomes:
+        if isinstance(outcome, BaseException):
+            raise outcome
+        index = max(index, outcome)
+    return index
+
+
 def is_allergen_declared(kept: IngredientView) -> bool:
     return kept.contents is not None and kept.contents.allergens is not None
 
@@ -441,7 +497,7 @@ def _stocked_with(
             kinds.setdefault(found.kind.name, []).append(kept)
         else:
             questions.append(ShelfQuestion(kept, found.kind))
-    names = frozenset(fold(kept.ingredient.name) for kept in ingredients)
+    names = {fold(kept.ingredient.name): kept for kept in ingredients}
     squeezed = {
         juice: fruit
         for name, juice in JUICES.items()
@@ -480,6 +536,7 @@ def _outlook(
         frozenset(listed_as(stocked.product_names)),
         tuple(find_kinds(find)),
         bool(recognise(find).candidates),
+        kind_of_own_name(find),
     )
 
 

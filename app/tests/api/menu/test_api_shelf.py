@@ -230,3 +230,70 @@ async def test_searches_know_families_and_the_names_that_the_bar_remembers(http:
     alias = {"name": "House pour", "ingredient_id": ids["Bourbon"]}
     await owner.send("PUT", f"{bar}/ingredient-aliases", alias)
     assert (await owner.get(f"{bar}/shelf", params={"find": "house pour"}))["found"] == ["Bourbon"]
+
+
+async def levels(owner: Http, bar: str) -> dict[str, tuple[int, int | None]]:
+    """Returns each ingredient's stock and alert level, in thousands of base units."""
+    found = await owner.get(f"{bar}/ingredients", params={"consistency": "linearizable"})
+    return {
+        one["name"]: (
+            one["stock"]["on_hand"]["base"] // 1000,
+            one["low_stock_threshold"] and one["low_stock_threshold"]["base"] // 1000,
+        )
+        for one in found["items"]
+    }
+
+
+async def test_a_bottle_keeps_its_name_and_counts_as_its_kind(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    bottles = [
+        {"name": "Zirbel No. 4", "kind": "Gin", "abv_permille": 440, "packs": "0.5"},
+        {"name": "Schweppes Tonic Water"},
+        {"name": "Rosemary syrup", "group": "syrups", "abv_permille": 0},
+        {"name": "Smirnoff", "group": "mixers", "abv_permille": 400, "size_ml": 200},
+    ]
+    for _ in range(2):
+        shelf = await patch(owner, f"{bar}/shelf", bottles=bottles, add=["Gin"], track=True)
+        assert shelf["in_stock"] == ["Gin", "Tonic water"]
+        assert await levels(owner, bar) == {
+            "Zirbel No. 4": (350, 175),
+            "Schweppes Tonic Water": (1000, 500),
+            "Rosemary syrup": (250, 63),
+            "Smirnoff": (200, 50),
+        }
+    await patch(owner, f"{bar}/shelf", allergens_checked=["Gin"])
+    assert await add(owner, bar, "Gin and Tonic") == ["Gin and Tonic"]
+    for wrong, field in (({}, "kind"), ({"kind": "Gin", "abv_permille": 0}, "abv_permille")):
+        refused = await owner.send("PATCH", f"{bar}/shelf", {"bottles": [{"name": "Xq", **wrong}]})
+        assert refused.json()["errors"][0]["pointer"] == f"/bottles/0/{field}"
+
+
+async def test_a_list_fills_an_empty_shelf(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    text = "2 x Tanqueray 1 l\n4 limes\nSugar\nZirbel\ntanqueray"
+    listed = (await owner.send("POST", f"{bar}/shelf/lists", content=text.encode())).json()
+    assert [one["kind"] for one in listed["bottles"]] == ["Gin", "Lime", "Caster sugar", None]
+    assert [error["row"] for error in listed["errors"]] == [5]
+    fields = ("name", "kind", "abv_permille", "packs", "size_ml")
+    bottles = [{field: one[field] for field in fields} for one in listed["bottles"][:3]]
+    await patch(owner, f"{bar}/shelf", bottles=bottles)
+    found = await levels(owner, bar)
+    assert (found["Tanqueray"], found["limes"]) == ((2000, 250), (4, 2))
+    assert await add(owner, bar, "Gimlet") == ["Gimlet"]
+
+
+@pytest.mark.parametrize("unit", ["bottles", "Flaschen"])
+async def test_an_alert_level_can_be_in_the_usual_bottles(http: Http, unit: str) -> None:
+    owner, bar = await empty_bar(http)
+    body = {"name": "Gin", "unit": "ml", "low_stock_threshold": {"amount": "4", "unit": unit}}
+    await owner.post(f"{bar}/ingredients", body)
+    assert await levels(owner, bar) == {"Gin": (0, 2800)}
+
+
+async def test_a_file_hides_a_drink_that_it_marks_as_not_for_sale(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    for flag in ("TRUE", "FALSE"):
+        table = f"name,price,is_active\nPils,4,TRUE\nAle,5,{flag}"
+        sent = await owner.send("POST", f"{bar}/menu-imports", content=table.encode())
+        await owner.post(f"{bar}/menu-imports/{sent.json()['id']}/commit", status=200)
+    assert list(await menu(owner, bar)) == ["Pils"]

@@ -7,6 +7,7 @@ import {
   getIngredient,
   getShelf,
   listIngredients,
+  readBottleList,
   updateBar,
   updateShelf,
 } from "~/client/sdk.gen";
@@ -31,13 +32,30 @@ export function useShelf(bar: string, draft: Draft, find = "") {
   });
 }
 
+interface FoundKinds {
+  found: readonly string[] | null;
+  isUncertain: boolean;
+  /** The search text, if it is the name of a bottle of this kind. */
+  ownName(id: string): string | undefined;
+}
+
 /** The ids of the kinds that match a search, best first; null without a search. */
-export function useFoundKinds(bar: string, text: string): { found: readonly string[] | null; isUncertain: boolean } {
+export function useFoundKinds(bar: string, text: string): FoundKinds {
   const sought = text.trim();
   const { data, isPlaceholderData } = useShelf(bar, NO_DRAFT, sought);
   if (sought === "" || data === undefined || (isPlaceholderData && data.found.length === 0))
-    return { found: null, isUncertain: false };
-  return { found: data.found, isUncertain: data.found_uncertain };
+    return { found: null, isUncertain: false, ownName: () => undefined };
+  const ownName = (id: string) => (id === data.found_bottle ? sought : undefined);
+  return { found: data.found, isUncertain: data.found_uncertain, ownName };
+}
+
+/** Sends a list of bottles and gets back their kinds. Nothing changes yet. */
+export function useReadList(bar: string) {
+  const headers = { "Content-Type": "application/octet-stream" };
+  return useMutation({
+    mutationFn: (list: Blob) =>
+      unwrap(readBottleList({ path: { bar }, body: list as never, bodySerializer: null, headers })),
+  });
 }
 
 /** Declares an ingredient's ABV and keeps its allergens. */

@@ -11,9 +11,11 @@ export interface Draft {
   checked: readonly string[];
   /** The number of bottles or fruit, where it is not the usual one. */
   levels: Readonly<Record<string, string>>;
+  /** The bottle's own name, where the host searched for one and then ticked its kind. */
+  names: Readonly<Record<string, string>>;
 }
 
-export const NO_DRAFT: Draft = { ticks: {}, scanned: {}, checked: [], levels: {} };
+export const NO_DRAFT: Draft = { ticks: {}, scanned: {}, checked: [], levels: {}, names: {} };
 
 export function isTicked(draft: Draft, kind: Kind): boolean {
   return draft.ticks[kind.id] ?? kind.in_stock;
@@ -50,5 +52,15 @@ export function changeOf(draft: Draft, kinds: readonly Kind[]): ShelfRequest | n
     allergens_checked: draft.checked.filter((id) => there.has(id)),
     levels: Object.entries(draft.levels).flatMap(([id, packs]) => (draft.ticks[id] === true ? [{ id, packs }] : [])),
   };
-  return Object.values(change).some((list) => list.length > 0) ? { ...change, track: true } : null;
+  const bottles = Object.entries(draft.names).flatMap(([kind, name]) =>
+    draft.ticks[kind] === true ? [{ name, kind, packs: draft.levels[kind] ?? null }] : [],
+  );
+  if (Object.values(change).every((list) => list.length === 0)) return null;
+  return { ...change, ...(bottles.length > 0 && { bottles }), track: true };
+}
+
+/** Gives a ticked kind the name that the host typed, or takes an earlier one away. */
+export function nameBottle(draft: Draft, id: string, name: string | undefined): Draft {
+  const { [id]: _before, ...names } = draft.names;
+  return { ...draft, names: name === undefined ? names : { ...names, [id]: name } };
 }

@@ -54,14 +54,17 @@ interface ShelfKindsProps {
   kinds: readonly Kind[];
   draft: Draft;
   scanButton: ReactNode;
-  onTick(ids: readonly string[], isThere: boolean): void;
+  onTick(ids: readonly string[], isThere: boolean, ownName?: string): void;
+  /** Opens the dialog for a bottle of this name, or without one for a list. */
+  onAdd(name?: string): void;
 }
 
 /** What one can have, the usual first. Only a search or "Show all" moves a chip, so a thumb never misses. */
-export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKindsProps) {
+export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: ShelfKindsProps) {
   const [sought, setSought] = useState("");
   const [showsAll, setShowsAll] = useState(false);
-  const { found, isUncertain } = useFoundKinds(bar, sought);
+  const { found, isUncertain, ownName } = useFoundKinds(bar, sought);
+  const typedName = sought.trim();
   const given = new Set(kinds.flatMap((kind) => (isTicked(draft, kind) ? kind.gives : [])));
   const isShown = (kind: Kind) =>
     showsAll || kind.common || ((kind.in_stock || kind.id in draft.ticks) && !given.has(kind.id));
@@ -69,10 +72,10 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKinds
     <Chip
       key={kind.id}
       label={kind.name}
-      hint={hintOf(kind)}
+      hint={(draft.ticks[kind.id] === true && draft.names[kind.id]) || hintOf(kind)}
       checked={isTicked(draft, kind)}
       disabled={kind.tracked}
-      onChange={(event) => onTick([kind.id], event.currentTarget.checked)}
+      onChange={(event) => onTick([kind.id], event.currentTarget.checked, ownName(kind.id))}
     />
   );
   return (
@@ -80,6 +83,7 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKinds
       <FilterBar>
         <KindSearch value={sought} onChange={setSought} />
         {scanButton}
+        <Button aria-haspopup="dialog" onClick={() => onAdd()}>{t`Add a list`}</Button>
       </FilterBar>
       {isUncertain && <UncertainMatch />}
       {found === null ? (
@@ -100,6 +104,9 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKinds
         <p role="status">{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>
       ) : (
         <Chips legend={isUncertain ? t`Is it one of these?` : t`Counts as`}>{found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}</Chips>
+      )}
+      {found !== null && (
+        <Button aria-haspopup="dialog" onClick={() => onAdd(typedName)}>{t`Add “${typedName}” as a new bottle`}</Button>
       )}
     </>
   );

@@ -19,7 +19,7 @@ interface ShelfScanProps {
   draft: Draft;
   Scanner: Scanner;
   /** `code` is null if the bar knows it already. */
-  onFound(kind: Kind, code: string | null): void;
+  onFound(kind: Kind, code: string | null, ownName?: string): void;
 }
 
 /** There is no list of the world's barcodes on a node: the host names each bottle once. */
@@ -32,8 +32,8 @@ export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProp
     setIsOpen(false);
     lookUp.reset();
   };
-  const finish = (kind: Kind) => {
-    onFound(kind, unknown);
+  const finish = (kind: Kind, ownName?: string) => {
+    onFound(kind, unknown, ownName);
     close();
   };
   const look = (read: string) => {
@@ -67,11 +67,11 @@ export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProp
   );
 }
 
-type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds"> & { code: string; onFound(kind: Kind): void };
+type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds"> & { code: string; onFound(kind: Kind, ownName?: string): void };
 
 function NameBottle({ bar, code, kinds, onFound }: NameBottleProps) {
   const [sought, setSought] = useState("");
-  const { found, isUncertain } = useFoundKinds(bar, sought);
+  const { found, isUncertain, ownName } = useFoundKinds(bar, sought);
   const offered = found?.flatMap((id) => kinds.filter((kind) => kind.id === id)) ?? kinds;
   return (
     <div className="stack">
@@ -80,7 +80,7 @@ function NameBottle({ bar, code, kinds, onFound }: NameBottleProps) {
       {isUncertain && <UncertainMatch />}
       <div className="cluster">
         {offered.slice(0, SHOWN_MAX).map((kind) => (
-          <Button key={kind.id} onClick={() => onFound(kind)}>
+          <Button key={kind.id} onClick={() => onFound(kind, ownName(kind.id))}>
             {kind.name}
           </Button>
         ))}

@@ -11,10 +11,11 @@ import { AmountCheck } from "~/components/amount-check";
 import { useBar } from "~/lib/bar";
 import { isFinalRefusal } from "~/lib/failure";
 import { useStockLevels } from "~/lib/stock-levels";
+import { AddBottles } from "./add-bottles";
 import { OpeningLevel } from "./opening-level";
 import { ShelfAllergens } from "./shelf-allergens";
 import { describeFailure, useSaveShelf, useShelf } from "./shelf-api";
-import { changeOf, NO_DRAFT, tick, type Kind } from "./shelf-draft";
+import { changeOf, nameBottle, NO_DRAFT, tick, type Kind } from "./shelf-draft";
 import { Makeable, Purchases } from "./shelf-drinks";
 import { ShelfKinds } from "./shelf-kinds";
 import { ShelfQuestions } from "./shelf-questions";
@@ -37,6 +38,7 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
   const [draft, setDraft] = useState(NO_DRAFT);
   const [chosenTab, setTab] = useState<"levels" | "add" | "makeable" | "purchases" | null>(null);
   const [lastTicked, setLastTicked] = useState<string>();
+  const [adding, setAdding] = useState<{ name: string | undefined } | null>(null);
   const priceFields = useRef<HTMLDivElement>(null);
   const [skipped, setSkipped] = useState<ReadonlySet<string>>(new Set());
   const [price, setPrice] = useState("");
@@ -68,13 +70,13 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
     .filter(({ id, listed }) => !listed && !skipped.has(id))
     .map(({ id }) => ({ id, price: isParty ? "0" : (ownPrices[id]?.trim() || price).trim() }));
 
-  const setTicks = (ids: readonly string[], isThere: boolean) => {
-    setDraft((now) => tick(now, kinds, ids, isThere));
+  const setTicks = (ids: readonly string[], isThere: boolean, ownName?: string) => {
+    setDraft((now) => nameBottle(tick(now, kinds, ids, isThere), ids[0] ?? "", ownName));
     setLastTicked(ids[0]);
     setTab(tab); // Saving the first bottles must not switch tabs before the drinks are added.
   };
-  const takeScanned = ({ id, name, tracked }: Kind, code: string | null) => {
-    setTicks([id], true);
+  const takeScanned = ({ id, name, tracked }: Kind, code: string | null, ownName?: string) => {
+    setTicks([id], true, ownName ?? draft.names[id]);
     if (code !== null) setDraft((now) => ({ ...now, scanned: { ...now.scanned, [code]: id } }));
     showToast(tracked ? t`${name} is tracked. Enter its quantity under Stock.` : t`${name} is on your shelf.`);
   };
@@ -128,11 +130,16 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
             kinds={kinds}
             draft={draft}
             onTick={setTicks}
+            onAdd={(name) => {
+              setTab(tab);
+              setAdding({ name });
+            }}
             scanButton={<ShelfScan bar={bar} kinds={kinds} draft={draft} Scanner={Scanner} onFound={takeScanned} />}
           />
           <ShelfAllergens kinds={kinds} draft={draft} onChange={(checked) => setDraft({ ...draft, checked })} />
         </>
       )}
+      {adding !== null && <AddBottles bar={bar} kinds={kinds} name={adding.name} onClose={() => setAdding(null)} />}
       {tab === "makeable" && (
         <Makeable
           shelf={shelf}

@@ -6,6 +6,7 @@ import type { Product } from "./api";
 import { DetailsDialog } from "./details-dialog";
 import { DrinkForm } from "./drink-form";
 import { useKept } from "./editor-api";
+import { NewStockDialog } from "./new-stock-dialog";
 
 interface EditorProps {
   bar: string;
@@ -17,6 +18,7 @@ interface EditorProps {
 /** A drink with its price and its recipe, typed in. */
 export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   const kept = useKept(bar);
+  const [added, setAdded] = useState<{ saved: Product; ids: string[] } | null>(null);
   if (kept.isPending) return <Skeleton rows={5} label={t`Loading menu and stock`} />;
   if (kept.data === undefined) return <ErrorState error={kept.error} onRetry={() => void kept.refetch()} />;
   const product = kept.data.products.find(({ id }) => id === productId);
@@ -26,10 +28,19 @@ export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
         <p>{t`This drink isn’t on this bar’s menu.`}</p>
       </EmptyState>
     );
+  const { names } = kept.data;
+  const askAboutNew = (saved: Product) => {
+    const ids = saved.recipe.flatMap((line) => [line.ingredient_id, ...line.substitute_ids]).filter((id) => !names.has(id));
+    if (ids.length === 0) onSaved(saved);
+    else setAdded({ saved, ids });
+  };
   return (
-    <DrinkForm key={productId} bar={bar} kept={kept.data} product={product} onSaved={onSaved}>
-      {product !== undefined && <More bar={bar} product={product} />}
-    </DrinkForm>
+    <>
+      <DrinkForm key={productId} bar={bar} kept={kept.data} product={product} onSaved={askAboutNew}>
+        {product !== undefined && <More bar={bar} product={product} />}
+      </DrinkForm>
+      {added !== null && <NewStockDialog bar={bar} ingredientIds={added.ids} onClose={() => onSaved(added.saved)} />}
+    </>
   );
 }
 

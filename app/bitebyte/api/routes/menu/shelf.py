@@ -19,9 +19,11 @@ from bitebyte.classics.packs import usual_pack
 from bitebyte.classics.shelf import Match, is_in_stock
 from bitebyte.domain.kernel.languages import Language
 from bitebyte.domain.kernel.results import FieldError
-from bitebyte.domain.kernel.units import parse_millionths
+from bitebyte.domain.kernel.units import UNITS, parse_millionths
+from bitebyte.domain.menu.product_details import ABV_PERMILLE_MAX
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
+from bitebyte.service.menu.own_bottles import OwnBottle
 from bitebyte.service.menu.shelves import (
     ShelfChange,
     ShelfOutlook,
@@ -57,13 +59,28 @@ class OpeningLevelRequest(RequestModel):
     packs: Packs
 
 
+class BottleRequest(RequestModel):
+    """A bottle that keeps its `name`. It counts as `kind`, or else as the kind that its name
+    clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
+    `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
+    one is used, and its level stays as it is if it is tracked."""
+
+    name: Name
+    kind: Name | None = None
+    group: Group | None = None
+    abv_permille: Annotated[int, Field(ge=0, le=ABV_PERMILLE_MAX)] | None = None
+    packs: Packs | None = None
+    size_ml: Annotated[int, Field(ge=1, le=100_000)] | None = None
+
+
 class ShelfRequest(RequestModel):
     """Kinds to mark as in or out of stock. For those in `allergens_checked`, the owner confirms
     that `typical_allergens` matches the label, and it becomes the ingredient's declaration. An
     existing declaration is never changed.
 
     With `track`, each kind in `add` that has a `pack` and is not tracked yet becomes tracked, with
-    a low-stock threshold. It starts with `count` full packs, unless `levels` says otherwise."""
+    a low-stock threshold. It starts with `count` full packs, unless `levels` says otherwise.
+    `bottles` are added first, and tracked in the same way even without `track`."""
 
     add: KindIds | None = None
     remove: KindIds | None = None
@@ -73,6 +90,7 @@ class ShelfRequest(RequestModel):
     volume_unit: VolumeUnit = "ml"
     track: bool = False
     levels: Annotated[list[OpeningLevelRequest], Field(max_length=ITEMS_MAX)] | None = None
+    bottles: Annotated[list[BottleRequest], Field(max_length=ITEMS_MAX)] | None = None
 
 
 class ClassicRequest(RequestModel):
@@ -152,13 +170,14 @@ class ShelfAnswer(TypedDict):
     """The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
     most drinks. `found` lists the ids of the kinds that match `find`, best first.
     `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
-    flavoured gin."""
+    flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name."""
 
     kinds: list[ShelfKindAnswer]
     classics: list[ClassicAnswer]
     purchases: list[ShelfPurchaseAnswer]
     found: list[str]
     found_uncertain: bool
+    found_bottle: str | None
     questions: list[ShelfQuestionAnswer]
 
 
@@ -217,6 +236,7 @@ async def update_shelf(
         volume_unit=body.volume_unit,
         tracks=body.track,
         packs_millionths={one.id: parse_millionths(one.packs) for one in body.levels or ()},
+        bottles=[_own_bottle(one) for one in body.bottles or ()],
     )
     changed = await services.shelves.change(caller, bar, intent, change)
     return changed.to(lambda names: ShelfChangeAnswer(in_stock=names))
@@ -245,6 +265,17 @@ async def add_classics(
     return added.to(lambda names: AddedClassicsAnswer(added=names))
 
 
+def _own_bottle(bottle: BottleRequest) -> OwnBottle:
+    return OwnBottle(
+        name=bottle.name,
+        kind=bottle.kind,
+        group=bottle.group,
+        abv_permille=bottle.abv_permille,
+        packs_millionths=None if bottle.packs is None else parse_millionths(bottle.packs),
+        size_base=None if bottle.size_ml is None else bottle.size_ml * UNITS["ml"].base_units,
+    )
+
+
 def _ids(text: str) -> list[str]:
     return text.split(",") if text else []
 
@@ -271,6 +302,7 @@ def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
         ],
         "found": [kind.name for kind in outlook.found],
         "found_uncertain": outlook.is_found_uncertain,
+        "found_bottle": None if outlook.found_bottle is None else outlook.found_bottle.name,
         "questions": [
             {
                 "ingredient_id": one.kept.ingredient.id,

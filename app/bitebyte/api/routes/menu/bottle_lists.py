@@ -1,0 +1,84 @@
+"""The owner route that parses a list of bottles for the shelf."""
+
+from fastapi import Request
+from typing_extensions import TypedDict
+
+from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices, limit_rate
+from bitebyte.api.http.routing import Routes
+from bitebyte.api.http.strict_route import UploadRoute
+from bitebyte.api.routes.bars.bar_settings import BarRef
+from bitebyte.api.schemas.menu.imports import ImportErrorAnswer, error_answers
+from bitebyte.domain.kernel.units import UNITS
+from bitebyte.files.measures.parser import format_amount_of
+from bitebyte.service.kernel.reads import At
+from bitebyte.service.menu.own_bottles import Listed, ListPreview
+
+router = Routes("menu", route_class=UploadRoute)
+
+_FILE_DOC = {
+    "required": True,
+    "description": "Text with a bottle on each line, CSV or a workbook. At most 300 bottles.",
+    "content": {
+        "text/plain": {"schema": {"type": "string"}, "example": "Tanqueray\n2 x Campari\n"}
+    },
+}
+
+
+class ListedBottleAnswer(TypedDict):
+    """A bottle in the list. If `kind` or `abv_permille` is null, ask the host before adding it.
+    `packs` and `size_ml` are null if the list does not give them. `tracked`: the bar already tracks
+    an ingredient of this name."""
+
+    row: int
+    name: str
+    kind: str | None
+    abv_permille: int | None
+    packs: str | None
+    size_ml: int | None
+    tracked: bool
+
+
+class BottleListAnswer(TypedDict):
+    """A parsed list. `bottles` omits the rows in `errors`."""
+
+    bottles: list[ListedBottleAnswer]
+    errors: list[ImportErrorAnswer]
+    notes: list[str]
+
+
+@router.on(
+    "POST /bars/{bar}/shelf/lists",
+    "Read a list of bottles",
+    "The bottles and their kinds; the shelf is not changed",
+    403,
+    429,
+    body=_FILE_DOC,
+)
+async def read_bottle_list(
+    bar: BarRef, request: Request, caller: SignedIn, intent: OwnRead, services: WithServices
+) -> At[BottleListAnswer]:
+    """Owners only. Send the result as `bottles` to `PATCH /bars/{bar}/shelf` to add them."""
+    limit_rate(request, "uploads", caller)
+    read = await services.own_bottles.read_list(caller, bar, intent, await request.body())
+    return read.to(_list_answer)
+
+
+def _list_answer(preview: ListPreview) -> BottleListAnswer:
+    return {
+        "bottles": [_bottle_answer(one) for one in preview.bottles],
+        "errors": error_answers(preview.errors),
+        "notes": list(preview.notes),
+    }
+
+
+def _bottle_answer(listed: Listed) -> ListedBottleAnswer:
+    bottle = listed.bottle
+    return {
+        "row": bottle.row,
+        "name": bottle.name,
+        "kind": None if listed.kind is None else listed.kind.name,
+        "abv_permille": listed.abv_permille,
+        "packs": None if bottle.count is None else format_amount_of(bottle.count),
+        "size_ml": bottle.size_base and round(bottle.size_base / UNITS["ml"].base_units),
+        "tracked": listed.is_tracked,
+    }

@@ -1,0 +1,306 @@
+"""Bottles that the host names: each keeps its name, and counts as the kind that it is."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Final
+
+import msgspec
+
+from bitebyte.classics.brands import identify, is_plain_name
+from bitebyte.classics.library import Group, Kind, library
+from bitebyte.classics.menu_file import VolumeUnit
+from bitebyte.classics.packs import BOTTLE, usual_pack
+from bitebyte.classics.shelf import identify_ingredient, is_counted
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.inventory.ingredient import Tracking
+from bitebyte.domain.kernel.names import fold
+from bitebyte.domain.kernel.results import FieldError
+from bitebyte.domain.kernel.units import format_amount
+from bitebyte.domain.menu.menu_import import ImportRowError
+from bitebyte.files.stock.bottle_list import BottleList, ListedBottle, read_bottle_list
+from bitebyte.files.tables.sheets import SheetError
+from bitebyte.service.bars.bars import Bars
+from bitebyte.service.file_io.file_thread import FileThread
+from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
+from bitebyte.service.inventory.ingredient_views import IngredientView
+from bitebyte.service.inventory.ingredients import (
+    IngredientUpdate,
+    Inventory,
+    TypedConversion,
+    TypedPack,
+)
+from bitebyte.service.inventory.stock_defaults import own_pack
+from bitebyte.service.inventory.stock_levels import StockLevels
+from bitebyte.service.inventory.typed_quantities import TypedQuantity
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.reads import At, ReadIntent
+
+_PACKS_MAX: Final = 1_000
+_SIZES_BASE: Final = range(1_000, 100_000_001)
+"""From a millilitre to a large keg."""
+
+
+class OwnBottle(msgspec.Struct, frozen=True, kw_only=True):
+    name: str
+    kind: str | None = None
+    """The name of a kind in the library. Without this and `group`, the bottle's name decides."""
+    group: Group | None = None
+    """For a bottle of no kind in the library. It only gives the usual size."""
+    abv_permille: int | None = None
+    packs_millionths: int | None = None
+    size_base: int | None = None
+
+
+class Settled(msgspec.Struct, frozen=True):
+    """A bottle whose kind and strength are known. An unknown bottle is a kind of its own."""
+
+    bottle: OwnBottle
+    kind: Kind
+    abv_permille: int
+
+    @property
+    def kind_name(self) -> str:
+        return "" if self.bottle.group else self.kind.name
+
+
+class Listed(msgspec.Struct, frozen=True):
+    """A bottle in a list, and what its name says about it."""
+
+    bottle: ListedBottle
+    kind: Kind | None
+    abv_permille: int | None
+    """None if the host has to be asked, about the kind too."""
+    is_tracked: bool
+    """Whether the bar tracks an ingredient of this name, whose level adding it does not change."""
+
+
+class ListPreview(msgspec.Struct, frozen=True):
+    bottles: tuple[Listed, ...]
+    errors: tuple[ImportRowError, ...]
+    notes: tuple[str, ...]
+
+
+@dataclass(frozen=True)
+class OwnBottles:
+    _backend: Backend
+    _bars: Bars
+    _inventory: Inventory
+    _levels: StockLevels
+    _thread: FileThread
+
+    async def read_list(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, content: bytes
+    ) -> At[ListPreview]:
+        """Parses a list and changes nothing. Raises Denied `bar_not_found`, `owner_required` or
+        `validation_failed`, or Busy."""
+        bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
+        index = await self._backend.settle_flushed(intent)
+        kept = await self._backend.queries.ingredients_all(bar.id)
+        tracked = {fold(one.name) for one in kept if is_counted(one)}
+
+        def read() -> ListPreview:
+            try:
+                return _preview(read_bottle_list(plain_cells(content)), tracked, bar)
+            except (SheetError, WorkbookRefused) as error:
+                raise Denied(
+                    "validation_failed",
+                    f"This is not a list of bottles: {error}.",
+                    errors=(FieldError("", str(error)),),
+                ) from None
+
+        return At(await self._thread.run(caller, read), index)
+
+    async def add(
+        self,
+        caller: Caller,
+        bar: Bar,
+        intent: ReadIntent,
+        settled: Settled,
+        kept: IngredientView | None,
+        volume_unit: VolumeUnit,
+    ) -> int:
+        """Creates, declares and tracks a bottle, skipping the steps that `kept`, the ingredient of
+        its name, has behind it. Returns the log index of the last command, or 0."""
+        kind, index = settled.kind, 0
+        conversions, pack = _pack_of(settled, bar)
+        if kept is None:
+            created = await self._inventory.create_ingredient(
+                caller,
+                bar.id,
+                intent,
+                name=settled.bottle.name,
+                unit=volume_unit if kind.unit == "ml" else kind.unit,
+                tracking=Tracking.AMPLE.value,
+                threshold=None,
+                conversions=conversions,
+                pack=pack,
+            )
+            kept, index = created.value, created.index
+        elif not is_counted(kept.ingredient) and kept.house_made is None:
+            has_units = kept.details is not None and bool(kept.details.conversions)
+            update = IngredientUpdate(
+                expected_version=kept.ingredient.version,
+                name=None,
+                unit=None,
+                tracking=None,
+                is_out=False,
+                threshold=None,
+                clears_threshold=False,
+                conversions=None if has_units else conversions,
+                pack=None if has_units else pack,
+            )
+            updated = await self._inventory.update_ingredient(
+                caller, kept.ingredient.id, intent, update
+            )
+            kept, index = updated.value, updated.index
+        if kept.house_made is not None:
+            return index  # Its contents and stock come from its batches.
+        declared = await self._declare(caller, kept, settled)
+        kept, index = declared.value, max(index, declared.index)
+        has_pack = usual_pack(kind, bar.timezone) or (kept.details and own_pack(kept.details))
+        if has_pack and not is_counted(kept.ingredient):
+            packs = settled.bottle.packs_millionths
+            index = await self._levels.start_tracking(caller, bar, kept, packs)
+        return index
+
+    async def _declare(
+        self, caller: Caller, kept: IngredientView, settled: Settled
+    ) -> At[IngredientView]:
+        """Declares the ABV, and the kind unless the name already gives it."""
+        said, abv = kept.contents, settled.abv_permille
+        if said is not None and said.abv_permille is not None:
+            abv = said.abv_permille if settled.bottle.abv_permille is None else abv
+        found = (identify(kept.ingredient.name, abv), identify_ingredient(kept.ingredient, said))
+        by_name, today = ("" if one is None else one.kind.name for one in found)
+        is_implied = by_name == settled.kind_name and (said is None or today == by_name)
+        if is_implied and said is not None and said.abv_permille == abv:
+            return At(kept, 0)
+        return await self._inventory.declare_contents(
+            caller,
+            kept.ingredient.id,
+            abv_permille=abv,
+            allergens=None if said is None else said.allergens,
+            expected_version=kept.ingredient.version,
+            counts_as=None if is_implied else settled.kind_name,
+        )
+
+
+def kind_of_own_name(text: str) -> Kind | None:
+    """Returns the kind of a search text that is worth keeping as a bottle's name: `Tanqueray`, but
+    not `tonic` or `lemons`, which only say what the kind is."""
+    found = identify(text)
+    pack = None if found is None else usual_pack(found.kind, "")
+    if found is None or pack is None or pack.unit != BOTTLE:
+        return None
+    is_plain = any(fold(text.strip()) in fold(one) for one in library().spellings(found.kind.name))
+    return None if is_plain or is_plain_name(text, found.kind) else found.kind
+
+
+def settle_bottles(
+    bottles: Sequence[OwnBottle], kept: Mapping[str, IngredientView]
+) -> list[Settled]:
+    """Decides each bottle's kind and strength. `kept` has the bar's ingredients by folded name.
+    Raises Denied `validation_failed`."""
+    settled = dict[str, Settled]()
+    for number, bottle in enumerate(bottles):
+        one, key = _settle(bottle, f"/bottles/{number}"), fold(bottle.name)
+        if key in settled:
+            raise _invalid(f"/bottles/{number}/name", f"must not repeat {bottle.name}")
+        if key in kept and kept[key].ingredient.base_unit != one.kind.base_unit:
+            unit = kept[key].ingredient.unit
+            raise _invalid(f"/bottles/{number}/name", f"is taken by an ingredient kept in {unit}")
+        if bottle.size_base is not None and one.kind.base_unit != "ul":
+            raise _invalid(f"/bottles/{number}/size_ml", f"must be left out for {one.kind.name}")
+        settled[key] = one
+    return list(settled.values())
+
+
+def _settle(bottle: OwnBottle, pointer: str) -> Settled:
+    abv = bottle.abv_permille
+    if bottle.group is not None:
+        if bottle.kind is not None:
+            raise _invalid(f"{pointer}/group", "must be left out if there is a `kind`")
+        if abv is None:
+            raise _invalid(f"{pointer}/abv_permille", "is required for a bottle of no known kind")
+        return Settled(bottle, Kind("", bottle.group, "ml", abv), abv)
+    found = identify(bottle.name, abv)
+    if bottle.kind is None:
+        if found is None or not found.is_certain:
+            raise _invalid(f"{pointer}/kind", f"or `group` must say what {bottle.name} is")
+        return Settled(bottle, found.kind, found.abv_permille)
+    kind = library().kinds.get(bottle.kind)
+    if kind is None:
+        raise _invalid(
+            f"{pointer}/kind", "must be the `id` of a kind on the shelf page, such as Gin"
+        )
+    if abv is None:
+        abv = found.abv_permille if found is not None and found.kind == kind else kind.abv_permille
+    if identify(kind.name, abv) is None:
+        typical = f"{kind.abv_permille / 10:g}%"
+        raise _invalid(
+            f"{pointer}/abv_permille", f"does not suit {kind.name}, which usually has {typical}"
+        )
+    return Settled(bottle, kind, abv)
+
+
+def _pack_of(
+    settled: Settled, bar: Bar
+) -> tuple[tuple[TypedConversion, ...] | None, TypedPack | None]:
+    """Returns the pack to store with the bottle, since its name may not lead to the usual one."""
+    usual, size = usual_pack(settled.kind, bar.timezone), settled.bottle.size_base
+    unit = BOTTLE
+    if size is None:
+        if usual is None or settled.kind.base_unit != "ul":
+            return None, None if usual is None else TypedPack(usual.unit, None)
+        size, unit = usual.size_base, usual.unit
+    holds = TypedQuantity(format_amount(size, "ml"), "ml")
+    return (TypedConversion("1", unit, holds),), TypedPack(unit, None)
+
+
+def _preview(listed: BottleList, tracked: set[str], bar: Bar) -> ListPreview:
+    bottles, errors = dict[str, Listed](), list(listed.errors)
+    for bottle in map(_without_count, listed.bottles):
+        found, key = identify(bottle.name, bottle.abv_permille), fold(bottle.name)
+        kind = None if found is None else found.kind
+        if fault := _fault_of(bottle, kind, bottles.values(), bar):
+            errors.append(ImportRowError(bottle.row, "", f"{bottle.name}: {fault}"))
+            continue
+        is_certain = found is not None and found.is_certain
+        abv = found.abv_permille if found is not None and is_certain else bottle.abv_permille
+        bottles[key] = Listed(bottle, kind, abv, key in tracked)
+    errors.sort(key=lambda error: error.row)
+    return ListPreview(tuple(bottles.values()), tuple(errors), listed.notes)
+
+
+def _without_count(bottle: ListedBottle) -> ListedBottle:
+    """Takes the number in `6 limes` for a count, but leaves the one in `7 Up` in the name."""
+    if not bottle.count_may_be_name:
+        return bottle
+    rest = bottle.name.partition(" ")[2]
+    if identify(rest, bottle.abv_permille) is None:
+        return msgspec.structs.replace(bottle, count=None)
+    return msgspec.structs.replace(bottle, name=rest)
+
+
+def _fault_of(bottle: ListedBottle, kind: Kind | None, above: Iterable[Listed], bar: Bar) -> str:
+    pack = None if kind is None else usual_pack(kind, bar.timezone)
+    for other in above:
+        if fold(other.bottle.name) == fold(bottle.name):
+            return f"it is in row {other.bottle.row} too: list it once, with the number of bottles"
+    if bottle.says_bottle and bottle.size_base is None and pack and pack.unit != BOTTLE:
+        return "give the size of the bottle, such as `250 ml`"
+    if bottle.size_base is not None and (
+        bottle.size_base not in _SIZES_BASE or (kind is not None and kind.base_unit != "ul")
+    ):
+        return "the size must be that of a bottle, from 1 ml to 100 l"
+    if (bottle.count or 0) > _PACKS_MAX:
+        return f"the count must be at most {_PACKS_MAX}"
+    return "the ABV must be at most 100%" if (bottle.abv_permille or 0) > 1_000 else ""
+
+
+def _invalid(pointer: str, allowed: str) -> Denied:
+    return Denied(
+        "validation_failed", f"`{pointer}` {allowed}.", errors=(FieldError(pointer, allowed),)
+    )

@@ -1,0 +1,33 @@
+"""Lists of bottles, as hosts type, paste and save them."""
+
+import pytest
+
+from bitebyte.files.stock.bottle_list import read_bottle_list
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Tanqueray 0,7 l 43,1%⏎2 x Cocktail bitters",
+        "Spirits:⏎- Tanqueray (70cl) 43.1% vol⏎⏎- Cocktail bitters x2",
+        "1. Tanqueray, 700 ml, 43.1%⏎2. 2 bottles of Cocktail bitters",
+        "Tanqueray\t43.1%\t0.7 l⏎Cocktail bitters\t2",
+        "Tanqueray 70 cl 43.1%, Cocktail bitters: 2 bottles",
+        "Bottle,Bottle Volume (ml),ABV,Qty⏎Tanqueray,700,43.12,⏎Cocktail bitters,,,2",
+        "My bar⏎Marke;Artikel;Größe;Alkohol;Anzahl⏎Tanqueray;;0,7 l;43,1;⏎Cocktail;bitters;;;2",
+    ],
+)
+def test_names_counts_sizes_and_strengths_are_told_apart(text: str) -> None:
+    listed = read_bottle_list(text.replace("⏎", "\n").encode())
+    assert listed.errors == ()
+    assert [(one.name, one.count, one.size_base, one.abv_permille) for one in listed.bottles] == [
+        ("Tanqueray", None, 700_000, 431),
+        ("Cocktail bitters", 2, None, None),
+    ]
+
+
+@pytest.mark.parametrize("cells", ["n/a,", "2,cases", "1.500,", "-1,", "1,kg"])
+def test_an_unclear_amount_is_a_row_error(cells: str) -> None:
+    listed = read_bottle_list(f"Name,Count,Unit\nGin,{cells}\nRum,1,".encode())
+    assert [error.row for error in listed.errors] == [2]
+    assert [one.name for one in listed.bottles] == ["Rum"]

@@ -1,0 +1,200 @@
+import { plural, t } from "@lingui/core/macro";
+import { useState } from "react";
+import type { BottleListAnswer, BottleRequest, ListedBottleAnswer } from "~/client/types.gen";
+import { Dialog } from "~/components/dialog";
+import { Field, Select, TextArea } from "~/components/field";
+import { FieldGroup, FieldRow, Form } from "~/components/staff/form";
+import { Hint } from "~/components/staff/section";
+import { Notice, Skeleton } from "~/components/states";
+import { showToast } from "~/components/toasts";
+import { joinNames } from "~/lib/lists";
+import { ApiProblem } from "~/lib/problem";
+import { useReadList, useSaveShelf, useShelf } from "./shelf-api";
+import { NO_DRAFT, type Kind } from "./shelf-draft";
+
+const LEFT_OUT = "-";
+const NAMED_MAX = 8;
+
+/** `choice` is the id of a kind, or a group for a bottle of no kind. */
+interface Row {
+  name: string;
+  choice: string;
+  abv: string;
+  packs: string;
+  sizeMl: number | null;
+  isAsked: boolean;
+}
+
+function otherKinds(): [Kind["group"], string][] {
+  return [
+    ["spirits", t`Another spirit`],
+    ["liqueurs", t`Another liqueur`],
+    ["wine", t`Another wine`],
+    ["mixers", t`Another mixer or juice`],
+    ["syrups", t`Another syrup`],
+  ];
+}
+
+function rowOf({ name, kind, abv_permille: permille, packs, size_ml: sizeMl }: ListedBottleAnswer): Row {
+  const abv = permille === null ? "" : String(permille / 10);
+  return { name, choice: kind ?? "", abv, packs: packs ?? "", sizeMl, isAsked: kind === null || permille === null };
+}
+
+function requestOf({ name, choice, abv, packs, sizeMl }: Row): BottleRequest {
+  const group = otherKinds().find(([one]) => one === choice)?.[0];
+  return {
+    name,
+    ...(group === undefined ? { kind: choice } : { group }),
+    abv_permille: Math.round(Number(abv) * 10) || Number(Number(abv) > 0), // A trace of alcohol is not 0.
+    packs: packs.trim().replace(",", ".") || null,
+    size_ml: sizeMl,
+  };
+}
+
+interface AddBottlesProps {
+  bar: string;
+  kinds: readonly Kind[];
+  /** Without a name, the dialog takes a list. */
+  name: string | undefined;
+  onClose(): void;
+}
+
+/** Adds bottles under their own names, and asks only about those that BiteByte does not know. */
+export function AddBottles({ name, ...props }: AddBottlesProps) {
+  return (
+    <Dialog title={name === undefined ? t`Add a list` : t`Add a bottle`} onClose={props.onClose}>
+      {name === undefined ? <BottleList {...props} /> : <OneBottle {...props} name={name} />}
+    </Dialog>
+  );
+}
+
+type Props = Omit<AddBottlesProps, "name">;
+
+function OneBottle({ name, ...props }: Props & { name: string }) {
+  const { data, isPending } = useShelf(props.bar, NO_DRAFT, name);
+  if (isPending) return <Skeleton rows={2} label={t`Loading menu and stock`} />;
+  const row = { name, choice: data?.found_bottle ?? "", abv: "", packs: "", sizeMl: null, isAsked: true };
+  return <Review {...props} start={[row]} />;
+}
+
+function BottleList(props: Props) {
+  const [text, setText] = useState("");
+  const read = useReadList(props.bar);
+  if (read.data !== undefined && read.data.bottles.some(({ tracked }) => !tracked))
+    return (
+      <div className="stack">
+        <Remarks list={read.data} />
+        <Review {...props} start={read.data.bottles.filter(({ tracked }) => !tracked).map(rowOf)} />
+      </div>
+    );
+  return (
+    <Form submit={t`Continue`} status={read} isDisabled={text.trim() === ""} onSubmit={() => read.mutate(new Blob([text]))}>
+      {read.data !== undefined && <Remarks list={read.data} />}
+      <TextArea
+        label={t`One bottle on each line`}
+        rows={8}
+        placeholder={"Tanqueray\n2 x Campari 1 l"}
+        value={text}
+        onChange={(event) => setText(event.currentTarget.value)}
+      />
+      <Field
+        label={t`Or choose a text file or spreadsheet`}
+        type="file"
+        onChange={({ currentTarget: { files } }) => files?.[0] && read.mutate(files[0])}
+      />
+    </Form>
+  );
+}
+
+function Remarks({ list: { bottles, errors, notes } }: { list: BottleListAnswer }) {
+  const names = joinNames(
+    bottles.flatMap(({ name, tracked }) => (tracked ? [name] : [])),
+    NAMED_MAX,
+  );
+  return (
+    <>
+      {errors.length > 0 && (
+        <Notice tone="warn">
+          <p>{t`These lines are left out:`}</p>
+          {errors.map(({ row, message }) => (
+            <p key={`${row} ${message}`}>{message}</p>
+          ))}
+        </Notice>
+      )}
+      {names !== "" && <Hint>{t`Already on your shelf: ${names}`}</Hint>}
+      {notes.map((note) => (
+        <Hint key={note}>{note}</Hint>
+      ))}
+    </>
+  );
+}
+
+function Review({ bar, kinds, start, onClose }: Props & { start: Row[] }) {
+  const [rows, setRows] = useState(() => start.toSorted((a, b) => Number(b.isAsked) - Number(a.isAsked)));
+  const save = useSaveShelf(bar);
+  const wanted = rows.filter(({ choice }) => choice !== LEFT_OUT);
+  const options = [
+    ["", t`Choose…`] as const,
+    ...otherKinds(),
+    ...kinds.map(({ id, name }) => [id, name] as const).toSorted((a, b) => a[1].localeCompare(b[1])),
+    ...(rows.length > 1 ? [[LEFT_OUT, t`Leave out`] as const] : []),
+  ];
+  const errorAt = (row: Row, field: string) => {
+    const place = save.variables?.change?.bottles?.findIndex(({ name }) => name === row.name);
+    return save.error instanceof ApiProblem ? save.error.messageAt(`/bottles/${place}/${field}`) : undefined;
+  };
+  const submit = () =>
+    save.mutate(
+      { change: { bottles: wanted.map(requestOf) } },
+      {
+        onSuccess: () => {
+          showToast(t`Shelf saved.`);
+          onClose();
+        },
+      },
+    );
+  return (
+    <Form
+      isPinned
+      submit={plural(wanted.length, { one: "Add # bottle", other: "Add # bottles" })}
+      status={save}
+      isDisabled={wanted.length === 0 || wanted.some(({ choice }) => choice === "")}
+      onSubmit={submit}
+    >
+      {rows.map((row) => {
+        const edit = (edits: Partial<Row>) => setRows(rows.map((one) => (one === row ? { ...row, ...edits } : one)));
+        const pack = kinds.find(({ id }) => id === row.choice)?.pack;
+        return (
+          <FieldGroup key={row.name} legend={row.sizeMl === null ? row.name : `${row.name}, ${row.sizeMl} ml`}>
+            <Select label={t`Counts as`} value={row.choice} options={options} onChange={(choice) => edit({ choice })} />
+            {row.choice !== LEFT_OUT && (
+              <FieldRow>
+                <Field
+                  label={t`ABV (%)`}
+                  type="number"
+                  required
+                  min={0}
+                  max={100}
+                  step="any"
+                  value={row.abv}
+                  error={errorAt(row, "abv_permille")}
+                  onChange={(event) => edit({ abv: event.currentTarget.value })}
+                />
+                {(pack !== null || row.sizeMl !== null) && (
+                  <Field
+                    label={t`How many`}
+                    inputMode="decimal"
+                    placeholder={String(pack?.count ?? 1)}
+                    value={row.packs}
+                    error={errorAt(row, "packs")}
+                    onChange={(event) => edit({ packs: event.currentTarget.value })}
+                  />
+                )}
+              </FieldRow>
+            )}
+          </FieldGroup>
+        );
+      })}
+    </Form>
+  );
+}
