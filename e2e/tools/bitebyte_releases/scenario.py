@@ -160,6 +160,8 @@ class Scenario:
         await self.ask("PATCH", f"/api/v1/ingredients/{self.ingredients['Olive']}", out)
         brine = {"abv_permille": 0, "allergens": ["sulphites"]}
         await self.ask("PUT", f"/api/v1/ingredients/{self.ingredients['Olive']}/contents", brine)
+        bottle = {"name": "Zirbel", "kind": "Amaro", "abv_permille": 350}
+        await self.ask("PATCH", f"{BAR}/shelf", {"bottles": [bottle]})
 
     def _takes(self, name: str, amount: str, **more: Any) -> Any:
         return {"ingredient_id": self.ingredients[name], "amount": amount, "unit": "ml"} | more

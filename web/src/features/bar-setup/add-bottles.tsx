@@ -88,7 +88,12 @@ function BottleList(props: Props) {
       </div>
     );
   return (
-    <Form submit={t`Continue`} status={read} isDisabled={text.trim() === ""} onSubmit={() => read.mutate(new Blob([text]))}>
+    <Form
+      submit={t`Continue`}
+      status={read}
+      isDisabled={text.trim() === ""}
+      onSubmit={() => read.mutate(new Blob([text]))}
+    >
       {read.data !== undefined && <Remarks list={read.data} />}
       <TextArea
         label={t`One bottle on each line`}
@@ -161,8 +166,8 @@ function Review({ bar, kinds, start, onClose }: Props & { start: Row[] }) {
       isDisabled={wanted.length === 0 || wanted.some(({ choice }) => choice === "")}
       onSubmit={submit}
     >
-      {rows.map((row) => {
-        const edit = (edits: Partial<Row>) => setRows(rows.map((one) => (one === row ? { ...row, ...edits } : one)));
+      {rows.map((row, at) => {
+        const edit = (edits: Partial<Row>) => setRows(rows.with(at, { ...row, ...edits }));
         const pack = kinds.find(({ id }) => id === row.choice)?.pack;
         return (
           <FieldGroup key={row.name} legend={row.sizeMl === null ? row.name : `${row.name}, ${row.sizeMl} ml`}>

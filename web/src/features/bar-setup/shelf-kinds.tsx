@@ -5,6 +5,7 @@ import { Chip, Chips } from "~/components/chips";
 import { FilterBar, Search } from "~/components/staff/filter-bar";
 import { Notice } from "~/components/states";
 import { joinNames } from "~/lib/lists";
+import { AddBottles } from "./add-bottles";
 import { useFoundKinds } from "./shelf-api";
 import { isTicked, type Draft, type Kind } from "./shelf-draft";
 
@@ -55,8 +56,8 @@ interface ShelfKindsProps {
   draft: Draft;
   scanButton: ReactNode;
   onTick(ids: readonly string[], isThere: boolean, ownName?: string): void;
-  /** Opens the dialog for a bottle of this name, or without one for a list. */
-  onAdd(name?: string): void;
+  /** The dialog that adds bottles is opening. */
+  onAdd(): void;
 }
 
 /** What one can have, the usual first. Only a search or "Show all" moves a chip, so a thumb never misses. */
@@ -64,6 +65,11 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
   const [sought, setSought] = useState("");
   const [showsAll, setShowsAll] = useState(false);
   const { found, isUncertain, ownName } = useFoundKinds(bar, sought);
+  const [adding, setAdding] = useState<{ name: string | undefined } | null>(null);
+  const add = (name: string | undefined) => {
+    onAdd();
+    setAdding({ name });
+  };
   const typedName = sought.trim();
   const given = new Set(kinds.flatMap((kind) => (isTicked(draft, kind) ? kind.gives : [])));
   const isShown = (kind: Kind) =>
@@ -83,8 +89,9 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
       <FilterBar>
         <KindSearch value={sought} onChange={setSought} />
         {scanButton}
-        <Button aria-haspopup="dialog" onClick={() => onAdd()}>{t`Add a list`}</Button>
+        <Button aria-haspopup="dialog" onClick={() => add(undefined)}>{t`Add a list`}</Button>
       </FilterBar>
+      {adding !== null && <AddBottles bar={bar} kinds={kinds} name={adding.name} onClose={() => setAdding(null)} />}
       {isUncertain && <UncertainMatch />}
       {found === null ? (
         <>
@@ -106,7 +113,7 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
         <Chips legend={isUncertain ? t`Is it one of these?` : t`Counts as`}>{found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}</Chips>
       )}
       {found !== null && (
-        <Button aria-haspopup="dialog" onClick={() => onAdd(typedName)}>{t`Add “${typedName}” as a new bottle`}</Button>
+        <Button aria-haspopup="dialog" onClick={() => add(typedName)}>{t`Add “${typedName}” as a new bottle`}</Button>
       )}
     </>
   );

@@ -67,7 +67,10 @@ export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProp
   );
 }
 
-type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds"> & { code: string; onFound(kind: Kind, ownName?: string): void };
+type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds"> & {
+  code: string;
+  onFound(kind: Kind, ownName?: string): void;
+};
 
 function NameBottle({ bar, code, kinds, onFound }: NameBottleProps) {
   const [sought, setSought] = useState("");

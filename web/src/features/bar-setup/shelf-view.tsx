@@ -11,7 +11,6 @@ import { AmountCheck } from "~/components/amount-check";
 import { useBar } from "~/lib/bar";
 import { isFinalRefusal } from "~/lib/failure";
 import { useStockLevels } from "~/lib/stock-levels";
-import { AddBottles } from "./add-bottles";
 import { OpeningLevel } from "./opening-level";
 import { ShelfAllergens } from "./shelf-allergens";
 import { describeFailure, useSaveShelf, useShelf } from "./shelf-api";
@@ -38,7 +37,6 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
   const [draft, setDraft] = useState(NO_DRAFT);
   const [chosenTab, setTab] = useState<"levels" | "add" | "makeable" | "purchases" | null>(null);
   const [lastTicked, setLastTicked] = useState<string>();
-  const [adding, setAdding] = useState<{ name: string | undefined } | null>(null);
   const priceFields = useRef<HTMLDivElement>(null);
   const [skipped, setSkipped] = useState<ReadonlySet<string>>(new Set());
   const [price, setPrice] = useState("");
@@ -130,16 +128,12 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
             kinds={kinds}
             draft={draft}
             onTick={setTicks}
-            onAdd={(name) => {
-              setTab(tab);
-              setAdding({ name });
-            }}
+            onAdd={() => setTab(tab)}
             scanButton={<ShelfScan bar={bar} kinds={kinds} draft={draft} Scanner={Scanner} onFound={takeScanned} />}
           />
           <ShelfAllergens kinds={kinds} draft={draft} onChange={(checked) => setDraft({ ...draft, checked })} />
         </>
       )}
-      {adding !== null && <AddBottles bar={bar} kinds={kinds} name={adding.name} onClose={() => setAdding(null)} />}
       {tab === "makeable" && (
         <Makeable
           shelf={shelf}

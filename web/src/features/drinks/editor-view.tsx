@@ -30,7 +30,9 @@ export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
     );
   const { names } = kept.data;
   const askAboutNew = (saved: Product) => {
-    const ids = saved.recipe.flatMap((line) => [line.ingredient_id, ...line.substitute_ids]).filter((id) => !names.has(id));
+    const ids = saved.recipe
+      .flatMap((line) => [line, ...line.substitutes].map((one) => one.ingredient_id))
+      .filter((id) => !names.has(id));
     if (ids.length === 0) onSaved(saved);
     else setAdded({ saved, ids });
   };

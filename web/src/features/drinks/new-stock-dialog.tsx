@@ -40,7 +40,9 @@ async function startTracking(level: Level, packs: string): Promise<void> {
   const path = { ingredient_id: level.ingredient_id };
   if (level.pack === null) {
     const { unit } = packOf(level);
-    await unwrap(updateIngredient({ path, body: { pack: { unit }, ...(unit === "bottle" && { conversions: [BOTTLE] }) } }));
+    await unwrap(
+      updateIngredient({ path, body: { pack: { unit }, ...(unit === "bottle" && { conversions: [BOTTLE] }) } }),
+    );
   }
   await unwrap(correctStockLevel({ path, body: { packs } }));
 }
