@@ -160,8 +160,6 @@ class Scenario:
         await self.ask("PATCH", f"/api/v1/ingredients/{self.ingredients['Olive']}", out)
         brine = {"abv_permille": 0, "allergens": ["sulphites"]}
         await self.ask("PUT", f"/api/v1/ingredients/{self.ingredients['Olive']}/contents", brine)
-        bottle = {"name": "Zirbel", "kind": "Amaro", "abv_permille": 350}
-        await self.ask("PATCH", f"{BAR}/shelf", {"bottles": [bottle]})
 
     def _takes(self, name: str, amount: str, **more: Any) -> Any:
         return {"ingredient_id": self.ingredients[name], "amount": amount, "unit": "ml"} | more
@@ -217,6 +215,8 @@ class Scenario:
             "POST", f"{BAR}/stock-movements", received | {"amount": "3", "unit": "bottle"}
         )
         await self.ask("POST", "/api/v1/notifications/read")
+        bottle = {"name": "Zirbel", "kind": "Amaro", "abv_permille": 350}
+        await self.ask("PATCH", f"{BAR}/shelf", {"bottles": [bottle]})
         untracked = {"name": "Pisco", "unit": "ml", "tracking": "ample"}
         pisco = await self.ask("POST", f"{BAR}/ingredients", untracked)
         for level in ({"packs": "1"}, {"correction": "empty"}, {"correction": "new_bottle"}):

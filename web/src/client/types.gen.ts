@@ -564,6 +564,61 @@ export type BlockedCustomerAnswer = {
 };
 
 /**
+ * BottleListAnswer
+ *
+ * A parsed list. `bottles` omits the rows in `errors`.
+ */
+export type BottleListAnswer = {
+    /**
+     * Bottles
+     */
+    bottles: Array<ListedBottleAnswer>;
+    /**
+     * Errors
+     */
+    errors: Array<ImportErrorAnswer>;
+    /**
+     * Notes
+     */
+    notes: Array<string>;
+};
+
+/**
+ * BottleRequest
+ *
+ * A bottle that keeps its `name`. It counts as `kind`, or else as the kind that its name
+ * clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
+ * `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
+ * one is used, and its level stays as it is if it is tracked.
+ */
+export type BottleRequest = {
+    /**
+     * Abv Permille
+     */
+    abv_permille?: number | null;
+    /**
+     * Group
+     */
+    group?: 'spirits' | 'liqueurs' | 'wine' | 'mixers' | 'syrups' | 'kitchen' | 'garnishes' | null;
+    /**
+     * Kind
+     */
+    kind?: string | null;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Packs
+     */
+    packs?: string | null;
+    /**
+     * Size Ml
+     */
+    size_ml?: number | null;
+};
+
+/**
  * CashMovementAnswer
  *
  * A cash movement, negative if paid out.
@@ -2817,6 +2872,44 @@ export type LineEditRequest = {
      */
     quantity?: number | null;
     replacement?: OrderLineRequest | null;
+};
+
+/**
+ * ListedBottleAnswer
+ *
+ * A bottle in the list. If `kind` or `abv_permille` is null, ask the host before adding it.
+ * `packs` and `size_ml` are null if the list does not give them. `tracked`: the bar already tracks
+ * an ingredient of this name.
+ */
+export type ListedBottleAnswer = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
+    /**
+     * Kind
+     */
+    kind: string | null;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Packs
+     */
+    packs: string | null;
+    /**
+     * Row
+     */
+    row: number;
+    /**
+     * Size Ml
+     */
+    size_ml: number | null;
+    /**
+     * Tracked
+     */
+    tracked: boolean;
 };
 
 /**
@@ -7026,7 +7119,7 @@ export type SessionAnswer = {
  * The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
  * most drinks. `found` lists the ids of the kinds that match `find`, best first.
  * `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
- * flavoured gin.
+ * flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
  */
 export type ShelfAnswer = {
     /**
@@ -7037,6 +7130,10 @@ export type ShelfAnswer = {
      * Found
      */
     found: Array<string>;
+    /**
+     * Found Bottle
+     */
+    found_bottle: string | null;
     /**
      * Found Uncertain
      */
@@ -7177,6 +7274,7 @@ export type ShelfQuestionAnswer = {
  *
  * With `track`, each kind in `add` that has a `pack` and is not tracked yet becomes tracked, with
  * a low-stock threshold. It starts with `count` full packs, unless `levels` says otherwise.
+ * `bottles` are added first, and tracked in the same way even without `track`.
  */
 export type ShelfRequest = {
     /**
@@ -7187,6 +7285,10 @@ export type ShelfRequest = {
      * Allergens Checked
      */
     allergens_checked?: Array<string> | null;
+    /**
+     * Bottles
+     */
+    bottles?: Array<BottleRequest> | null;
     /**
      * Language
      *
@@ -17694,6 +17796,96 @@ export type UpdateShelfResponses = {
 };
 
 export type UpdateShelfResponse = UpdateShelfResponses[keyof UpdateShelfResponses];
+
+export type ReadBottleListData = {
+    /**
+     * Text with a bottle on each line, CSV or a workbook. At most 300 bottles.
+     */
+    body: string;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/shelf/lists';
+};
+
+export type ReadBottleListErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReadBottleListError = ReadBottleListErrors[keyof ReadBottleListErrors];
+
+export type ReadBottleListResponses = {
+    /**
+     * The bottles and their kinds; the shelf is not changed
+     */
+    200: BottleListAnswer;
+};
+
+export type ReadBottleListResponse = ReadBottleListResponses[keyof ReadBottleListResponses];
 
 export type GetShoppingListData = {
     body?: never;

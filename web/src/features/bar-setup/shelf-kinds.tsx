@@ -110,7 +110,9 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
       ) : found.length === 0 ? (
         <p role="status">{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>
       ) : (
-        <Chips legend={isUncertain ? t`Is it one of these?` : t`Counts as`}>{found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}</Chips>
+        <Chips legend={isUncertain ? t`Is it one of these?` : t`Counts as`}>
+          {found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}
+        </Chips>
       )}
       {found !== null && (
         <Button aria-haspopup="dialog" onClick={() => add(typedName)}>{t`Add “${typedName}” as a new bottle`}</Button>

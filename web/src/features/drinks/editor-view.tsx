@@ -31,7 +31,7 @@ export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   const { names } = kept.data;
   const askAboutNew = (saved: Product) => {
     const ids = saved.recipe
-      .flatMap((line) => [line, ...line.substitutes].map((one) => one.ingredient_id))
+      .flatMap((line) => [line.ingredient_id].concat(line.substitutes))
       .filter((id) => !names.has(id));
     if (ids.length === 0) onSaved(saved);
     else setAdded({ saved, ids });

@@ -152,7 +152,11 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
   );
 }
 
-function describeLine({ amount, ingredient: typed }: TypedLine, { read }: LineNews, currency: string | undefined): string {
+function describeLine(
+  { amount, ingredient: typed }: TypedLine,
+  { read }: LineNews,
+  currency: string | undefined,
+): string {
   if (read === undefined) return "";
   const { ingredient, quantity, cost_minor: cost, is_new: isNew, notes } = read;
   return [
