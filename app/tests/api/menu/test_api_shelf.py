@@ -270,16 +270,16 @@ async def test_a_bottle_keeps_its_name_and_counts_as_its_kind(http: Http) -> Non
 
 async def test_a_list_fills_an_empty_shelf(http: Http) -> None:
     owner, bar = await empty_bar(http)
-    text = "2 x Tanqueray 1 l\n4 limes\nSugar\nZirbel\ntanqueray"
+    text = "2 x Bacardi 1 l\n4 limes\nSugar\nZirbel\nbacardi"
     listed = (await owner.send("POST", f"{bar}/shelf/lists", content=text.encode())).json()
-    assert [one["kind"] for one in listed["bottles"]] == ["Gin", "Lime", "Caster sugar", None]
+    assert [one["kind"] for one in listed["bottles"]] == ["White rum", "Lime", "Caster sugar", None]
     assert [error["row"] for error in listed["errors"]] == [5]
     fields = ("name", "kind", "abv_permille", "packs", "size_ml")
     bottles = [{field: one[field] for field in fields} for one in listed["bottles"][:3]]
     await patch(owner, f"{bar}/shelf", bottles=bottles)
     found = await levels(owner, bar)
-    assert (found["Tanqueray"], found["limes"]) == ((2000, 250), (4, 2))
-    assert await add(owner, bar, "Gimlet") == ["Gimlet"]
+    assert (found["Bacardi"], found["limes"]) == ((2000, 250), (4, 2))
+    assert await add(owner, bar, "Daiquiri") == ["Daiquiri"]
 
 
 @pytest.mark.parametrize("unit", ["bottles", "Flaschen"])
