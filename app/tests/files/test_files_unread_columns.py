@@ -112,3 +112,7 @@ def test_a_upc_e_equals_its_upc_a(upc_e: str, upc_a: str) -> None:
 
 def test_a_barcode_may_have_lost_its_leading_zero() -> None:
     assert counted("Barcode,Count,Unit\n4252614,1,l", "Cola") == {"Cola": 1_000_000}
+
+
+def test_a_size_may_be_grouped_with_a_narrow_space() -> None:
+    assert counted("Item,Size (ml),Count\nGin,1\u202f000,2", "Gin") == {"Gin": 2_000_000}

@@ -28,7 +28,7 @@ from bitebyte.domain.menu.product_details import (
     change_details,
     details_error,
 )
-from bitebyte.files.money.decimal_numbers import plain_characters
+from bitebyte.files.money.decimal_numbers import plain_characters, without_exponent
 
 T = TypeVar("T")
 
@@ -246,7 +246,7 @@ def _text(field: str, text: str | None, length_max: int) -> str | None:
 def parse_abv(text: str) -> int:
     """Parses a percentage and rounds it to permille, but never to 0, which would mean alcohol-free.
     Raises DetailsError."""
-    match = _PERCENT.fullmatch(plain_characters(text).strip())
+    match = _PERCENT.fullmatch(plain_characters(without_exponent(text)).strip())
     if match is None:
         raise DetailsError("abv", "must be a percentage such as `24.5`")
     permille = Fraction(match[1].replace(",", ".")) * 10

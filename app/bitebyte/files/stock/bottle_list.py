@@ -18,6 +18,7 @@ from bitebyte.domain.kernel.limits import NAME_LENGTH_MAX
 from bitebyte.domain.kernel.names import TextError, clean_text
 from bitebyte.domain.kernel.units import QuantityError
 from bitebyte.domain.menu.menu_import import ImportRowError
+from bitebyte.files.measures.words import AFTER_A_NAME
 from bitebyte.files.menus.details_text import DetailsError, parse_abv
 from bitebyte.files.menus.format_detection import TABLE, choose_format
 from bitebyte.files.menus.table_fields import choose_names, holds_numbers
@@ -33,7 +34,7 @@ from bitebyte.files.stock.amounts import (
     without_packing,
 )
 from bitebyte.files.tables.column_mapping import Field, Layout, MappingOverrides, TableMapping
-from bitebyte.files.tables.headers import kind_of, with_brand
+from bitebyte.files.tables.headers import kind_of, with_brand, words_of
 from bitebyte.files.tables.mapped_table import MappedTable, read_table
 from bitebyte.files.tables.sheets import SheetError
 from bitebyte.files.tables.typed_cells import either_reading
@@ -69,7 +70,9 @@ class ListedBottle(msgspec.Struct, frozen=True):
     abv_permille: int | None = None
     says_bottle: bool = False
     count_may_be_name: bool = False
-    """Whether the count stood bare before the name, as in `6 limes`, but also in `7 Up`."""
+    """Whether the count stood bare before the name, as in `6 limes`, but also in `4 Pillars`."""
+    size_is_total: bool = False
+    """Whether the list gave only the volume on hand, which need not be the size of a bottle."""
 
 
 class BottleList(msgspec.Struct, frozen=True):
@@ -108,6 +111,8 @@ def read_bottle_list(data: bytes, *, usual: str = "cp1252") -> BottleList:
         else:
             message = printable(f"{cells.name[:NAME_LENGTH_MAX]}: {found}")
             errors.append(ImportRowError(cells.row, "", message))
+    if not bottles and not errors:
+        raise SheetError(1, "it has no bottles in it")
     return BottleList(tuple(bottles), tuple(errors), () if table is None else table.notes)
 
 
@@ -248,12 +253,13 @@ def _parse(cells: _Cells) -> ListedBottle | str:
             amount, name = found[1], name[: found.start()] + name[found.end() :]
             unit = unit or "bottle" * (found.lastindex == 2)
         elif without_packing(name)[:1].isdecimal():
-            bare = _BARE_COUNT.match(name)
+            bare = None if set(words_of(name)[1:2]) & AFTER_A_NAME else _BARE_COUNT.match(name)
     packing = packing_in(name, sign)
     if cells.size:
         packing |= read_size(cells.size, cells.size_unit, sign)
     count, own = split_amount(amount, sign) if amount else (None, "")
     unit = own or unit
+    size_is_total = bool(count) and is_fixed(unit) and packing.size is None
     if is_case(unit) or not _is_unit(unit):
         return f"unit `{unit[:20]}` must be bottles, pieces or a volume"
     if count is not None and is_fixed(unit):
@@ -266,13 +272,16 @@ def _parse(cells: _Cells) -> ListedBottle | str:
         count = (1 if count is None else count) * Fraction(packing.per_case)
     if packing != Packing() and without_packing(name) != plain_characters(name):
         name = without_packing(name)
+    if stated and parse_abv(stated[1]):  # `0.0%` is part of the name of an alcohol-free version.
+        name = _PERCENT.sub(" ", name)
     size = packing.size
     return ListedBottle(
         cells.row,
-        clean_text(" ".join(_PERCENT.sub(" ", name).split()), length_max=NAME_LENGTH_MAX),
+        clean_text(" ".join(name.split()), length_max=NAME_LENGTH_MAX),
         Fraction(bare[1]) if bare else count,
         size.base if size is not None and size.base_unit == "ul" else None,
         parse_abv(abv) if abv else None,
         says_bottle=kind_of(unit) in _BOTTLES,
         count_may_be_name=bare is not None,
+        size_is_total=size_is_total,
     )

@@ -305,7 +305,8 @@ class _Reader:
     def _packing(self, at: int, item: StockItem, name: str, sign: str) -> tuple[str, Packing]:
         """Returns the row's unit and the packing that its name and cells specify."""
         fields = ("unit", "size", "per_case")
-        unit, size, per_case = (self._table.cell(one, at)[:_TEXT_LENGTH_MAX] for one in fields)
+        cells = (self._table.cell(one, at)[:_TEXT_LENGTH_MAX] for one in fields)
+        unit, size, per_case = map(plain_characters, cells)
         packing = Packing() if name_key(name) == name_key(item.name) else packing_in(name, sign)
         if size and not size.strip("0123456789.,/x× "):
             size_unit = self._table.mapping.of("size")[0].unit

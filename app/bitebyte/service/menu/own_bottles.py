@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
+from fractions import Fraction
 from typing import Final
 
 import msgspec
@@ -269,19 +270,28 @@ def _preview(listed: BottleList, tracked: set[str], bar: Bar) -> ListPreview:
             continue
         is_certain = found is not None and found.is_certain
         abv = found.abv_permille if found is not None and is_certain else bottle.abv_permille
-        bottles[key] = Listed(bottle, kind, abv, key in tracked)
+        bottles[key] = Listed(_in_usual_packs(bottle, kind, bar), kind, abv, key in tracked)
     errors.sort(key=lambda error: error.row)
     return ListPreview(tuple(bottles.values()), tuple(errors), listed.notes)
 
 
 def _without_count(bottle: ListedBottle) -> ListedBottle:
-    """Takes the number in `6 limes` for a count, but leaves the one in `7 Up` in the name."""
+    """Takes the number in `6 limes` for a count, but leaves the one in `4 Pillars` in the name."""
     if not bottle.count_may_be_name:
         return bottle
     rest = bottle.name.partition(" ")[2]
     if identify(rest, bottle.abv_permille) is None:
         return msgspec.structs.replace(bottle, count=None)
     return msgspec.structs.replace(bottle, name=rest)
+
+
+def _in_usual_packs(bottle: ListedBottle, kind: Kind | None, bar: Bar) -> ListedBottle:
+    """Turns a volume on hand into packs: 1.4 l of gin is two bottles, not one large one."""
+    pack = None if kind is None else usual_pack(kind, bar.timezone)
+    if not bottle.size_is_total or bottle.size_base is None or pack is None:
+        return bottle
+    count = Fraction(bottle.size_base, pack.size_base)
+    return msgspec.structs.replace(bottle, count=count, size_base=None)
 
 
 def _fault_of(bottle: ListedBottle, kind: Kind | None, above: Iterable[Listed], bar: Bar) -> str:

@@ -297,3 +297,11 @@ async def test_a_file_hides_a_drink_that_it_marks_as_not_for_sale(http: Http) ->
         sent = await owner.send("POST", f"{bar}/menu-imports", content=table.encode())
         await owner.post(f"{bar}/menu-imports/{sent.json()['id']}/commit", status=200)
     assert list(await menu(owner, bar)) == ["Pils"]
+
+
+async def test_a_list_takes_no_age_for_a_count_and_no_level_for_a_size(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    table = b"name,amount,unit\nGin,1.4,l\n12 year old Glenfiddich,,"
+    listed = (await owner.send("POST", f"{bar}/shelf/lists", content=table)).json()["bottles"]
+    found = [(one["name"], one["packs"], one["size_ml"]) for one in listed]
+    assert found == [("Gin", "2", None), ("12 year old Glenfiddich", None, None)]
