@@ -3590,7 +3590,8 @@ export type MenuReportAnswer = {
  *
  * Search results, best match first. `facets` gives the most frequent `section`, `tag`, `glass`,
  * `ingredient` and `allergen` values across all pages. `ingredient_translations` covers this
- * page.
+ * page. `undeclared_count` is the number of drinks that an allergen filter leaves out only because
+ * their allergens are not fully declared.
  */
 export type MenuSearchAnswer = {
     /**
@@ -3615,6 +3616,10 @@ export type MenuSearchAnswer = {
      * Total
      */
     total: number;
+    /**
+     * Undeclared Count
+     */
+    undeclared_count?: number;
 };
 
 /**
@@ -3649,6 +3654,36 @@ export type MergeRequest = {
      * Id of the ingredient to keep.
      */
     into_id: string;
+};
+
+/**
+ * MovedDrinkAnswer
+ *
+ * A drink that guests see under `shown_under`, because its own section promises no alcohol.
+ * The lists name the ingredients that are the reason, including substitutes and options. Both are
+ * empty if the reason is the drink's own ABV. `has_alcohol` is false if the ABV is only unknown.
+ */
+export type MovedDrinkAnswer = {
+    /**
+     * Has Alcohol
+     */
+    has_alcohol: boolean;
+    /**
+     * Product Id
+     */
+    product_id: string;
+    /**
+     * Shown Under
+     */
+    shown_under: string;
+    /**
+     * Unknown Strength
+     */
+    unknown_strength: Array<string>;
+    /**
+     * With Alcohol
+     */
+    with_alcohol: Array<string>;
 };
 
 /**
@@ -5244,12 +5279,21 @@ export type ProductChangeAnswer = {
  * ProductList
  *
  * All products of a bar, hidden ones included, in the order of the menu.
+ * `alcohol_free_sections` are the sections of visible products that promise no alcohol.
  */
 export type ProductList = {
+    /**
+     * Alcohol Free Sections
+     */
+    alcohol_free_sections?: Array<string>;
     /**
      * Items
      */
     items: Array<ProductAnswer>;
+    /**
+     * Moved
+     */
+    moved?: Array<MovedDrinkAnswer>;
     /**
      * Next Cursor
      */

@@ -53,6 +53,7 @@ def build_sections(
     minute: int = ANY_MINUTE,
     choosable: Choosable | None = None,
     labels: Mapping[str, Label] | None = None,
+    heading_of: Callable[[Product], str] = lambda product: product.section,
 ) -> tuple[MenuSection, ...]:
     """Groups products, already in menu order, into sections for that minute of the week."""
     by_id = {ingredient.id: ingredient for ingredient in ingredients}
@@ -60,7 +61,7 @@ def build_sections(
     for product in products:
         label = (labels or {}).get(product.id, UNDECLARED)
         listed = list_product(product, choosable or {}, by_id, minute, label)
-        grouped.setdefault(product.section, []).append(listed)
+        grouped.setdefault(heading_of(product), []).append(listed)
     return tuple(MenuSection(name, tuple(items)) for name, items in grouped.items())
 
 

@@ -18,6 +18,7 @@ import msgspec
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.menu.branding import BarLook
 from bitebyte.domain.menu.choices import ingredients_of
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
@@ -117,9 +118,11 @@ class MenuCache:
             products, choices, ingredients = await queries.menu_rows(bar_id)
             names = {one.id: one.name for one in ingredients}
             said = (await self._backend.row_or(MenuTranslations(bar_id))).items
+            language = (await self._backend.row_or(BarLook(bar_id))).language
 
             def prepare() -> MenuSource:
-                return _source_of(version, prepare_menu(products, names, said, choices), names)
+                ready = prepare_menu(products, names, said, choices, language)
+                return _source_of(version, ready, names)
 
             return await asyncio.get_running_loop().run_in_executor(self._pool, prepare)
 
@@ -155,7 +158,13 @@ async def _listed(
         ids = ready.choosable.keys()
         ingredients = tuple(stock.values())
         work = partial(
-            build_sections, ready.products, ingredients, minute, ready.choosable, ready.labels
+            build_sections,
+            ready.products,
+            ingredients,
+            minute,
+            ready.choosable,
+            ready.labels,
+            ready.heading_of,
         )
     else:
         changed = (source.users[one] for one, _ in levels.items() ^ before.levels.items())

@@ -59,6 +59,8 @@ class FoundMenu(msgspec.Struct, frozen=True):
     translations: TextTranslations
     facets: dict[str, tuple[tuple[str, int], ...]]
     prices: ActivePriceRules
+    undeclared_count: int = 0
+    """The number of products that are left out only because their allergens are not declared."""
 
 
 class MenuSearch:
@@ -91,14 +93,24 @@ class MenuSearch:
         current = await self.menus.current(found, minute)
         menu = current.source.ready
         prices = await in_force(self._backend, bar.id, minute, identify)
-        named = find_in(menu, await self._index(bar.id, menu), query.words)
+        named, avoided = _find_with_allergens(menu, await self._index(bar.id, menu), query.words)
+        avoided += query.without_allergens
         listed = {one.product.id: one for section in current.sections for one in section.products}
         fitting = {n: listed[menu.products[n].id] for n in named if _fits(menu, n, query)}
         if query.is_available:
             fitting = {number: one for number, one in fitting.items() if one.is_available}
+        possible = [one for one in fitting.values() if set(avoided).isdisjoint(one.label.allergens)]
+        fitting = {number: one for number, one in fitting.items() if one.label.is_free_of(avoided)}
+        undeclared_count = len(possible) - len(fitting)
         items = tuple(fitting.values())[offset : offset + limit]
         page = FoundMenu(
-            bar, items, len(fitting), menu.translations, _facets(menu, fitting), prices
+            bar,
+            items,
+            len(fitting),
+            menu.translations,
+            _facets(menu, fitting),
+            prices,
+            undeclared_count,
         )
         return At(page, found.index)
 
@@ -130,18 +142,21 @@ class MenuSearch:
 
 def _build_index(menu: ReadyMenu) -> SearchIndex:
     return SearchIndex(
-        _texts_of(product, ingredient_names, menu.translations)
+        _texts_of(product, menu.heading_of(product), ingredient_names, menu.translations)
         for product, ingredient_names in zip(menu.products, menu.ingredient_names, strict=True)
     )
 
 
 def _texts_of(
-    product: Product, ingredient_names: tuple[str, ...], translations: TextTranslations
+    product: Product,
+    heading: str,
+    ingredient_names: tuple[str, ...],
+    translations: TextTranslations,
 ) -> list[SearchText]:
     details = product.details
     foreign = [one.name for name in ingredient_names for one in translations.get(name, ())]
     kinds = [word for name in ingredient_names for word in _kind_names(name)]
-    section = [one.name for one in translations.get(product.section, ())]
+    section = [one.name for one in translations.get(heading, ())]
     return [
         SearchText(product.name, _NAME),
         *(SearchText(translation.name, _NAME) for translation in details.translations),
@@ -150,7 +165,7 @@ def _texts_of(
             for name in (*ingredient_names, *foreign, *kinds)
         ),
         *(SearchText(tag, _INGREDIENT) for tag in (*details.tags, *details.allergens)),
-        SearchText(f"{product.section} {details.glass}", _REST),
+        SearchText(f"{heading} {details.glass}", _REST),
         SearchText(product.description, _REST, is_prose=True),
         *(SearchText(name, _REST) for name in section),
         *(
@@ -170,6 +185,14 @@ def _kind_names(ingredient_name: str) -> tuple[str, ...]:
 
 def find_in(menu: ReadyMenu, index: SearchIndex, words: str) -> list[int]:
     """Returns the positions of the products that match the search text, best first."""
+    found, avoided = _find_with_allergens(menu, index, words)
+    return [n for n in found if menu.labels[menu.products[n].id].is_free_of(avoided)]
+
+
+def _find_with_allergens(
+    menu: ReadyMenu, index: SearchIndex, words: str
+) -> tuple[list[int], tuple[str, ...]]:
+    """Returns the matches whatever their allergens, and the allergens that the text excludes."""
     wishes = parse_search_query(words, lambda word: bool(index.with_ingredient(word)))
     unwanted = set[int]().union(*map(index.with_ingredient, wishes.without_words))
     found = index.find(wishes.words)
@@ -180,11 +203,7 @@ def find_in(menu: ReadyMenu, index: SearchIndex, words: str) -> list[int]:
         typed = search_words(words)
         named = [n for n in index.find(words) if search_words(menu.products[n].name) == typed]
         found = list(dict.fromkeys((*named, *(n for n in found if n not in unwanted))))
-    return [
-        number
-        for number in found
-        if menu.labels[menu.products[number].id].is_free_of(wishes.without_allergens)
-    ]
+    return list(found), wishes.without_allergens
 
 
 def _is_alcohol_free(menu: ReadyMenu, number: int) -> bool:
@@ -196,11 +215,10 @@ def _fits(menu: ReadyMenu, number: int, query: MenuQuery) -> bool:
     product = menu.products[number]
     details = product.details
     return (
-        query.section in {None, product.section}
+        query.section in {None, menu.heading_of(product)}
         and query.glass in {None, details.glass}
         and (query.ingredient is None or query.ingredient in menu.ingredient_names[number])
         and set(query.tags) <= set(details.tags)
-        and menu.labels[product.id].is_free_of(query.without_allergens)
         and (not query.is_alcohol_free or _is_alcohol_free(menu, number))
     )
 
@@ -209,7 +227,7 @@ def _facets(menu: ReadyMenu, fitting: Iterable[int]) -> dict[str, tuple[tuple[st
     numbers = list(fitting)
     products = [menu.products[number] for number in numbers]
     values: dict[str, Iterable[Iterable[str]]] = {
-        "section": ([product.section] for product in products),
+        "section": ([menu.heading_of(product)] for product in products),
         "tag": (product.details.tags for product in products),
         "glass": (filter(None, [product.details.glass]) for product in products),
         "ingredient": (menu.ingredient_names[number] for number in numbers),

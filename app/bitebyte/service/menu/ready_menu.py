@@ -8,8 +8,19 @@ import msgspec
 
 from bitebyte.domain.menu.choices import BarChoices, ingredients_in
 from bitebyte.domain.menu.product import Product
-from bitebyte.domain.menu.translations import TextTranslations, TranslatedText, translations_of
+from bitebyte.domain.menu.translations import (
+    NameTranslation,
+    TextTranslations,
+    TranslatedText,
+    translations_of,
+)
 from bitebyte.domain.menu.variants import defaults_of
+from bitebyte.read_models.alcohol_free_sections import (
+    OTHER_DRINKS,
+    MovedDrink,
+    promises_no_alcohol,
+    reason_to_move,
+)
 from bitebyte.read_models.drink_labels import Label, label_as_chosen, with_default_options
 from bitebyte.service.menu.listing import Choosable
 
@@ -25,6 +36,16 @@ class ReadyMenu(msgspec.Struct, frozen=True):
     choosable: Choosable
     labels: dict[str, Label] = {}
     """Drink labels by product id."""
+    alcohol_free_sections: tuple[str, ...] = ()
+    """The sections whose name, or a translation of it, promises no alcohol."""
+    moved: dict[str, MovedDrink] = {}
+    """The drinks that guests must not see in those sections, by product id. Each product keeps its
+    own `section`, which decides its price and tax."""
+
+    def heading_of(self, product: Product) -> str:
+        """Returns the section in which guests see the product."""
+        moved = self.moved.get(product.id)
+        return product.section if moved is None else moved.shown_under
 
 
 def prepare_menu(
@@ -32,8 +53,24 @@ def prepare_menu(
     names: dict[str, str],
     said: tuple[TranslatedText, ...],
     choices: BarChoices,
+    language: str = "",
 ) -> ReadyMenu:
-    """Prepares the products, which are in menu order. `names` has ingredient names by id."""
+    """Prepares the products, which are in menu order. `names` has ingredient names by id, and
+    `language` is the one in which the menu is written."""
+    sections = translations_of((one.section for one in products), said)
+    alcohol_free = dict.fromkeys(
+        section
+        for section in dict.fromkeys(one.section for one in products)
+        if _promises_no_alcohol(section, sections)
+    )
+    other, other_translations = _other_drinks(language, said)
+    moved = {
+        one.id: reason
+        for one in products
+        if one.section in alcohol_free
+        and (reason := reason_to_move(one, choices.of(one.id), choices.contents, names, other))
+    }
+    products = tuple(sorted(products, key=lambda one: one.id in moved))
     intern = _Interner()
     choosable = {
         intern(one.id): intern((one, choices.of(one.id))) for one in products if choices.of(one.id)
@@ -58,9 +95,31 @@ def prepare_menu(
         intern(tuple(dict.fromkeys(names.get(line.ingredient_id, "") for line in product.recipe)))
         for product in products
     )
-    sections = (product.section for product in products)
     translations = translations_of(chain(sections, *of_products, of_choices), said)
-    return ReadyMenu(products, of_products, translations, choosable, labels)
+    if moved:
+        translations = {**translations, other: other_translations}
+    return ReadyMenu(
+        products, of_products, translations, choosable, labels, tuple(alcohol_free), moved
+    )
+
+
+def _promises_no_alcohol(section: str, translations: TextTranslations) -> bool:
+    headings = (section, *(one.name for one in translations.get(section, ())))
+    return any(map(promises_no_alcohol, headings))
+
+
+def _other_drinks(
+    language: str, said: tuple[TranslatedText, ...]
+) -> tuple[str, tuple[NameTranslation, ...]]:
+    """Returns the heading for moved drinks and its translations, of which the bar's own win."""
+    by_language = {tag.partition("-")[0]: name for tag, name in OTHER_DRINKS.items()}
+    heading = by_language.get(language.partition("-")[0], OTHER_DRINKS["en"])
+    own = translations_of((heading,), said).get(heading, ())
+    names: dict[str, str] = {
+        **OTHER_DRINKS,
+        **{one.locale: one.name for one in own if not promises_no_alcohol(one.name)},
+    }
+    return heading, tuple(NameTranslation(tag, name) for tag, name in names.items())
 
 
 class _Interner:

@@ -50,6 +50,10 @@ async def test_one_declaration_marks_every_drink_and_undeclared_is_never_safe(
         "Gin & Tonic": ([], [], True, None),
     }
     assert await found(guest, bar, "without=eggs") == await found(guest, bar, "q=no egg") == {}
+    # The Martini is known to contain egg, so there is nothing to ask about it.
+    for query, count in {"without=eggs": 1, "q=no nuts": 2, "q=no nuts tonic": 1, "": 0}.items():
+        page = await guest.get(f"/bars/{bar.slug}/menu/search?{query}")
+        assert page["undeclared_count"] == count, query
 
     await declare(owner, bar.gin, 400, [])
     for query in ("without=eggs", "q=no egg", "q=egg-free gin", "q=ohne Ei"):

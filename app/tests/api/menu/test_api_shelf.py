@@ -48,6 +48,7 @@ async def test_a_full_shelf_puts_the_whole_library_on_sale_once(
         assert (drink["available"], drink["price_minor"]) == (True, 950), drink["name"]
         assert drink["allergens_incomplete"], drink["name"]
         assert drink["abv_permille"] is not None, drink["name"]
+    assert (await owner.get(f"{bar}/products"))["moved"] == []
     assert await add(owner, bar, *names) == []
 
 

@@ -1,5 +1,8 @@
 import { t } from "@lingui/core/macro";
+import { Button } from "~/components/button";
 import { Chip, Chips } from "~/components/chips";
+import { Dialog } from "~/components/dialog";
+import { Form } from "~/components/staff/form";
 import { Disclosure } from "~/components/staff/section";
 import { describeAllergens } from "~/lib/allergens";
 import { joinNames } from "~/lib/lists";
@@ -15,14 +18,59 @@ interface ShelfAllergensProps {
   onChange(checked: readonly string[]): void;
 }
 
-/** The library's allergens become the bar's declaration only bottle by bottle, as the host reads each label. */
-export function ShelfAllergens({ kinds, draft, onChange }: ShelfAllergensProps) {
-  const undeclared = kinds.filter((kind) => isTicked(draft, kind) && !kind.allergens_declared);
-  if (undeclared.length === 0) return null;
+function undeclaredOf(kinds: readonly Kind[], draft: Draft): Kind[] {
+  return kinds.filter((kind) => isTicked(draft, kind) && !kind.allergens_declared);
+}
+
+/** The ids of the selected kinds whose typical allergens the host can confirm. */
+export function checkableIds(kinds: readonly Kind[], draft: Draft): string[] {
+  return undeclaredOf(kinds, draft).flatMap(({ id, typical_allergens: typical }) => (typical === null ? [] : id));
+}
+
+export function ShelfAllergens(props: ShelfAllergensProps) {
+  if (undeclaredOf(props.kinds, props.draft).length === 0) return null;
+  return (
+    <Disclosure title={t`Check allergens`}>
+      <AllergenChecks {...props} />
+    </Disclosure>
+  );
+}
+
+/** The last step of setting up a home bar. Nothing starts selected, so skipping it declares nothing. */
+export function AllergenStep({
+  onContinue,
+  onClose,
+  ...props
+}: ShelfAllergensProps & { onContinue(): void; onClose(): void }) {
+  const ids = checkableIds(props.kinds, props.draft);
+  const checkedCount = ids.filter((id) => props.draft.checked.includes(id)).length;
+  const isAll = checkedCount === ids.length;
+  return (
+    <Dialog title={t`Check allergens`} onClose={onClose}>
+      <Form
+        isPinned
+        submit={checkedCount === 0 ? t`Skip for now` : t`Confirm and add drinks`}
+        look={checkedCount === 0 ? "secondary" : "primary"}
+        actions={
+          <Button onClick={() => props.onChange(isAll ? [] : ids)}>
+            {isAll ? t`Clear selection` : t`All labels match`}
+          </Button>
+        }
+        onSubmit={onContinue}
+      >
+        <AllergenChecks {...props} />
+      </Form>
+    </Dialog>
+  );
+}
+
+/** The library's allergens become the bar's declaration only when the host confirms them against the labels. */
+function AllergenChecks({ kinds, draft, onChange }: ShelfAllergensProps) {
+  const undeclared = undeclaredOf(kinds, draft);
   const varying = joinNames(undeclared.filter((kind) => kind.typical_allergens === null).map(({ name }) => name));
   const { checked } = draft;
   return (
-    <Disclosure title={t`Check allergens`}>
+    <>
       <p>
         {describeAllergenSource()} {t`Until you do, guests see that allergens are not declared.`}
       </p>
@@ -42,6 +90,6 @@ export function ShelfAllergens({ kinds, draft, onChange }: ShelfAllergensProps) 
       </Chips>
       {varying !== "" && <p>{t`Brands differ for ${varying}.`}</p>}
       <p>{t`If a label says something else, declare it under Stock.`}</p>
-    </Disclosure>
+    </>
   );
 }

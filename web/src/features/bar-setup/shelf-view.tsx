@@ -1,22 +1,21 @@
 import { plural, t } from "@lingui/core/macro";
 import { useRef, useState, type ReactNode } from "react";
 import { Button } from "~/components/button";
-import { Field } from "~/components/field";
 import { Segments } from "~/components/staff/filter-bar";
-import { Check, FieldRow, FormFooter } from "~/components/staff/form";
+import { FormFooter } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { ErrorState, Notice, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
-import { AmountCheck } from "~/components/amount-check";
 import { useBar } from "~/lib/bar";
 import { isFinalRefusal } from "~/lib/failure";
 import { useStockLevels } from "~/lib/stock-levels";
 import { OpeningLevel } from "./opening-level";
-import { ShelfAllergens } from "./shelf-allergens";
+import { AllergenStep, checkableIds, ShelfAllergens } from "./shelf-allergens";
 import { describeFailure, useSaveShelf, useShelf } from "./shelf-api";
 import { changeOf, nameBottle, NO_DRAFT, tick, type Kind } from "./shelf-draft";
 import { Makeable, Purchases } from "./shelf-drinks";
 import { ShelfKinds } from "./shelf-kinds";
+import { ShelfPrices } from "./shelf-prices";
 import { ShelfQuestions } from "./shelf-questions";
 import { ShelfScan, type Scanner } from "./shelf-scan";
 import { TrackingOffer } from "./tracking-offer";
@@ -42,6 +41,7 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
   const [price, setPrice] = useState("");
   const [ownPrices, setOwnPrices] = useState<Readonly<Record<string, string>>>({});
   const [startsParty, setStartsParty] = useState(false);
+  const [isCheckingAllergens, setIsCheckingAllergens] = useState(false);
   const own = useBar(bar);
   const { data: shelf, error, isPlaceholderData: isBehind, refetch } = useShelf(bar, draft);
   const stock = useStockLevels(bar);
@@ -89,9 +89,17 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
         },
       },
     );
+  const allergens = { kinds, draft, onChange: (checked: readonly string[]) => setDraft({ ...draft, checked }) };
+  const hasAllergenStep =
+    isEmpty && own.data.kind === "home" && checkableIds(kinds, draft).some((id) => !draft.checked.includes(id));
+  const saveDrinks = () => {
+    setIsCheckingAllergens(false);
+    save.mutate({ change, drinks, startsParty }, { onSuccess: onDone });
+  };
   const addDrinks = () => {
-    if (priceFields.current?.querySelector("input")?.reportValidity() !== false)
-      save.mutate({ change, drinks, startsParty }, { onSuccess: onDone });
+    if (priceFields.current?.querySelector("input")?.reportValidity() === false) return;
+    if (hasAllergenStep) setIsCheckingAllergens(true);
+    else saveDrinks();
   };
   const editPrice = (edit: () => void) => {
     if (save.isError) save.reset();
@@ -131,8 +139,11 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
             onAdd={() => setTab(tab)}
             scanButton={<ShelfScan bar={bar} kinds={kinds} draft={draft} Scanner={Scanner} onFound={takeScanned} />}
           />
-          <ShelfAllergens kinds={kinds} draft={draft} onChange={(checked) => setDraft({ ...draft, checked })} />
+          <ShelfAllergens {...allergens} />
         </>
+      )}
+      {isCheckingAllergens && (
+        <AllergenStep {...allergens} onContinue={saveDrinks} onClose={() => setIsCheckingAllergens(false)} />
       )}
       {tab === "makeable" && (
         <Makeable
@@ -163,30 +174,16 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
             />
           )}
           {offersDrinks && !own.data.party_mode && (
-            <div ref={priceFields} role="group">
-              <FieldRow>
-                {!isParty && (
-                  <Field
-                    label={t`Price per drink (${own.data.currency})`}
-                    inputMode="decimal"
-                    maxLength={32}
-                    autoComplete="off"
-                    required={drinks.some((drink) => drink.price === "")}
-                    value={price}
-                    onChange={({ currentTarget: { value } }) => editPrice(() => setPrice(value))}
-                  />
-                )}
-                {(isEmpty || startsParty) && (
-                  <Check checked={startsParty} onChange={() => setStartsParty(!startsParty)}>
-                    {t`Party mode`}
-                    <Hint>{t`Drinks are free, and no prices are shown.`}</Hint>
-                  </Check>
-                )}
-              </FieldRow>
-              {[...new Set([price, ...drinks.map((drink) => drink.price)])].map((typed) => (
-                <AmountCheck key={typed} typed={typed ?? ""} />
-              ))}
-            </div>
+            <ShelfPrices
+              ref={priceFields}
+              currency={own.data.currency}
+              price={price}
+              drinks={drinks}
+              offersParty={isEmpty}
+              startsParty={startsParty}
+              onPrice={(value) => editPrice(() => setPrice(value))}
+              onParty={setStartsParty}
+            />
           )}
           {offersDrinks && (
             <Button look="primary" disabled={save.isPending || isBehind} onClick={addDrinks}>

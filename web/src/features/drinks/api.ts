@@ -8,7 +8,7 @@ import {
   removeProductImage,
   updateProduct,
 } from "~/client/sdk.gen";
-import type { MenuReportAnswer, ProductAnswer, ProductPatch } from "~/client/types.gen";
+import type { MenuReportAnswer, MovedDrinkAnswer, ProductAnswer, ProductPatch } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { photoUpload } from "~/lib/photo";
@@ -16,6 +16,7 @@ import { saveChange } from "~/lib/save-change";
 
 export type Product = ProductAnswer;
 export type Report = MenuReportAnswer;
+export type Moved = MovedDrinkAnswer;
 
 const queryKeyOf = (bar: string) => ["drinks", bar];
 
@@ -24,7 +25,7 @@ async function readDrinks(bar: string) {
     unwrap(listProducts({ path: { bar } })),
     unwrap(getMenuReport({ path: { bar } })),
   ]);
-  return { products: products.items, report };
+  return { products: products.items, report, moved: products.moved ?? [] };
 }
 
 /** Whether the bar has any drink, archived ones too; undefined until that is known. */

@@ -12,9 +12,10 @@ import { ApiProblem } from "~/lib/problem";
 import { lastSeen } from "~/lib/save-change";
 import type { Product } from "./api";
 import { useDraft } from "./draft";
-import { Earnings, SaveFailure } from "./drink-news";
+import { Earnings, errorBelow, SaveFailure } from "./drink-news";
 import { useReading, useSaveDrink, type Kept } from "./editor-api";
 import { goOnWithEnter } from "./enter-key";
+import { MovedDrinks } from "./moved-drinks";
 import { RecipeHistory } from "./recipe-history";
 import { RecipeFields, type LineNews } from "./recipe-fields";
 import {
@@ -29,10 +30,13 @@ import {
   type TypedLine,
 } from "./typed";
 
-function newDrink({ products }: Kept): TypedDrink {
+function newDrink({ products, alcoholFreeSections }: Kept): TypedDrink {
+  const last = products.findLast(
+    ({ status, section }) => status === "active" && !alcoholFreeSections.includes(section),
+  );
   return {
     ...BLANK,
-    section: products.findLast(({ status }) => status === "active")?.section ?? t`Cocktails`,
+    section: last?.section ?? t`Cocktails`,
     lines: withBlankLine([]),
   };
 }
@@ -117,6 +121,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
           </div>
         </Notice>
       )}
+      {product !== undefined && <MovedDrinks bar={bar} products={[product]} moved={kept.moved} />}
       <Field
         label={t`Name`}
         required
@@ -198,12 +203,4 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
       {children}
     </Form>
   );
-}
-
-/** What is wrong with anything in the recipe line at `place`. */
-function errorBelow(
-  errors: readonly { pointer: string; message: string }[] | undefined,
-  place: number,
-): string | undefined {
-  return place < 0 ? undefined : errors?.find(({ pointer }) => pointer.startsWith(`/recipe/${place}/`))?.message;
 }

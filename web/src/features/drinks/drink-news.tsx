@@ -52,3 +52,11 @@ export function SaveFailure({ error, names }: { error: unknown; names: Names }) 
     </>
   );
 }
+
+/** What is wrong with anything in the recipe line at `place`. */
+export function errorBelow(
+  errors: readonly { pointer: string; message: string }[] | undefined,
+  place: number,
+): string | undefined {
+  return place < 0 ? undefined : errors?.find(({ pointer }) => pointer.startsWith(`/recipe/${place}/`))?.message;
+}

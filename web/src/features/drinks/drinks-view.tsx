@@ -7,8 +7,9 @@ import { usePartyMode } from "~/lib/bar";
 import { useIsHome } from "~/lib/bar-kind";
 import { fold } from "~/lib/fold";
 import { joinNames } from "~/lib/lists";
-import { useDrinks, type Product, type Report } from "./api";
+import { useDrinks, type Moved, type Product, type Report } from "./api";
 import { DrinksTable } from "./drinks-table";
+import { MovedDrinks } from "./moved-drinks";
 import { groupBySection } from "./order";
 
 const UNLOCKS_SHOWN_MAX = 3;
@@ -34,7 +35,8 @@ function FilteredDrinks({
   isOwner,
   products,
   report,
-}: Omit<DrinksViewProps, "empty"> & { products: Product[]; report: Report }) {
+  moved,
+}: Omit<DrinksViewProps, "empty"> & { products: Product[]; report: Report; moved: Moved[] }) {
   const [query, setQuery] = useState("");
   const [filter, setFilter] = useState<"all" | "unavailable" | "archived">("all");
   const isParty = usePartyMode(bar);
@@ -49,6 +51,7 @@ function FilteredDrinks({
   );
   return (
     <>
+      <MovedDrinks bar={bar} products={products} moved={moved} />
       <FilterBar>
         <Search label={t`Find a drink`} value={query} onChange={setQuery} />
         <Segments

@@ -14,7 +14,7 @@ import { collectPages, unwrap } from "~/lib/api";
 import { useIdempotentMutation } from "~/lib/idempotent-mutation";
 import { parseFieldProblems } from "~/lib/problem";
 import { saveChange } from "~/lib/save-change";
-import type { Product } from "./api";
+import type { Moved, Product } from "./api";
 import { drinkRequest, recipeRequest, type DrinkChange, type Names, type TypedDrink } from "./typed";
 
 export type Reading = ReadingAnswer;
@@ -27,6 +27,8 @@ export interface Kept {
   /** Of ingredients, by id. */
   names: Names;
   products: Product[];
+  alcoholFreeSections: string[];
+  moved: Moved[];
 }
 
 async function readNames(bar: string): Promise<Names> {
@@ -47,7 +49,8 @@ export function useKept(bar: string) {
     queryKey: ["drinks", bar, "kept"],
     queryFn: async (): Promise<Kept> => {
       const [names, products] = await Promise.all([readNames(bar), unwrap(listProducts({ path: { bar } }))]);
-      return { names, products: products.items };
+      const { items, alcohol_free_sections: alcoholFreeSections = [], moved = [] } = products;
+      return { names, products: items, alcoholFreeSections, moved };
     },
   });
 }

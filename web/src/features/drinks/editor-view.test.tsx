@@ -31,6 +31,14 @@ const NEGRONI = {
     },
   ],
 } as unknown as Product;
+const PRODUCTS = {
+  items: [NEGRONI, { ...NEGRONI, id: "mule", name: "Mule", section: "Mocktails" }],
+  alcohol_free_sections: ["Mocktails"],
+  moved: [
+    { product_id: "mule", shown_under: "Other drinks", has_alcohol: true, with_alcohol: ["Gin"], unknown_strength: [] },
+  ],
+  next_cursor: null,
+};
 const READING = {
   currency: "EUR",
   price_minor: 900,
@@ -59,7 +67,7 @@ async function answer(request: Request): Promise<Response> {
     return answerSave();
   }
   if (path.endsWith("/ingredients")) return Response.json({ items: [{ id: GIN, name: "Gin" }], next_cursor: null });
-  return Response.json(path.endsWith("/products") ? { items: [NEGRONI], next_cursor: null } : stored);
+  return Response.json(path.endsWith("/products") ? PRODUCTS : stored);
 }
 
 async function open(productId?: string) {
@@ -108,6 +116,16 @@ afterEach(() => {
   client.setConfig({ baseUrl: "" });
   vi.unstubAllGlobals();
   document.body.replaceChildren();
+});
+
+it("does not prefill an alcohol-free section", async () => {
+  expect((await open()).field("Section")?.value).toBe("Bitter");
+});
+
+it("says why guests see a drink in another section", async () => {
+  expect((await open("mule")).place.textContent).toContain(
+    "Guests see Mule under “Other drinks”, not “Mocktails”. It can contain alcohol: Gin.",
+  );
 });
 
 it("keeps what was typed through a lost answer, and repeats it under the same key", async () => {

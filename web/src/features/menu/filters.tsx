@@ -20,38 +20,32 @@ export default function Filters({ bar, search, onChange }: FiltersProps) {
   const tags = valuesOf(search.tags, facets?.tag).slice(0, Math.max(TAGS_SHOWN_MAX, search.tags.length));
   const allergens = valuesOf(search.without, facets?.allergen) as Allergen[];
   return (
-    <>
-      <div id="menu-filters" role="group" aria-label={t`Show only`} className={styles.filters}>
+    <div id="menu-filters" role="group" aria-label={t`Show only`} className={styles.filters}>
+      <Chip isOn={search.isAlcoholFree} onToggle={() => onChange({ ...search, isAlcoholFree: !search.isAlcoholFree })}>
+        {t`Alcohol-free`}
+      </Chip>
+      <Chip isOn={search.isAvailable} onToggle={() => onChange({ ...search, isAvailable: !search.isAvailable })}>
+        {t`Available now`}
+      </Chip>
+      {tags.map((tag) => (
         <Chip
-          isOn={search.isAlcoholFree}
-          onToggle={() => onChange({ ...search, isAlcoholFree: !search.isAlcoholFree })}
+          key={tag}
+          isOn={search.tags.includes(tag)}
+          onToggle={() => onChange({ ...search, tags: toggled(search.tags, tag) })}
         >
-          {t`Alcohol-free`}
+          {tag}
         </Chip>
-        <Chip isOn={search.isAvailable} onToggle={() => onChange({ ...search, isAvailable: !search.isAvailable })}>
-          {t`Available now`}
+      ))}
+      {allergens.map((one) => (
+        <Chip
+          key={one}
+          isOn={search.without.includes(one)}
+          onToggle={() => onChange({ ...search, without: toggled(search.without, one) })}
+        >
+          {describeAvoided(one)}
         </Chip>
-        {tags.map((tag) => (
-          <Chip
-            key={tag}
-            isOn={search.tags.includes(tag)}
-            onToggle={() => onChange({ ...search, tags: toggled(search.tags, tag) })}
-          >
-            {tag}
-          </Chip>
-        ))}
-        {allergens.map((one) => (
-          <Chip
-            key={one}
-            isOn={search.without.includes(one)}
-            onToggle={() => onChange({ ...search, without: toggled(search.without, one) })}
-          >
-            {describeAvoided(one)}
-          </Chip>
-        ))}
-      </div>
-      {search.without.length > 0 && <small>{t`Drinks with undeclared allergens are hidden.`}</small>}
-    </>
+      ))}
+    </div>
   );
 }
 

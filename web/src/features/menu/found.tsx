@@ -1,7 +1,7 @@
-import { t } from "@lingui/core/macro";
+import { plural, t } from "@lingui/core/macro";
 import { useEffect } from "react";
 import { Button } from "~/components/button";
-import { EmptyState } from "~/components/states";
+import { EmptyState, Notice } from "~/components/states";
 import type { Menu } from "./api";
 import { countFilters, type Search } from "./search";
 import { useFound } from "./use-found";
@@ -21,17 +21,34 @@ interface FoundProps {
 
 /** The drinks that fit a search, or what to do where there are none. */
 export default function Found({ bar, menu, search, row, onCount, onShowAll }: FoundProps) {
-  const { drinks, isLooking } = useFound(bar, menu, search);
+  const { drinks, undeclaredCount, isLooking } = useFound(bar, menu, search);
   const { words } = search;
   const count = drinks.length;
   useEffect(() => onCount(count), [count, onCount]);
-  if (count > 0 || isLooking)
-    return <DrinkList edition={JSON.stringify(search)} drinks={drinks} row={row} isFirst label={t`Search results`} />;
   return (
-    <EmptyState title={t`No drinks found`} action={<Button onClick={onShowAll}>{t`Show full menu`}</Button>}>
-      <p>
-        {countFilters(search) > 0 ? t`No drinks match your filters.` : t`No drinks or ingredients match “${words}”.`}
-      </p>
-    </EmptyState>
+    <>
+      {undeclaredCount > 0 && (
+        <Notice tone="plain">
+          <p>
+            {plural(undeclaredCount, {
+              one: "# drink is hidden because its allergens are not declared.",
+              other: "# drinks are hidden because their allergens are not declared.",
+            })}{" "}
+            {menu.bar.kind === "home" ? t`Ask your host.` : t`Ask the staff.`}
+          </p>
+        </Notice>
+      )}
+      {count > 0 || isLooking ? (
+        <DrinkList edition={JSON.stringify(search)} drinks={drinks} row={row} isFirst label={t`Search results`} />
+      ) : (
+        <EmptyState title={t`No drinks found`} action={<Button onClick={onShowAll}>{t`Show full menu`}</Button>}>
+          <p>
+            {countFilters(search) > 0
+              ? t`No drinks match your filters.`
+              : t`No drinks or ingredients match “${words}”.`}
+          </p>
+        </EmptyState>
+      )}
+    </>
   );
 }

@@ -38,6 +38,15 @@ export function searchHere(sections: Sections, search: Search, otherNames: Other
     .map(({ drink }) => drink);
 }
 
+/** The number of drinks that the allergen filters hide only because a declaration is missing. */
+export function countUndeclared(sections: Sections, search: Search, otherNames: OtherNames): number {
+  const { without } = search;
+  if (without.length === 0) return 0;
+  return searchHere(sections, { ...search, without: [] }, otherNames).filter(
+    (drink) => drink.allergens_incomplete && !without.some((one) => drink.allergens.includes(one)),
+  ).length;
+}
+
 /** What was found here, and after it what only the node has found: nothing moves under a finger when its
  * answer comes. */
 export function withAnswer(here: readonly Drink[], answer: readonly Drink[]): readonly Drink[] {

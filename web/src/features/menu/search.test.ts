@@ -8,7 +8,7 @@ import {
   WHOLE_MENU,
   type Search,
 } from "./search";
-import { searchHere, withAnswer } from "./search-here";
+import { countUndeclared, searchHere, withAnswer } from "./search-here";
 
 const drink = (name: string, ingredients: string[], more: Partial<Drink> = {}): Drink => ({
   id: name,
@@ -57,6 +57,17 @@ const names = (search: Partial<Search>) =>
   searchHere(sections, { ...WHOLE_MENU, ...search }, NO_NAMES).map(({ name }) => name);
 
 describe("the search in the menu that is here", () => {
+  it("counts the drinks that only a missing declaration hides", () => {
+    const products = [
+      drink("Mule", [], { allergens_incomplete: true }),
+      drink("Mai Tai", [], { allergens: ["nuts"], allergens_incomplete: true }),
+      drink("Cola", []),
+    ];
+    const menu = [{ name: "All", translations: [], products }];
+    expect(countUndeclared(menu, { ...WHOLE_MENU, without: ["nuts"] }, NO_NAMES)).toBe(1);
+    expect(countUndeclared(menu, WHOLE_MENU, NO_NAMES)).toBe(0);
+  });
+
   it("finds by name, by ingredient and by description", () => {
     expect(names({ words: "daiq" })).toEqual(["Daiquiri"]);
     expect(names({ words: "lemon" })).toEqual(["Pisco sour"]);

@@ -2,7 +2,7 @@ import { useMemo } from "react";
 import type { Drink, Menu } from "./api";
 import type { Search } from "./search";
 import { useMenuSearch } from "./search-api";
-import { fits, isNegated, searchHere, withAnswer } from "./search-here";
+import { countUndeclared, fits, isNegated, searchHere, withAnswer } from "./search-here";
 import { otherNamesOf } from "./search-texts";
 
 const NOTHING: readonly Drink[] = [];
@@ -25,5 +25,10 @@ export function useFound(bar: string, menu: Menu, search: Search) {
       answered.map((drink) => byId.get(drink.id) ?? drink).filter((drink) => fits(drink, search)),
     );
   }, [here, answered, sections, search]);
-  return { drinks, isLooking: answer.isFetching };
+  const counted = answer.isPlaceholderData || answer.isError ? undefined : answer.data?.undeclared_count;
+  const undeclaredCount = useMemo(
+    () => counted ?? countUndeclared(sections, search, otherNames),
+    [counted, sections, search, otherNames],
+  );
+  return { drinks, undeclaredCount, isLooking: answer.isFetching };
 }

@@ -36,6 +36,7 @@ from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX, SUBSTITUTES_MAX
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.product import Product, RecipeLine
+from bitebyte.read_models.alcohol_free_sections import MovedDrink
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
 from bitebyte.service.menu.products import ProductUpdate, SoldProduct
@@ -160,10 +161,26 @@ class ProductAnswer(TypedDict):
     created_at: str
 
 
+class MovedDrinkAnswer(TypedDict):
+    """A drink that guests see under `shown_under`, because its own section promises no alcohol.
+    The lists name the ingredients that are the reason, including substitutes and options. Both are
+    empty if the reason is the drink's own ABV. `has_alcohol` is false if the ABV is only unknown.
+    """
+
+    product_id: str
+    shown_under: str
+    has_alcohol: bool
+    with_alcohol: list[str]
+    unknown_strength: list[str]
+
+
 class ProductList(TypedDict):
-    """All products of a bar, hidden ones included, in the order of the menu."""
+    """All products of a bar, hidden ones included, in the order of the menu.
+    `alcohol_free_sections` are the sections of visible products that promise no alcohol."""
 
     items: list[ProductAnswer]
+    alcohol_free_sections: NotRequired[list[str]]
+    moved: NotRequired[list[MovedDrinkAnswer]]
     next_cursor: str | None
 
 
@@ -216,8 +233,14 @@ async def list_products(
 ) -> At[ProductList]:
     """Includes recipes, and hidden and archived products. Not paginated."""
     found = await services.products.all_of_bar(caller, bar, intent)
+    menu = await services.menu_search.ready(bar)
     return At(
-        ProductList(items=[product_answer(sold) for sold in found.value], next_cursor=None),
+        ProductList(
+            items=[product_answer(sold) for sold in found.value],
+            alcohol_free_sections=list(menu.alcohol_free_sections),
+            moved=[_moved_answer(product_id, one) for product_id, one in menu.moved.items()],
+            next_cursor=None,
+        ),
         found.index,
     )
 
@@ -285,6 +308,10 @@ def product_answer(sold: SoldProduct) -> ProductAnswer:
     if sold.groups:
         answer["choice_groups"] = [group.name for group in sold.groups]
     return answer
+
+
+def _moved_answer(product_id: str, moved: MovedDrink) -> MovedDrinkAnswer:
+    return {**copy_fields(MovedDrinkAnswer, moved), "product_id": product_id}
 
 
 def recipe_entries(recipe: list[RecipeLineRequest]) -> tuple[RecipeEntry, ...]:

@@ -1,7 +1,7 @@
 """The public menu search route."""
 
 from functools import partial
-from typing import Annotated, Final
+from typing import Annotated, Final, NotRequired
 
 from fastapi import Query, Request
 from typing_extensions import TypedDict
@@ -37,10 +37,12 @@ class FacetValueAnswer(TypedDict):
 class MenuSearchAnswer(TypedDict):
     """Search results, best match first. `facets` gives the most frequent `section`, `tag`, `glass`,
     `ingredient` and `allergen` values across all pages. `ingredient_translations` covers this
-    page."""
+    page. `undeclared_count` is the number of drinks that an allergen filter leaves out only because
+    their allergens are not fully declared."""
 
     items: list[MenuProductAnswer]
     total: int
+    undeclared_count: NotRequired[int]
     ingredient_translations: list[TranslatedTextAnswer]
     facets: dict[str, list[FacetValueAnswer]]
     next_cursor: str | None
@@ -113,6 +115,7 @@ def _answer_of(menu: FoundMenu, offset: int) -> MenuSearchAnswer:
             menu_product_answer(item, menu.bar.currency, menu.prices.rules) for item in menu.items
         ],
         total=menu.total,
+        undeclared_count=menu.undeclared_count,
         ingredient_translations=texts_answer(
             (name for item in menu.items for name in item.ingredient_names), menu.translations
         ),
