@@ -142,7 +142,12 @@ def _source_of(version: int, ready: ReadyMenu, all_names: dict[str, str]) -> Men
     users = {one: tuple(product_ids) for one, product_ids in using.items()}
     names = {one: all_names[one] for one in users if one in all_names}
     timed = tuple(one for one in ready.products if one.details.hours)
-    return MenuSource(version, ready, names, users, timed, digest_of(ready, sorted(names.items())))
+    # Members of different releases must name the same edition while guests see the same menu.
+    shown = msgspec.structs.asdict(ready)
+    del shown["alcohol_free_sections"]
+    if not ready.moved:
+        del shown["moved"]
+    return MenuSource(version, ready, names, users, timed, digest_of(shown, sorted(names.items())))
 
 
 async def _listed(

@@ -70,7 +70,6 @@ def prepare_menu(
         if one.section in alcohol_free
         and (reason := reason_to_move(one, choices.of(one.id), choices.contents, names, other))
     }
-    products = tuple(sorted(products, key=lambda one: one.id in moved))
     intern = _Interner()
     choosable = {
         intern(one.id): intern((one, choices.of(one.id))) for one in products if choices.of(one.id)

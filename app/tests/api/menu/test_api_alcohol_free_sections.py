@@ -77,7 +77,7 @@ async def test_a_translated_heading_counts_and_a_moved_drink_keeps_its_price(
     text = {"text": "Leicht", "translations": [{"locale": "fr", "name": "Sans alcool"}]}
     await change(owner, "PUT", f"{path}/translations", items=[text])
 
-    last = (await scene.customer.get(f"{path}/menu?{FRESH}"))["sections"][-1]
-    assert last["name"] == "Weitere Getränke"
-    assert {"locale": "fr", "name": "Autres boissons"} in last["translations"]
-    assert [(one["name"], one["price_minor"]) for one in last["products"]] == [("Martini", 500)]
+    sections = (await scene.customer.get(f"{path}/menu?{FRESH}"))["sections"]
+    (other,) = (one for one in sections if one["name"] == "Weitere Getränke")
+    assert {"locale": "fr", "name": "Autres boissons"} in other["translations"]
+    assert [(one["name"], one["price_minor"]) for one in other["products"]] == [("Martini", 500)]
