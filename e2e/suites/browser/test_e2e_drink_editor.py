@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from bitebyte_e2e.bar import Bar, open_bar
+from bitebyte_e2e.bar import PASSWORD, Bar, open_bar
 from bitebyte_e2e.browser import PHONE, Person, running_chromium
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster
@@ -25,6 +25,12 @@ def say(page: Page, number: int, amount: str, ingredient: str) -> None:
     """One line of the recipe."""
     page.get_by_label(f"Amount {number}").fill(amount)
     page.get_by_label(f"Ingredient {number}", exact=True).fill(ingredient)
+
+
+def choose_for(page: Page, ingredient: str, action: str) -> None:
+    page.get_by_role("button", name=f"Edit {ingredient}").click()
+    page.get_by_role("dialog").get_by_role("button", name="More actions").click()
+    page.get_by_role("menuitem", name=action).click()
 
 
 def order_from_menu(page: Page, bar: Bar, drink: str) -> None:
@@ -96,5 +102,26 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         page.get_by_role("link", name="Edit Enzoni").click()
         page.get_by_role("button", name="Recipe history").click()
         expect(page.get_by_test_id("earlier-recipe")).to_contain_text("3 cl Campari")
+
+        # A duplicate is merged, and an ingredient that no drink uses is removed.
+        with Client(cluster.urls["node-2"]) as client:
+            client.sign_in(email=bar.merchant_email, password=PASSWORD)
+            for name in ("Lemon", "Quince"):
+                client.create_ingredient(bar.id, {"name": name, "unit": "piece"})
+        page.goto(f"/work/{bar.slug}/stock")
+        choose_for(page, "Amalfi lemon", "Remove ingredient")
+        expect(page.get_by_text("Amalfi lemon is used in Enzoni.")).to_be_visible()
+        owner.shoot("ingredient-in-use")
+        page.keyboard.press("Escape")
+        choose_for(page, "Amalfi lemon", "Merge into another ingredient")
+        page.get_by_label("Ingredient to keep").select_option(label="Lemon")
+        owner.shoot("ingredient-merge")
+        page.get_by_role("button", name="Merge", exact=True).click()
+        row = page.get_by_test_id("ingredient").filter(has_text="Lemon")
+        expect(row.get_by_test_id("available")).to_have_text("6 pieces")
+        choose_for(page, "Quince", "Remove ingredient")
+        page.get_by_role("button", name="Remove ingredient").click()
+        expect(page.get_by_text("Quince was removed.")).to_be_visible()
+        expect(page.get_by_role("button", name="Edit Quince")).to_have_count(0)
         assert owner.complaints == []
         owner.close()
