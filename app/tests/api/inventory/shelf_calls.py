@@ -186,6 +186,11 @@ def batch(_: Turn) -> Call:
     return Call(partial(model.make_batch), {"batches": "1"}, "cordial")
 
 
+@move("merge_ingredient")
+def merge(_: Turn) -> Call:
+    return Call(partial(model.merge_spare), {"into_id": "{goods}"}, "spare")
+
+
 @move("update_shelf")
 def tick(turn: Turn) -> Call:
     bottles = turn.random.randint(1, 2)
@@ -306,6 +311,7 @@ paperwork("create_ingredient", body={"name": "Bitters {call}", "unit": "ml"})
 paperwork("create_product", body={"name": "Nuts {call}", "section": "Food", "price_minor": 1})
 paperwork("quote_sale", body={"lines": [{"product_id": "{snack}", "quantity": 1}]})
 paperwork("remove_batch_recipe", "soda")
+paperwork("remove_ingredient", "unused")
 paperwork("save_batch_recipe", "cordial", BATCH)
 paperwork("update_ingredient", body={"low_stock_threshold": {"amount": "2", "unit": "{unit}"}})
 paperwork("update_product", "drink", {"section": "Long"})

@@ -75,6 +75,8 @@ class Shelf:
     has_soda: bool = True
     vermouth: int | None = None
     """None until somebody ticks it."""
+    spare: int = 0
+    """What stands on the shelf under another name, until the two are merged."""
     tickets: tuple[Ticket, ...] = ()
     entries: frozenset[Entry] = frozenset()
     answers: frozenset[tuple[str, bool]] = frozenset()
@@ -238,6 +240,10 @@ def _at_least(shelf: Shelf, amount: Amount, statement: str) -> After:
 def make_batch(shelf: Shelf) -> After:
     left = replace(shelf, held=shelf.held - shelf.goods.pour, batches=shelf.batches + 1)
     return [left if shelf.goods.pour <= shelf.on_sale else REFUSED]
+
+
+def merge_spare(shelf: Shelf) -> After:
+    return [replace(shelf, held=shelf.held + shelf.spare, spare=0)]
 
 
 def do_paperwork(shelf: Shelf) -> After:

@@ -223,7 +223,10 @@ async def open_evening(seed: int, http: Http, member: OpenMember, clock: NightCl
     await add("cherry", "ingredients", {"name": "Cherry", "unit": "piece"})
     await add("cordial", "ingredients", {"name": "Cordial", "unit": "ml"})
     await add("soda", "ingredients", {"name": "Soda", "unit": "ml", "tracking": "ample"})
-    opening = [line("goods", held, goods.unit), line("cherry", CHERRIES, "piece")]
+    for name in ("spare", "unused"):
+        await add(name, "ingredients", {"name": name, "unit": goods.unit})
+    opening = [line(name, held, goods.unit) for name in ("goods", "spare")]
+    opening.append(line("cherry", CHERRIES, "piece"))
     for one in opening:
         await add("opening", "stock-movements", {"kind": "receive", **one})
     pour = line("goods", goods.pour, goods.unit)
@@ -242,7 +245,7 @@ async def open_evening(seed: int, http: Http, member: OpenMember, clock: NightCl
     with contextlib.suppress(Denied):  # The leader may have been faster.
         expiry = ExpireUnclaimedOrder(order_id=ids["late"])
         await member.app.services.bars.backend.propose(None, expiry)
-    shelf = Shelf(goods, held, CHERRIES, tickets=(Ticket("late", "expired", 2),))
+    shelf = Shelf(goods, held, CHERRIES, spare=held, tickets=(Ticket("late", "expired", 2),))
     return Evening(Random(seed), (owner, partner), customer, ids, {shelf}, story=[f"seed {seed}"])
 
 

@@ -265,6 +265,7 @@ def _batches(bar: FullBar) -> Steps:
 
 def _merge(bar: FullBar) -> Steps:
     """An ingredient of all drinks and of the largest orders."""
+    bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     source_id, into_id = bar.ingredient_ids[0], bar.ingredient_ids[-1]
     drink_ids = list(bar.product_ids)
     while len(drink_ids) < merging.MERGED_DRINKS_MAX:
