@@ -121,7 +121,9 @@ def _merge_declarations(changes: Changeset, pair: Pair, recipes: Recipes) -> App
     abv = max((its.abv_permille for _, its in said if its.abv_permille is not None), default=None)
     if not abv and any(its.abv_permille is None for _, its in bought):
         abv = None
-    put_contents_of(changes, IngredientContents(target.id, target.bar_id, abv, allergens))
+    theirs, own = (its.counts_as for _, its in said)
+    kind = theirs if own is None else own
+    put_contents_of(changes, IngredientContents(target.id, target.bar_id, abv, allergens, kind))
     # An open order with an older recipe still gets its label from the source.
     if source.id in recipes or target.id in recipes:
         abv = allergens = None

@@ -9,6 +9,7 @@ from bitebyte.domain.inventory.aliases import SetIngredientAlias, alias_scope
 from bitebyte.domain.inventory.batch_contents import contents_in
 from bitebyte.domain.inventory.batch_recipe import BatchLine, BatchRecipes
 from bitebyte.domain.inventory.batch_recipe_commands import SaveBatchRecipe
+from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.costs import UnitCost, cost_as_bought
 from bitebyte.domain.inventory.ingredient_commands import UpdateIngredient
 from bitebyte.domain.inventory.ingredient_details import parse_conversion
@@ -150,6 +151,13 @@ def test_the_label_is_the_stricter_one(bar: Cellar, one: Any, other: Any, result
     bar.declare(bar.twin, *other)
     bar.accepted(bar.merging())
     assert bar.label(bar.gin) == result
+
+
+def test_a_chosen_kind_moves_to_an_ingredient_without_one(bar: Cellar) -> None:
+    said = {"abv_permille": None, "allergens": None, "counts_as": "Gin"}
+    bar.accepted(bar.say(DeclareContents, ingredient_id=bar.twin, **said))
+    bar.accepted(bar.merging())
+    assert require(bar.state, IngredientContents, bar.gin).counts_as == "Gin"
 
 
 def test_an_allergen_is_neither_lost_nor_called_complete(bar: Cellar) -> None:
