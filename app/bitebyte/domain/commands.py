@@ -74,8 +74,6 @@ from bitebyte.domain.menu import (
     translations,
 )
 from bitebyte.domain.menu.former_declarations import with_former_declarations
-from bitebyte.domain.merging import commands as merging
-from bitebyte.domain.merging.guard import with_removal_guard
 from bitebyte.domain.notifications import (
     destinations,
     inbox,
@@ -95,6 +93,8 @@ from bitebyte.domain.orders import (
     tab_voids,
     transitions,
 )
+from bitebyte.domain.orders.merging import commands as merging
+from bitebyte.domain.orders.merging.guard import with_removal_guard
 from bitebyte.domain.sales import (
     counter_sales,
     register_commands,

@@ -26,8 +26,8 @@ from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import NotLoaded
 from bitebyte.domain.legacy.commands import PlaceChosenOrder
 from bitebyte.domain.menu.import_commands import CommitMenuImport, CommitRecipes
-from bitebyte.domain.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.edits import EditOrder
+from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.placement import PlaceOrder
 from bitebyte.domain.orders.stocktake_commands import CountStock

@@ -26,7 +26,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.domain.menu.product_with_ingredients import SaveProduct
 from bitebyte.domain.menu.translations import TranslateMenu
-from bitebyte.domain.merging.commands import MergeIngredient, RemoveIngredient
+from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.stocktake_commands import CountStock, FinishStocktake, StartStocktake
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales.register_commands import SetRegisterFavourite

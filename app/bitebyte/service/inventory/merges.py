@@ -8,7 +8,7 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.menu.import_commands import COMMITTED, wanted_ingredients
 from bitebyte.domain.menu.menu_import import MenuImport
-from bitebyte.domain.merging.commands import (
+from bitebyte.domain.orders.merging.commands import (
     MERGED_DRINKS_MAX,
     MERGED_ORDERS_MAX,
     MergeIngredient,

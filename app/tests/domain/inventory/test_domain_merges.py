@@ -20,8 +20,8 @@ from bitebyte.domain.menu.choice_commands import SetChoices
 from bitebyte.domain.menu.choices import ChoiceGroup, Option, ProductChoices, RecipeChange
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_commands import RecipeLineInput, UpdateProduct
-from bitebyte.domain.merging import commands
-from bitebyte.domain.merging.commands import MergeIngredient, RemoveIngredient
+from bitebyte.domain.orders.merging import commands
+from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.recalls import RecallOrder
 

@@ -10,8 +10,8 @@ from bitebyte.domain.bars.staff import InviteStaff, JoinStaff
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.domain.legacy.commands import ExpireOrder
 from bitebyte.domain.menu.product import Product
-from bitebyte.domain.merging.commands import MergeIngredient
 from bitebyte.domain.orders.edits import EditOrder, LineEdit
+from bitebyte.domain.orders.merging.commands import MergeIngredient
 from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.orders.recalls import RecallOrder
 from bitebyte.domain.orders.stocktake_commands import CountStock, StartStocktake, StockCount

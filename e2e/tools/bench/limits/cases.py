@@ -100,7 +100,6 @@ from bitebyte.domain.menu import (
 from bitebyte.domain.menu.choices import NamedContents
 from bitebyte.domain.menu.menu_import import ImportProduct, ImportRecipeLine, NamedChoices
 from bitebyte.domain.menu.section_renames import Rename
-from bitebyte.domain.merging import commands as merging
 from bitebyte.domain.notifications import (
     destinations,
     inbox,
@@ -120,6 +119,7 @@ from bitebyte.domain.orders import (
     transitions,
 )
 from bitebyte.domain.orders.customer_rules import BLOCKED_CUSTOMERS_MAX, OPEN_DRINKS_MAX_MAX
+from bitebyte.domain.orders.merging import commands as merging
 from bitebyte.domain.orders.order import Order, OrderLineInput
 from bitebyte.domain.renames import EditWithRenames
 from bitebyte.domain.sales import (

@@ -26,7 +26,7 @@ from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.units import QuantityError, format_amount
 from bitebyte.domain.kernel.view import View, find_or
-from bitebyte.domain.merging.pair import Pair
+from bitebyte.domain.orders.merging.pair import Pair
 
 
 def retire(

@@ -17,7 +17,7 @@ from bitebyte.domain.menu.choices import (
 )
 from bitebyte.domain.menu.product import Product, RecipeLine
 from bitebyte.domain.menu.product_commands import keep_recipe
-from bitebyte.domain.merging.pair import Pair
+from bitebyte.domain.orders.merging.pair import Pair
 
 
 def drinks_with(view: View, ingredient_id: str, product_ids: Iterable[str]) -> list[Product]:

@@ -30,12 +30,17 @@ from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choices import ProductChoices
 from bitebyte.domain.menu.product import Product
-from bitebyte.domain.merging.drinks import drinks_with, move_drink, tells_apart
-from bitebyte.domain.merging.labels import merge_labels, remove_labels
-from bitebyte.domain.merging.names import move_names
-from bitebyte.domain.merging.orders import moved_order
-from bitebyte.domain.merging.pair import Pair
-from bitebyte.domain.merging.stock import merge_purchasing, merge_stock, merged_conversions, retire
+from bitebyte.domain.orders.merging.drinks import drinks_with, move_drink, tells_apart
+from bitebyte.domain.orders.merging.labels import merge_labels, remove_labels
+from bitebyte.domain.orders.merging.names import move_names
+from bitebyte.domain.orders.merging.orders import moved_order
+from bitebyte.domain.orders.merging.pair import Pair
+from bitebyte.domain.orders.merging.stock import (
+    merge_purchasing,
+    merge_stock,
+    merged_conversions,
+    retire,
+)
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.order_stock import reserved_by
 

@@ -4,8 +4,8 @@ from collections.abc import Mapping
 
 from msgspec.structs import replace
 
-from bitebyte.domain.merging.drinks import moved_recipe
-from bitebyte.domain.merging.pair import Pair
+from bitebyte.domain.orders.merging.drinks import moved_recipe
+from bitebyte.domain.orders.merging.pair import Pair
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.domain.orders.order_stock import with_stock_ids
 

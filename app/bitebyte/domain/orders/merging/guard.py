@@ -10,7 +10,7 @@ from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import HandlerSpec
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View
-from bitebyte.domain.merging.commands import MergeIngredient, RemoveIngredient
+from bitebyte.domain.orders.merging.commands import MergeIngredient, RemoveIngredient
 
 
 class _ReadRemoved(Exception):

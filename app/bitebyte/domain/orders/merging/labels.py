@@ -20,7 +20,7 @@ from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find_or
 from bitebyte.domain.menu.choice_commands import put_contents_of
-from bitebyte.domain.merging.pair import Pair
+from bitebyte.domain.orders.merging.pair import Pair
 
 
 def merge_labels(changes: Changeset, pair: Pair, at_ms: int) -> Applied[Any] | None:
