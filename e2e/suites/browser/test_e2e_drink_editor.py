@@ -69,6 +69,7 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         say(page, 3, "3 cl", "Rhubarb gin")
         use_gin = page.get_by_role("button", name="Use Gin")
         expect(use_gin).to_be_visible()
+        expect(page.get_by_test_id("recipe-line").nth(3)).not_to_contain_text("New ingredient")
         owner.shoot("drink-typed-in")
         assert not owner.overflows_sideways()
         assert owner.small_targets() == []

@@ -43,6 +43,8 @@ const isBlank = ({ amount, ingredient }: TypedLine) => amount.trim() === "" && i
 
 /** The lines with exactly one empty one at the end: where the next ingredient goes. */
 export function withBlankLine(lines: readonly TypedLine[]): TypedLine[] {
+  // A restored draft has keys from before the page was loaded.
+  keyLast = Math.max(keyLast, ...lines.map(({ key }) => key));
   const last = lines.at(-1);
   return last !== undefined && isBlank(last) ? [...lines] : [...lines, blankLine()];
 }
