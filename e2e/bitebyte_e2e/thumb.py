@@ -35,9 +35,9 @@ class Thumb:
         field.press_sequentially(text)
         self.characters += len(text)
 
-    def read(self) -> None:
-        """Reads all that the page says."""
-        self.words += len(self._page.get_by_role("main").inner_text().split())
+    def read(self, part: Locator | None = None) -> None:
+        """Reads all that the page says, or only that part of it."""
+        self.words += len((part or self._page.get_by_role("main")).inner_text().split())
 
     @property
     def seconds(self) -> float:

@@ -73,7 +73,7 @@ def fill_shelf_and_share(host: Person, thumb: Thumb) -> str:
     add_classics(page, thumb.tap)
     step = page.get_by_role("dialog", name="Check allergens")
     expect(step.get_by_role("button", name="Skip for now")).to_be_visible()
-    thumb.read()
+    thumb.read(step)
     photograph(host, "opening-2-allergens")
     thumb.tap(step.get_by_role("button", name="All labels match"))
     thumb.tap(step.get_by_role("button", name="Confirm and add drinks"))
