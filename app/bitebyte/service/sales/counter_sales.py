@@ -16,7 +16,7 @@ from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
 from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.orders.order import Order
-from bitebyte.domain.orders.order_stock import first_poured_at_ms
+from bitebyte.domain.orders.order_stock import consumed_by, first_poured_at_ms
 from bitebyte.domain.sales.counter_sales import RingUp, SaleQuote, quote_sale
 from bitebyte.domain.sales.sale_reversal import UndoSale
 from bitebyte.domain.sales.till_retries import copy_key
@@ -88,7 +88,8 @@ class Sales:
         """Returns the order's ingredients that were counted after it first consumed stock."""
         await self._backend.settle_flushed(ReadIntent(Consistency.LINEARIZABLE))
         order = await self._backend.row(Order, (order_id,), ReadIntent())
-        if order is None:
+        # An order that is poured only after this read comes after every count so far.
+        if order is None or not consumed_by(order):
             return ()
         ids = order.stock_ids
         names = await self._backend.queries.corrected_since(ids, first_poured_at_ms(order))
