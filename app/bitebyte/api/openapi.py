@@ -18,6 +18,7 @@ from bitebyte.api.routes.inventory import (
     batches,
     deliveries,
     ingredients,
+    merges,
     movements,
     reversals,
     stock_checks,
@@ -28,6 +29,7 @@ from bitebyte.api.routes.inventory import (
 )
 from bitebyte.api.routes.menu import (
     arrangement,
+    bottle_lists,
     choices,
     favourites,
     guest_menu,
@@ -108,6 +110,7 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         movements,
         deliveries,
         reversals,
+        merges,
         batches,
         stocktakes,
         stock_files,
@@ -125,6 +128,7 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         arrangement,
         translations,
         shelf,
+        bottle_lists,
         choices,
         price_rules,
         recipe_parsing,

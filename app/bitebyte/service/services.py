@@ -28,6 +28,7 @@ from bitebyte.service.inventory.alerts import Alerts
 from bitebyte.service.inventory.batches import Batches
 from bitebyte.service.inventory.deliveries import Deliveries
 from bitebyte.service.inventory.ingredients import Inventory
+from bitebyte.service.inventory.merges import IngredientMerges
 from bitebyte.service.inventory.reversals import StockReversals
 from bitebyte.service.inventory.stock_files import StockFiles
 from bitebyte.service.inventory.stock_levels import StockLevels
@@ -43,6 +44,7 @@ from bitebyte.service.menu.menu import Menus
 from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.menu_report import MenuReports
 from bitebyte.service.menu.menu_search import MenuSearch
+from bitebyte.service.menu.own_bottles import OwnBottles
 from bitebyte.service.menu.prices import Prices
 from bitebyte.service.menu.products import Products
 from bitebyte.service.menu.recipes import Recipes
@@ -85,6 +87,7 @@ class Services:
     cluster: Cluster
     deliveries: Deliveries
     reversals: StockReversals
+    merges: IngredientMerges
     destinations: Destinations
     email_addresses: EmailAddresses
     events: Events
@@ -120,6 +123,7 @@ class Services:
     sales: Sales
     second_factors: SecondFactors
     sessions: Sessions
+    own_bottles: OwnBottles
     shelves: Shelves
     staff: Staffing
     stock_levels: StockLevels
@@ -156,6 +160,7 @@ def build_services(
     looks = BarLooks(backend, bars)
     inventory = Inventory(backend, bars, metrics.stock)
     stock_levels = StockLevels(backend, bars, inventory, metrics.stock)
+    bottles = OwnBottles(backend, bars, inventory, stock_levels, file_thread)
     menu_imports = MenuImports(backend, bars, file_thread)
     translations = Translations(backend, bars)
     mailer, mail_quota = Mailer(backend, webhook_client), MailQuota(backend.clock)
@@ -173,6 +178,7 @@ def build_services(
         cluster=Cluster(backend),
         deliveries=Deliveries(backend, bars, metrics.stock),
         reversals=StockReversals(backend, bars),
+        merges=IngredientMerges(backend, bars),
         destinations=Destinations(backend, administrators, mailer, courier, push, mail_quota),
         email_addresses=EmailAddresses(backend, mailer, new_token),
         events=Events(backend, bars),
@@ -208,7 +214,10 @@ def build_services(
         sales=Sales(backend, bars, tabs, order_meter),
         second_factors=SecondFactors(backend),
         sessions=Sessions(backend, passwords, throttle, new_token, metrics.requests),
-        shelves=Shelves(backend, bars, inventory, menu_imports, looks, translations, stock_levels),
+        own_bottles=bottles,
+        shelves=Shelves(
+            backend, bars, inventory, menu_imports, looks, translations, stock_levels, bottles
+        ),
         staff=Staffing(backend, bars, new_token),
         stock_levels=stock_levels,
         stock_outlook=StockOutlook(backend, bars),

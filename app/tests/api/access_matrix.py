@@ -167,6 +167,7 @@ MATRIX: Final[dict[str, Access]] = {
     "list_translations": Access(STAFF),
     "translate_menu": Access(OWNER, {"items": []}, refusals=BARTENDER_REFUSED),
     "get_shelf": Access(OWNER, refusals=BARTENDER_REFUSED),
+    "read_bottle_list": Access(OWNER, {}, status=422, refusals=BARTENDER_REFUSED),
     "update_shelf": Access(OWNER, {"add": ["Pisco"]}, refusals=BARTENDER_REFUSED),
     "add_classics": Access(OWNER, {"drinks": []}, refusals=BARTENDER_REFUSED),
     "read_recipe": Access(
@@ -217,6 +218,10 @@ MATRIX: Final[dict[str, Access]] = {
     ),
     "reverse_delivery": Access(OWNER, refusals=BARTENDER_REFUSED),
     "reverse_stock_movement": Access(OWNER, refusals=BARTENDER_REFUSED),
+    "merge_ingredient": Access(
+        OWNER, {"into_id": "{ingredient_id}"}, status=422, refusals=BARTENDER_REFUSED
+    ),
+    "remove_ingredient": Access(OWNER, status=409, refusals=BARTENDER_REFUSED),
     "save_batch_recipe": Access(
         OWNER,
         {

@@ -564,6 +564,61 @@ export type BlockedCustomerAnswer = {
 };
 
 /**
+ * BottleListAnswer
+ *
+ * A parsed list. `bottles` omits the rows in `errors`.
+ */
+export type BottleListAnswer = {
+    /**
+     * Bottles
+     */
+    bottles: Array<ListedBottleAnswer>;
+    /**
+     * Errors
+     */
+    errors: Array<ImportErrorAnswer>;
+    /**
+     * Notes
+     */
+    notes: Array<string>;
+};
+
+/**
+ * BottleRequest
+ *
+ * A bottle that keeps its `name`. It counts as `kind`, or else as the kind that its name
+ * clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
+ * `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
+ * one is used, and its level stays as it is if it is tracked.
+ */
+export type BottleRequest = {
+    /**
+     * Abv Permille
+     */
+    abv_permille?: number | null;
+    /**
+     * Group
+     */
+    group?: 'spirits' | 'liqueurs' | 'wine' | 'mixers' | 'syrups' | 'kitchen' | 'garnishes' | null;
+    /**
+     * Kind
+     */
+    kind?: string | null;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Packs
+     */
+    packs?: string | null;
+    /**
+     * Size Ml
+     */
+    size_ml?: number | null;
+};
+
+/**
  * CashMovementAnswer
  *
  * A cash movement, negative if paid out.
@@ -2256,6 +2311,7 @@ export type IncompleteRecipeAnswer = {
  * An ingredient and its stock. `barcodes` have 8, 13 or 14 digits: a UPC-A has a 0 in front.
  * `allergens` and `abv_permille` are null until they are declared. For a house-made ingredient
  * they are derived from `batch_recipe`, and null while a component is undeclared.
+ * One with `removed_at` was removed, or merged into `merged_into_id`, and is in no list.
  */
 export type IngredientAnswer = {
     /**
@@ -2297,6 +2353,10 @@ export type IngredientAnswer = {
     is_out: boolean;
     low_stock_threshold: QuantityAnswer | null;
     /**
+     * Merged Into Id
+     */
+    merged_into_id: string | null;
+    /**
      * Name
      */
     name: string;
@@ -2305,6 +2365,10 @@ export type IngredientAnswer = {
      */
     open_alert_id: string | null;
     pack: PackAnswer | null;
+    /**
+     * Removed At
+     */
+    removed_at: string | null;
     stock: StockAnswer;
     /**
      * Tracking
@@ -2808,6 +2872,44 @@ export type LineEditRequest = {
      */
     quantity?: number | null;
     replacement?: OrderLineRequest | null;
+};
+
+/**
+ * ListedBottleAnswer
+ *
+ * A bottle in the list. If `kind` or `abv_permille` is null, ask the host before adding it.
+ * `packs` and `size_ml` are null if the list does not give them. `tracked`: the bar already tracks
+ * an ingredient of this name.
+ */
+export type ListedBottleAnswer = {
+    /**
+     * Abv Permille
+     */
+    abv_permille: number | null;
+    /**
+     * Kind
+     */
+    kind: string | null;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Packs
+     */
+    packs: string | null;
+    /**
+     * Row
+     */
+    row: number;
+    /**
+     * Size Ml
+     */
+    size_ml: number | null;
+    /**
+     * Tracked
+     */
+    tracked: boolean;
 };
 
 /**
@@ -3488,7 +3590,8 @@ export type MenuReportAnswer = {
  *
  * Search results, best match first. `facets` gives the most frequent `section`, `tag`, `glass`,
  * `ingredient` and `allergen` values across all pages. `ingredient_translations` covers this
- * page.
+ * page. `undeclared_count` is the number of drinks that an allergen filter leaves out only because
+ * their allergens are not fully declared.
  */
 export type MenuSearchAnswer = {
     /**
@@ -3513,6 +3616,10 @@ export type MenuSearchAnswer = {
      * Total
      */
     total: number;
+    /**
+     * Undeclared Count
+     */
+    undeclared_count?: number;
 };
 
 /**
@@ -3533,6 +3640,50 @@ export type MenuSectionAnswer = {
      * Translations
      */
     translations: Array<NameTranslationAnswer>;
+};
+
+/**
+ * MergeRequest
+ *
+ * The ingredient to merge into.
+ */
+export type MergeRequest = {
+    /**
+     * Into Id
+     *
+     * Id of the ingredient to keep.
+     */
+    into_id: string;
+};
+
+/**
+ * MovedDrinkAnswer
+ *
+ * A drink that guests see under `shown_under`, because its own section promises no alcohol.
+ * The lists name the ingredients that are the reason, including substitutes and options. Both are
+ * empty if the reason is the drink's own ABV. `has_alcohol` is false if the ABV is only unknown.
+ */
+export type MovedDrinkAnswer = {
+    /**
+     * Has Alcohol
+     */
+    has_alcohol: boolean;
+    /**
+     * Product Id
+     */
+    product_id: string;
+    /**
+     * Shown Under
+     */
+    shown_under: string;
+    /**
+     * Unknown Strength
+     */
+    unknown_strength: Array<string>;
+    /**
+     * With Alcohol
+     */
+    with_alcohol: Array<string>;
 };
 
 /**
@@ -5128,12 +5279,21 @@ export type ProductChangeAnswer = {
  * ProductList
  *
  * All products of a bar, hidden ones included, in the order of the menu.
+ * `alcohol_free_sections` are the sections of visible products that promise no alcohol.
  */
 export type ProductList = {
+    /**
+     * Alcohol Free Sections
+     */
+    alcohol_free_sections?: Array<string>;
     /**
      * Items
      */
     items: Array<ProductAnswer>;
+    /**
+     * Moved
+     */
+    moved?: Array<MovedDrinkAnswer>;
     /**
      * Next Cursor
      */
@@ -5788,9 +5948,14 @@ export type QuoteLineAnswer = {
  * ReadLineAnswer
  *
  * `quantity` is null if the amount cannot be parsed, and `cost_minor` if the ingredient has no
- * price. `is_new`: saving would create the ingredient.
+ * price. `is_new`: saving would create the ingredient, and `candidates` then names the bar's
+ * ingredients that may be meant. Otherwise `ingredient` is the bar's name for it.
  */
 export type ReadLineAnswer = {
+    /**
+     * Candidates
+     */
+    candidates: Array<string>;
     /**
      * Cost Minor
      */
@@ -6130,8 +6295,9 @@ export type RecipeLineAnswer = {
 /**
  * RecipeLineRequest
  *
- * The amount of one ingredient per serving, referenced by id or name. A new name creates an
- * ingredient, which is assumed in stock until it is counted. Optional ingredients are not
+ * The amount of one ingredient per serving, referenced by id or name. A name that certainly
+ * means one of the bar's ingredients, such as Tanqueray for Gin, uses it. Any other name creates
+ * an ingredient, which is assumed in stock until it is counted. Optional ingredients are not
  * reserved.
  */
 export type RecipeLineRequest = {
@@ -6996,8 +7162,8 @@ export type SessionAnswer = {
  *
  * The library, matched against a bar's stock. `purchases` starts with the one that unlocks the
  * most drinks. `found` lists the ids of the kinds that match `find`, best first.
- * `found_uncertain`: `find` may instead name a product of another strength, such as a hard
- * seltzer.
+ * `found_uncertain`: `find` may instead name a different product, such as a hard seltzer or a
+ * flavoured gin. `found_bottle` is the id of its kind if `find` is a bottle's own name.
  */
 export type ShelfAnswer = {
     /**
@@ -7008,6 +7174,10 @@ export type ShelfAnswer = {
      * Found
      */
     found: Array<string>;
+    /**
+     * Found Bottle
+     */
+    found_bottle: string | null;
     /**
      * Found Uncertain
      */
@@ -7148,6 +7318,7 @@ export type ShelfQuestionAnswer = {
  *
  * With `track`, each kind in `add` that has a `pack` and is not tracked yet becomes tracked, with
  * a low-stock threshold. It starts with `count` full packs, unless `levels` says otherwise.
+ * `bottles` are added first, and tracked in the same way even without `track`.
  */
 export type ShelfRequest = {
     /**
@@ -7158,6 +7329,10 @@ export type ShelfRequest = {
      * Allergens Checked
      */
     allergens_checked?: Array<string> | null;
+    /**
+     * Bottles
+     */
+    bottles?: Array<BottleRequest> | null;
     /**
      * Language
      *
@@ -17666,6 +17841,96 @@ export type UpdateShelfResponses = {
 
 export type UpdateShelfResponse = UpdateShelfResponses[keyof UpdateShelfResponses];
 
+export type ReadBottleListData = {
+    /**
+     * Text with a bottle on each line, CSV or a workbook. At most 300 bottles.
+     */
+    body: string;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/shelf/lists';
+};
+
+export type ReadBottleListErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * Too many attempts
+     */
+    429: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ReadBottleListError = ReadBottleListErrors[keyof ReadBottleListErrors];
+
+export type ReadBottleListResponses = {
+    /**
+     * The bottles and their kinds; the shelf is not changed
+     */
+    200: BottleListAnswer;
+};
+
+export type ReadBottleListResponse = ReadBottleListResponses[keyof ReadBottleListResponses];
+
 export type GetShoppingListData = {
     body?: never;
     headers?: {
@@ -22963,6 +23228,90 @@ export type BlockGuestResponses = {
 
 export type BlockGuestResponse = BlockGuestResponses[keyof BlockGuestResponses];
 
+export type RemoveIngredientData = {
+    body?: never;
+    headers?: {
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: never;
+    url: '/api/v1/ingredients/{ingredient_id}';
+};
+
+export type RemoveIngredientErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type RemoveIngredientError = RemoveIngredientErrors[keyof RemoveIngredientErrors];
+
+export type RemoveIngredientResponses = {
+    /**
+     * Removed
+     */
+    204: void;
+};
+
+export type RemoveIngredientResponse = RemoveIngredientResponses[keyof RemoveIngredientResponses];
+
 export type GetIngredientData = {
     body?: never;
     headers?: {
@@ -23570,6 +23919,90 @@ export type CorrectStockLevelResponses = {
 };
 
 export type CorrectStockLevelResponse = CorrectStockLevelResponses[keyof CorrectStockLevelResponses];
+
+export type MergeIngredientData = {
+    body: MergeRequest;
+    headers?: {
+        /**
+         * If-Match
+         *
+         * Apply the change only if the ETag still matches.
+         */
+        'If-Match'?: string | null;
+    };
+    path: {
+        /**
+         * Ingredient Id
+         *
+         * Id of the ingredient.
+         */
+        ingredient_id: string;
+    };
+    query?: never;
+    url: '/api/v1/ingredients/{ingredient_id}/merge';
+};
+
+export type MergeIngredientErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type MergeIngredientError = MergeIngredientErrors[keyof MergeIngredientErrors];
+
+export type MergeIngredientResponses = {
+    /**
+     * The ingredient that is kept
+     */
+    200: IngredientAnswer;
+};
+
+export type MergeIngredientResponse = MergeIngredientResponses[keyof MergeIngredientResponses];
 
 export type StreamTopicsData = {
     body?: never;

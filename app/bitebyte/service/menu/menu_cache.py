@@ -18,6 +18,7 @@ import msgspec
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.menu.branding import BarLook
 from bitebyte.domain.menu.choices import ingredients_of
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
@@ -114,12 +115,14 @@ class MenuCache:
         async with self._loading:
             # Read the version first, so that the rest is at least as new.
             version = await queries.menu_version(bar_id)
-            products, choices = await queries.products(bar_id), await queries.choices(bar_id)
-            names = {one.id: one.name for one in await queries.ingredients_all(bar_id)}
+            products, choices, ingredients = await queries.menu_rows(bar_id)
+            names = {one.id: one.name for one in ingredients}
             said = (await self._backend.row_or(MenuTranslations(bar_id))).items
+            language = (await self._backend.row_or(BarLook(bar_id))).language
 
             def prepare() -> MenuSource:
-                return _source_of(version, prepare_menu(products, names, said, choices), names)
+                ready = prepare_menu(products, names, said, choices, language)
+                return _source_of(version, ready, names)
 
             return await asyncio.get_running_loop().run_in_executor(self._pool, prepare)
 
@@ -139,7 +142,12 @@ def _source_of(version: int, ready: ReadyMenu, all_names: dict[str, str]) -> Men
     users = {one: tuple(product_ids) for one, product_ids in using.items()}
     names = {one: all_names[one] for one in users if one in all_names}
     timed = tuple(one for one in ready.products if one.details.hours)
-    return MenuSource(version, ready, names, users, timed, digest_of(ready, sorted(names.items())))
+    # Members of different releases must name the same edition while guests see the same menu.
+    shown = msgspec.structs.asdict(ready)
+    del shown["alcohol_free_sections"]
+    if not ready.moved:
+        del shown["moved"]
+    return MenuSource(version, ready, names, users, timed, digest_of(shown, sorted(names.items())))
 
 
 async def _listed(
@@ -155,7 +163,13 @@ async def _listed(
         ids = ready.choosable.keys()
         ingredients = tuple(stock.values())
         work = partial(
-            build_sections, ready.products, ingredients, minute, ready.choosable, ready.labels
+            build_sections,
+            ready.products,
+            ingredients,
+            minute,
+            ready.choosable,
+            ready.labels,
+            ready.heading_of,
         )
     else:
         changed = (source.users[one] for one, _ in levels.items() ^ before.levels.items())

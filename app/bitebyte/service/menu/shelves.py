@@ -11,7 +11,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.classics.brands import find_kinds, identify, kind_of
+from bitebyte.classics.brands import find_kinds, kind_of, recognise
 from bitebyte.classics.library import Kind, library
 from bitebyte.classics.menu_file import VolumeUnit, drink_entry, menu_entry
 from bitebyte.classics.packs import JUICES, usual_pack
@@ -40,6 +40,7 @@ from bitebyte.read_models.drink_labels import Label
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
 from bitebyte.service.inventory.ingredients import IngredientUpdate, Inventory
+from bitebyte.service.inventory.name_matches import NameMatcher
 from bitebyte.service.inventory.stock_levels import StockLevels, juice_per_piece
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.kernel.backend import Backend
@@ -48,10 +49,19 @@ from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.menu.branding import BarLooks
 from bitebyte.service.menu.menu_imports import MenuImports
+from bitebyte.service.menu.own_bottles import (
+    OwnBottle,
+    OwnBottles,
+    kind_of_own_name,
+    settle_bottles,
+)
 from bitebyte.service.menu.translations import Translations
 
 ATTEMPTS_MAX: Final = 8
 """Each failed attempt means that another save has taken one of its few steps for a bottle."""
+
+_BOTTLES_AT_ONCE: Final = 50
+"""Enough to share log writes, and few enough to leave room for orders."""
 
 _OVERTAKEN: Final = frozenset({"name_taken", "stale_version"})
 """The refusals that mean that the shelf has changed since it was read."""
@@ -70,8 +80,8 @@ class Stocked(msgspec.Struct, frozen=True):
     bar: Bar
     kinds: Mapping[str, Sequence[IngredientView]]
     """Ingredients by the name of their kind, whether in stock or not."""
-    folded_names: frozenset[str]
-    """The folded names of all of the bar's ingredients."""
+    folded_names: Mapping[str, IngredientView]
+    """All of the bar's ingredients, by folded name."""
     product_names: tuple[str, ...]
     """Includes archived products, whose names are still taken."""
     questions: tuple[ShelfQuestion, ...] = ()
@@ -112,7 +122,8 @@ class ShelfOutlook(msgspec.Struct, frozen=True):
     """The classics that are already among the bar's products."""
     found: tuple[Kind, ...]
     is_found_uncertain: bool = False
-    """True if the search text may mean either the first of `found` or a product of another ABV."""
+    """True if the search text may mean one of `found`, or a different product."""
+    found_bottle: Kind | None = None
 
 
 class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
@@ -130,6 +141,8 @@ class ShelfChange(msgspec.Struct, frozen=True, kw_only=True):
     """Whether the kinds in `add` that have a usual pack become tracked."""
     packs_millionths: Mapping[str, int] = {}
     """The opening stock of those kinds, where it is not the usual purchase."""
+    bottles: Sequence[OwnBottle] = ()
+    """Bottles with a name of their own. They are added first, and are always tracked."""
 
 
 @dataclass(frozen=True)
@@ -144,6 +157,7 @@ class Shelves:
     _looks: BarLooks
     _translations: Translations
     _levels: StockLevels
+    _bottles: OwnBottles
 
     async def outlook(
         self,
@@ -158,6 +172,10 @@ class Shelves:
         """Previews the shelf with these kinds added and removed, without changing anything."""
         stocked = await self._stocked(caller, bar_ref, intent)
         _refuse_unusable(stocked.value, add, remove)
+        if find:
+            kept = (one for alike in stocked.value.kinds.values() for one in alike)
+            aliases = await self._backend.queries.aliases(stocked.value.bar.id)
+            find = NameMatcher(kept, aliases).own_name(find)
         # Each preview takes a few milliseconds, which must not delay orders.
         outlook = await asyncio.to_thread(_outlook, stocked.value, add, remove, find)
         return At(outlook, stocked.index)
@@ -180,6 +198,8 @@ class Shelves:
         self, caller: Caller, bar_ref: str, intent: ReadIntent, change: ShelfChange
     ) -> At[list[str]]:
         found = await self._stocked(caller, bar_ref, intent)
+        if change.bottles:
+            found, change = await self._add_bottles(caller, intent, found, change)
         stocked, index = found.value, found.index
         _refuse_unusable(stocked, change.add, change.remove)
         there = (stocked.shelf().keys() | change.add) - set(change.remove)
@@ -203,11 +223,42 @@ class Shelves:
             ),
             return_exceptions=True,
         )
-        for outcome in outcomes:
-            if isinstance(outcome, BaseException):
-                raise outcome
-            index = max(index, outcome)
+        index = max(index, _last_index(outcomes))
         return At([name for name in library().kinds if name in there], index)
+
+    async def _add_bottles(
+        self, caller: Caller, intent: ReadIntent, found: At[Stocked], change: ShelfChange
+    ) -> tuple[At[Stocked], ShelfChange]:
+        """Returns the shelf with the bottles on it, and the rest of the change. That gains what is
+        made from them, such as syrup from sugar."""
+        stocked = found.value
+        bottles = await asyncio.to_thread(settle_bottles, change.bottles, stocked.folded_names)
+        self._levels.require_tracking_support()
+        index = found.index
+        for start in range(0, len(bottles), _BOTTLES_AT_ONCE):
+            outcomes = await asyncio.gather(
+                *(
+                    self._bottles.add(
+                        caller,
+                        stocked.bar,
+                        intent,
+                        one,
+                        stocked.folded_names.get(fold(one.bottle.name)),
+                        change.volume_unit,
+                    )
+                    for one in bottles[start : start + _BOTTLES_AT_ONCE]
+                ),
+                return_exceptions=True,
+            )
+            index = max(index, _last_index(outcomes))
+        intent = msgspec.structs.replace(intent, min_index=index)
+        found = await self._stocked(caller, stocked.bar.id, intent)
+        made = {
+            name for one in bottles if one.bottle.packs_millionths != 0 for name in one.kind.gives
+        }
+        made -= {*found.value.kinds, *change.add, *change.remove}
+        add = (*change.add, *sorted(one for one in made if not found.value.blocking_question(one)))
+        return found, msgspec.structs.replace(change, add=add)
 
     async def add_classics(
         self,
@@ -416,6 +467,16 @@ class Shelves:
                     await self._declare(caller, fresh.value, kind, is_checked=False)
 
 
+def _last_index(outcomes: Iterable[int | BaseException]) -> int:
+    """Returns the highest log index of concurrent steps, or raises the first failure."""
+    index = 0
+    for outcome in outcomes:
+        if isinstance(outcome, BaseException):
+            raise outcome
+        index = max(index, outcome)
+    return index
+
+
 def is_allergen_declared(kept: IngredientView) -> bool:
     return kept.contents is not None and kept.contents.allergens is not None
 
@@ -438,7 +499,7 @@ def _stocked_with(
             kinds.setdefault(found.kind.name, []).append(kept)
         else:
             questions.append(ShelfQuestion(kept, found.kind))
-    names = frozenset(fold(kept.ingredient.name) for kept in ingredients)
+    names = {fold(kept.ingredient.name): kept for kept in ingredients}
     squeezed = {
         juice: fruit
         for name, juice in JUICES.items()
@@ -476,7 +537,8 @@ def _outlook(
         tuple(purchases(matches, shelf)),
         frozenset(listed_as(stocked.product_names)),
         tuple(find_kinds(find)),
-        (best := identify(find)) is not None and not best.is_certain,
+        bool(recognise(find).candidates),
+        kind_of_own_name(find),
     )
 
 

@@ -48,6 +48,7 @@ async def test_a_full_shelf_puts_the_whole_library_on_sale_once(
         assert (drink["available"], drink["price_minor"]) == (True, 950), drink["name"]
         assert drink["allergens_incomplete"], drink["name"]
         assert drink["abv_permille"] is not None, drink["name"]
+    assert (await owner.get(f"{bar}/products"))["moved"] == []
     assert await add(owner, bar, *names) == []
 
 
@@ -59,7 +60,7 @@ async def test_a_preview_changes_nothing_and_names_the_best_purchase(http: Http)
         "id": "Red vermouth",
         "unlocks": ["Negroni", "Gin and It", "Milano-Torino"],
     }
-    assert seen["found"] == ["Red vermouth"]
+    assert seen["found"] == ["Red vermouth", "Dry vermouth"]
     assert "Roter Wermut" in [kind["name"] for kind in seen["kinds"]]
     assert (await owner.get(f"{bar}/ingredients"))["items"] == []
 
@@ -216,3 +217,92 @@ async def test_party_mode_charges_nothing_and_gives_the_prices_back(http: Http) 
     assert placed["total_minor"] == 0
     assert not (await patch(owner, path, party_mode=False))["party_mode"]
     assert (await menu(owner, path))["Martini"]["price_minor"] == before > 0
+
+
+async def test_searches_know_families_and_the_names_that_the_bar_remembers(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    kinds = ["Bourbon", "Red vermouth", "Angostura bitters", "Gin", "Tonic water"]
+    await patch(owner, f"{bar}/shelf", add=kinds)
+    await add(owner, bar, "Manhattan", "Gin and Tonic")
+    for words, names in {"whisky": ["Manhattan"], "no whisky": ["Gin and Tonic"]}.items():
+        found = await owner.get(f"{bar}/menu", params={"q": words})
+        assert [one["name"] for part in found["sections"] for one in part["products"]] == names
+    ids = {one["name"]: one["id"] for one in (await owner.get(f"{bar}/ingredients"))["items"]}
+    alias = {"name": "House pour", "ingredient_id": ids["Bourbon"]}
+    await owner.send("PUT", f"{bar}/ingredient-aliases", alias)
+    assert (await owner.get(f"{bar}/shelf", params={"find": "house pour"}))["found"] == ["Bourbon"]
+
+
+async def levels(owner: Http, bar: str) -> dict[str, tuple[int, int | None]]:
+    """Returns each ingredient's stock and alert level, in thousands of base units."""
+    found = await owner.get(f"{bar}/ingredients", params={"consistency": "linearizable"})
+    return {
+        one["name"]: (
+            one["stock"]["on_hand"]["base"] // 1000,
+            one["low_stock_threshold"] and one["low_stock_threshold"]["base"] // 1000,
+        )
+        for one in found["items"]
+    }
+
+
+async def test_a_bottle_keeps_its_name_and_counts_as_its_kind(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    bottles = [
+        {"name": "Zirbel No. 4", "kind": "Gin", "abv_permille": 440, "packs": "0.5"},
+        {"name": "Schweppes Tonic Water"},
+        {"name": "Rosemary syrup", "group": "syrups", "abv_permille": 0},
+        {"name": "Smirnoff", "group": "mixers", "abv_permille": 400, "size_ml": 200},
+    ]
+    for _ in range(2):
+        shelf = await patch(owner, f"{bar}/shelf", bottles=bottles, add=["Gin"], track=True)
+        assert shelf["in_stock"] == ["Gin", "Tonic water"]
+        assert await levels(owner, bar) == {
+            "Zirbel No. 4": (350, 175),
+            "Schweppes Tonic Water": (1000, 500),
+            "Rosemary syrup": (250, 63),
+            "Smirnoff": (200, 50),
+        }
+    await patch(owner, f"{bar}/shelf", allergens_checked=["Gin"])
+    assert await add(owner, bar, "Gin and Tonic") == ["Gin and Tonic"]
+    for wrong, field in (({}, "kind"), ({"kind": "Gin", "abv_permille": 0}, "abv_permille")):
+        refused = await owner.send("PATCH", f"{bar}/shelf", {"bottles": [{"name": "Xq", **wrong}]})
+        assert refused.json()["errors"][0]["pointer"] == f"/bottles/0/{field}"
+
+
+async def test_a_list_fills_an_empty_shelf(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    text = "2 x Bacardi 1 l\n4 limes\nSugar\nZirbel\nbacardi"
+    listed = (await owner.send("POST", f"{bar}/shelf/lists", content=text.encode())).json()
+    assert [one["kind"] for one in listed["bottles"]] == ["White rum", "Lime", "Caster sugar", None]
+    assert [error["row"] for error in listed["errors"]] == [5]
+    fields = ("name", "kind", "abv_permille", "packs", "size_ml")
+    bottles = [{field: one[field] for field in fields} for one in listed["bottles"][:3]]
+    await patch(owner, f"{bar}/shelf", bottles=bottles)
+    found = await levels(owner, bar)
+    assert (found["Bacardi"], found["limes"]) == ((2000, 250), (4, 2))
+    assert await add(owner, bar, "Daiquiri") == ["Daiquiri"]
+
+
+@pytest.mark.parametrize("unit", ["bottles", "Flaschen"])
+async def test_an_alert_level_can_be_in_the_usual_bottles(http: Http, unit: str) -> None:
+    owner, bar = await empty_bar(http)
+    body = {"name": "Gin", "unit": "ml", "low_stock_threshold": {"amount": "4", "unit": unit}}
+    await owner.post(f"{bar}/ingredients", body)
+    assert await levels(owner, bar) == {"Gin": (0, 2800)}
+
+
+async def test_a_file_hides_a_drink_that_it_marks_as_not_for_sale(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    for flag in ("TRUE", "FALSE"):
+        table = f"name,price,is_active\nPils,4,TRUE\nAle,5,{flag}"
+        sent = await owner.send("POST", f"{bar}/menu-imports", content=table.encode())
+        await owner.post(f"{bar}/menu-imports/{sent.json()['id']}/commit", status=200)
+    assert list(await menu(owner, bar)) == ["Pils"]
+
+
+async def test_a_list_takes_no_age_for_a_count_and_no_level_for_a_size(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    table = b"name,amount,unit\nGin,1.4,l\n12 year old Glenfiddich,,"
+    listed = (await owner.send("POST", f"{bar}/shelf/lists", content=table)).json()["bottles"]
+    found = [(one["name"], one["packs"], one["size_ml"]) for one in listed]
+    assert found == [("Gin", "2", None), ("12 year old Glenfiddich", None, None)]

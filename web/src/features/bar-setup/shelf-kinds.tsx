@@ -5,6 +5,7 @@ import { Chip, Chips } from "~/components/chips";
 import { FilterBar, Search } from "~/components/staff/filter-bar";
 import { Notice } from "~/components/states";
 import { joinNames } from "~/lib/lists";
+import { AddBottles } from "./add-bottles";
 import { useFoundKinds } from "./shelf-api";
 import { isTicked, type Draft, type Kind } from "./shelf-draft";
 
@@ -45,7 +46,7 @@ export function KindSearch({ value, onChange }: KindSearchProps) {
 
 export function UncertainMatch() {
   return (
-    <Notice tone="warn">{t`Check the label first. A hard seltzer or a premixed drink is a different product.`}</Notice>
+    <Notice tone="warn">{t`Check the label first. A flavoured, alcohol-free or premixed version is a different product, and so is a hard seltzer.`}</Notice>
   );
 }
 
@@ -54,14 +55,22 @@ interface ShelfKindsProps {
   kinds: readonly Kind[];
   draft: Draft;
   scanButton: ReactNode;
-  onTick(ids: readonly string[], isThere: boolean): void;
+  onTick(ids: readonly string[], isThere: boolean, ownName?: string): void;
+  /** The dialog that adds bottles is opening. */
+  onAdd(): void;
 }
 
 /** What one can have, the usual first. Only a search or "Show all" moves a chip, so a thumb never misses. */
-export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKindsProps) {
+export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: ShelfKindsProps) {
   const [sought, setSought] = useState("");
   const [showsAll, setShowsAll] = useState(false);
-  const { found, isUncertain } = useFoundKinds(bar, sought);
+  const { found, isUncertain, ownName } = useFoundKinds(bar, sought);
+  const [adding, setAdding] = useState<{ name: string | undefined } | null>(null);
+  const add = (name: string | undefined) => {
+    onAdd();
+    setAdding({ name });
+  };
+  const typedName = sought.trim();
   const given = new Set(kinds.flatMap((kind) => (isTicked(draft, kind) ? kind.gives : [])));
   const isShown = (kind: Kind) =>
     showsAll || kind.common || ((kind.in_stock || kind.id in draft.ticks) && !given.has(kind.id));
@@ -69,10 +78,10 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKinds
     <Chip
       key={kind.id}
       label={kind.name}
-      hint={hintOf(kind)}
+      hint={(draft.ticks[kind.id] === true && draft.names[kind.id]) || hintOf(kind)}
       checked={isTicked(draft, kind)}
       disabled={kind.tracked}
-      onChange={(event) => onTick([kind.id], event.currentTarget.checked)}
+      onChange={(event) => onTick([kind.id], event.currentTarget.checked, ownName(kind.id))}
     />
   );
   return (
@@ -80,7 +89,9 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKinds
       <FilterBar>
         <KindSearch value={sought} onChange={setSought} />
         {scanButton}
+        <Button aria-haspopup="dialog" onClick={() => add(undefined)}>{t`Add a list`}</Button>
       </FilterBar>
+      {adding !== null && <AddBottles bar={bar} kinds={kinds} name={adding.name} onClose={() => setAdding(null)} />}
       {isUncertain && <UncertainMatch />}
       {found === null ? (
         <>
@@ -99,7 +110,12 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick }: ShelfKinds
       ) : found.length === 0 ? (
         <p role="status">{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>
       ) : (
-        <Chips legend={t`Counts as`}>{found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}</Chips>
+        <Chips legend={isUncertain ? t`Is it one of these?` : t`Counts as`}>
+          {found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}
+        </Chips>
+      )}
+      {found !== null && (
+        <Button aria-haspopup="dialog" onClick={() => add(typedName)}>{t`Add “${typedName}” as a new bottle`}</Button>
       )}
     </>
   );
