@@ -18,6 +18,7 @@ from bitebyte_e2e.thumb import Thumb
 pytestmark = pytest.mark.shared_cluster
 
 MINUTES_MAX = 3
+ALLERGEN_STEP_S_MAX = 30
 HOST_TAPS_MAX = 22
 GUEST_TAPS_MAX = 5
 BOTTLES = (
@@ -63,6 +64,18 @@ def open_bar(host: Person, thumb: Thumb) -> None:
     thumb.tap(page.get_by_role("button", name="Create bar"))
 
 
+def check_allergens(host: Person) -> None:
+    """The host may skip this step, so it has a time limit of its own."""
+    page, thumb = host.page, Thumb(host.page)
+    step = page.get_by_role("dialog", name="Check allergens")
+    expect(step.get_by_role("button", name="Skip for now")).to_be_visible()
+    thumb.read(step)
+    photograph(host, "opening-2-allergens")
+    thumb.tap(step.get_by_role("button", name="All labels match"))
+    thumb.tap(step.get_by_role("button", name="Confirm and add drinks"))
+    assert thumb.seconds < ALLERGEN_STEP_S_MAX
+
+
 def fill_shelf_and_share(host: Person, thumb: Thumb) -> str:
     """Returns the link that the share sheet was given."""
     page = host.page
@@ -71,12 +84,7 @@ def fill_shelf_and_share(host: Person, thumb: Thumb) -> str:
     tick_bottles(page, BOTTLES, thumb.tap)
     photograph(host, "opening-2-shelf")
     add_classics(page, thumb.tap)
-    step = page.get_by_role("dialog", name="Check allergens")
-    expect(step.get_by_role("button", name="Skip for now")).to_be_visible()
-    thumb.read(step)
-    photograph(host, "opening-2-allergens")
-    thumb.tap(step.get_by_role("button", name="All labels match"))
-    thumb.tap(step.get_by_role("button", name="Confirm and add drinks"))
+    check_allergens(host)
     expect(page.get_by_role("img", name="QR code for")).to_be_visible()
     thumb.read()
     photograph(host, "opening-3-share")
