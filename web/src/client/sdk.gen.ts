@@ -3408,8 +3408,8 @@ export const getPlaceInQueue = <ThrowOnError extends boolean = false>(options: O
  *
  * Staff only, within ten minutes of the change: accepted → placed, preparing → accepted, ready
  * → preparing, completed → ready (see `recall` in `x-order-states`). Recalling a ready order turns
- * its consumed stock back into a reservation. 409 `invalid_transition`; 409 `stock_corrected` if
- * that stock has since been counted.
+ * its consumed stock back into a reservation; stock that has since been counted stays as counted.
+ * 409 `invalid_transition`; during an upgrade, 409 `stock_corrected` after such a count.
  */
 export const recallOrder = <ThrowOnError extends boolean = false>(options: Options<RecallOrderData, ThrowOnError>): RequestResult<RecallOrderResponses, RecallOrderErrors, ThrowOnError> => (options.client ?? client).post<RecallOrderResponses, RecallOrderErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {
