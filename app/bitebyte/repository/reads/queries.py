@@ -217,11 +217,6 @@ SELECT name FROM ingredients WHERE id = ANY ($1::uuid[]) AND EXISTS (
     SELECT FROM stock_movements
     WHERE ingredient_id = ingredients.id AND at_ms >= $2 AND kind IN ('count', 'adjust')
     AND order_id IS NULL
-    -- The adjustment of a merge moves stock, and says nothing about the level.
-    AND (kind = 'count' OR NOT EXISTS (
-        SELECT FROM ingredients AS merged WHERE merged.bar_id = ingredients.bar_id
-        AND merged.merged_into_id = ingredients.id::text AND merged.removed_at_ms = at_ms
-    ))
 ) ORDER BY name_folded, id
 """
 _STOCKTAKES: Final = _by_time(STOCKTAKES, "started_at_ms", "bar_id = $1")

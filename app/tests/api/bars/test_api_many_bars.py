@@ -43,7 +43,7 @@ async def test_menus_of_different_bars_are_read_side_by_side(
     bars = [await open_bar(scene.merchant) for _ in range(2)]
     answers = asyncio.Event()
 
-    async def held_up(_: str) -> tuple[()]:
+    async def held_up(_: str, **_options: object) -> tuple[()]:
         await answers.wait()
         return ()
 

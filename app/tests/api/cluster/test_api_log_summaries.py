@@ -85,6 +85,10 @@ HARMLESS = frozenset(
         "field",
         "digest",
         "merged_into",
+        "aliases",
+        "order_ids",
+        "counts_as",
+        "into_id",
         "action",
         "old",  # Names of sections and ingredients.
         "new",

@@ -29,11 +29,11 @@ async def test_a_menu_is_read_once_for_all_who_ask_and_again_after_a_failure(
     path = f"/bars/{(await open_bar(scene.merchant)).slug}/menu"
     read, reads = member.database.queries.ingredients_all, list[str]()
 
-    async def failing_once(bar_id: str) -> Any:
+    async def failing_once(bar_id: str, **options: bool) -> Any:
         reads.append(bar_id)
         if len(reads) == 1:
             raise DatabaseUnavailable("it is starting")
-        return await read(bar_id)
+        return await read(bar_id, **options)
 
     monkeypatch.setattr(member.database.queries, "ingredients_all", failing_once)
     assert (await scene.merchant.send("GET", path)).status_code == 503
