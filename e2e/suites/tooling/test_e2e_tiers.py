@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_tiers.junit import cost_lines
 
 DECLARATION = """
@@ -25,7 +26,7 @@ tier = "full"
 tests = ["tests/test_one.py::test_size[a/large]"]
 """
 # The two parts open a named pipe, so each blocks unless the other runs at the same time.
-BESIDE = """
+BESIDE = f"""
 [[part]]
 name = "build"
 tier = "integration"
@@ -36,7 +37,7 @@ needs = ["image"]
 name = "waiting"
 tier = "integration"
 needs = ["pipe"]
-command = "timeout 60 cat pipe >> ran.log"
+command = "timeout {DEADLINE_S} cat pipe >> ran.log"
 
 [[part]]
 name = "smoke"
@@ -44,9 +45,9 @@ tier = "integration"
 needs = ["image"]
 command = "echo smoke >> ran.log"
 """
-MAKEFILE = """
+MAKEFILE = f"""
 pipe: ; mkfifo pipe
-image: ; timeout 60 sh -c 'echo image-at-$$(nice) > pipe'
+image: ; timeout {DEADLINE_S} sh -c 'echo image-at-$$(nice) > pipe'
 """
 TESTS = """
 import pytest
