@@ -1,4 +1,4 @@
-"""What an importer does not understand must not change what guests get without a question."""
+"""An importer asks about a column that it cannot read, if it may change what guests get."""
 
 import json
 from typing import Any

@@ -76,7 +76,7 @@ class Shelf:
     vermouth: int | None = None
     """None until somebody ticks it."""
     spare: int = 0
-    """What stands on the shelf under another name, until the two are merged."""
+    """The stock that is on the shelf under another name, until the two are merged."""
     tickets: tuple[Ticket, ...] = ()
     entries: frozenset[Entry] = frozenset()
     answers: frozenset[tuple[str, bool]] = frozenset()
@@ -84,7 +84,7 @@ class Shelf:
     just_said: str = ""
     """A rough statement about the shelf as it still is. Whoever repeats it sees the same bottle."""
     said_lately: str = ""
-    """The same after orders have come in between. A repeat may then mean either bottle."""
+    """The last rough statement, even if orders followed it. A repeat may mean either bottle."""
     is_just_counted: bool = False
     """An event in the same millisecond as a count may be taken to have come before it."""
 

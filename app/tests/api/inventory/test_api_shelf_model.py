@@ -55,7 +55,7 @@ class Request(NamedTuple):
 
 
 class Seen(NamedTuple):
-    """What a visitor of the stock page can tell about the shelf."""
+    """The facts about the shelf that the stock page shows."""
 
     on_sale: Amount
     held: Amount
