@@ -3,6 +3,7 @@
 import os
 import random
 import socket
+from collections import deque
 from collections.abc import Collection
 
 _PORT_MIN = 20000
@@ -11,6 +12,9 @@ _PORT_MAX = 32000
 another process can take its port."""
 
 _TEST_PROCESSES_MAX = 4
+
+_recent = deque[int](maxlen=500)
+"""The last ports returned. They look free until their server starts."""
 
 
 def free_ports(count: int, *, besides: Collection[int] = ()) -> list[int]:
@@ -22,8 +26,9 @@ def free_ports(count: int, *, besides: Collection[int] = ()) -> list[int]:
         if len(found) == count:
             return found
         port = random.randint(port_min, port_max)
-        if port not in found and port not in besides and is_free(port):
+        if port not in _recent and port not in besides and is_free(port):
             found.append(port)
+            _recent.append(port)
     raise AssertionError(f"no {count} free ports between {port_min} and {port_max}")
 
 
