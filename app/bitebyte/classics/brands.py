@@ -34,6 +34,9 @@ _ABV_PERMILLE_BY_GROUP: Final = {"spirits": range(300, 801), "liqueurs": range(1
 """Premixed drinks are sold at up to 10 %, and bottled cocktails seldom reach 30 %."""
 _PROOFS: Final = range(50, 200)
 """Bare numbers that may be a proof, as in `Bacardi 151`."""
+_STRENGTHS: Final = range(31, _PROOFS.stop)
+"""Bare numbers that may be an ABV or a proof."""
+_ALCOHOL_FREE_PERMILLE_MAX: Final = 5
 _AGES: Final = range(5, 31)
 """Numbers that may be an age. A younger rum is often white."""
 
@@ -66,6 +69,9 @@ class Recognition(NamedTuple):
     match: KindMatch | None
     candidates: tuple[Kind, ...]
     """The kinds that the name may mean, best first. Empty if the match is certain."""
+    is_exact: bool = False
+    """Whether the match is certain and every word is known. Only then may allergens or a strength
+    be assumed: the unknown word in `Oyster gin` need not be a brand."""
 
     @property
     def kind(self) -> Kind | None:
@@ -108,7 +114,12 @@ def recognise(name: str, abv_permille: int | None = None) -> Recognition:
     stated = _stated_abv_permille(name)
     found = _match(best[0], label, stated, abv_permille) if len(best) == 1 else None
     if found is not None:
-        return Recognition(found, () if found.is_certain else (found.kind,))
+        if not found.is_certain:
+            return Recognition(found, (found.kind,))
+        is_exact = all(
+            word[0].isdigit() and not _is_in(word, _STRENGTHS) for word in best[0].others
+        )
+        return Recognition(found, (), is_exact)
     candidates = _candidates(label, readings)
     if not candidates and (respelled := _respelled(label.words)) != label.words:
         label = _label(respelled)
@@ -124,6 +135,27 @@ def identify(name: str, abv_permille: int | None = None) -> KindMatch | None:
 def kind_of(name: str) -> Kind | None:
     """Returns the kind of an ingredient with no declared ABV, or None if it is uncertain."""
     return recognise(name).kind
+
+
+def abv_by_name(name: str) -> int | None:
+    """Returns the ABV that the name states, or the kind's if nothing suggests another."""
+    found = recognise(name)
+    if found.match is None or not found.match.is_certain:
+        return None
+    is_known = found.is_exact or _stated_abv_permille(name) is not None
+    return found.match.abv_permille if is_known else None
+
+
+def may_stand_for(name: str, abv_permille: int) -> bool:
+    """Returns whether the name may take over the allergens and ABV of a bottle of its kind."""
+    return recognise(name).is_exact and _stated_abv_permille(name) in (None, abv_permille)
+
+
+def says_alcohol_free(name: str) -> bool:
+    stated = _stated_abv_permille(name)
+    if stated is not None:
+        return stated <= _ALCOHOL_FREE_PERMILLE_MAX
+    return not vocabulary().alcohol_free.isdisjoint(_words(name))
 
 
 def family_names(kind: Kind) -> tuple[str, ...]:
@@ -272,10 +304,21 @@ def _match(
         return None
     if declared is not None:
         return KindMatch(kind, True, declared)
-    is_open = bool(ends or stated) or any(_is_in(word, _PROOFS) for word in reading.others)
+    is_open = bool(ends or stated) or _suggests_another_strength(reading, label)
     is_plain = _is_plain(reading, label, start, has_strength=known is not None)
     is_certain = is_plain and (known is not None or not is_open)
     return KindMatch(kind, is_certain, kind.abv_permille if known is None else known)
+
+
+def _suggests_another_strength(reading: _Reading, label: _Label) -> bool:
+    """Returns whether the name has a proof, a word such as `strength`, or a syrup maker."""
+    known, words = vocabulary(), set(label.words)
+    if any(_is_in(word, _PROOFS) for word in reading.others):
+        return True
+    return bool(reading.kind.abv_permille) and (
+        any(words.issuperset(mark) for mark in known.strength_marks)
+        or not known.syrup_makers.isdisjoint(label.spans)
+    )
 
 
 def _mixed_drink_ends(reading: _Reading, label: _Label) -> Iterator[int]:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 import msgspec
 
-from bitebyte.classics.brands import KindMatch, identify
+from bitebyte.classics.brands import KindMatch, identify, recognise
 from bitebyte.classics.library import Classic, Kind, Line, library
 from bitebyte.domain.inventory.batch_contents import AnyContents, BatchContents, Contents
 from bitebyte.domain.inventory.contents import IngredientContents
@@ -62,6 +62,14 @@ def identify_ingredient(ingredient: Ingredient, contents: AnyContents | None) ->
         is_contradicted = contents.has_alcohol and not found.kind.abv_permille
         return None if is_contradicted else found._replace(is_certain=False)
     return found
+
+
+def is_typical(ingredient: Ingredient, contents: AnyContents | None) -> bool:
+    """Returns whether its kind's allergens may be suggested for the ingredient. Its own name
+    decides: Clamato may count as tomato juice, but it has clams."""
+    named = recognise(ingredient.name, None if contents is None else contents.abv_permille)
+    found = identify_ingredient(ingredient, contents)
+    return named.is_exact and found is not None and found.kind is named.kind
 
 
 def matched_name(ingredient: Ingredient, contents: AnyContents | None) -> str:

@@ -62,6 +62,9 @@ class Vocabulary(NamedTuple):
     flavour_endings: Words
     telling: frozenset[str]
     """The words that identify a product, as opposed to a brand. Includes forms and flavours."""
+    alcohol_free: frozenset[str]
+    strength_marks: frozenset[Words]
+    syrup_makers: frozenset[Words]
     soft_brands: frozenset[Words]
     mixed_drinks: frozenset[Words]
 
@@ -102,8 +105,9 @@ def vocabulary() -> Vocabulary:
         own_words[kind.name] = frozenset(name_words(" ".join((*names, *family.names, sort))))
         qualifiers[kind.name] = _listed(",".join((*kind.qualifiers, family.qualifiers)))
     neutral = _LINKS.union(name_words(data["neutral"]))
-    forms, flavours, variants = (
-        frozenset(name_words(data[key])) for key in ("forms", "flavours", "variants")
+    forms, flavours, variants, alcohol_free = (
+        frozenset(name_words(data[key]))
+        for key in ("forms", "flavours", "variants", "alcohol_free")
     )
     named = " ".join(name for kind in known.kinds for name in known.spellings(kind))
     # A single Chinese character is ambiguous, because brand names use the same characters.
@@ -124,8 +128,11 @@ def vocabulary() -> Vocabulary:
         forms,
         flavours,
         name_words(data["flavour_endings"]),
-        (forms | flavours | variants | of_kinds) - neutral,
-        _listed(data["soft_brands"]),
+        (forms | flavours | variants | alcohol_free | of_kinds) - neutral,
+        alcohol_free,
+        _listed(data["strength_marks"]),
+        _listed(data["syrup_makers"]),
+        _listed(data["soft_brands"]) | _listed(data["syrup_makers"]),
         _listed(data["mixed_drinks"]).union(map(name_words, drinks)),
     )
 

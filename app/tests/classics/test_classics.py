@@ -136,6 +136,10 @@ def test_a_premix_or_a_bottle_of_another_strength_is_not_the_kind_that_it_names(
         ("Smirnoff Spin", "Vodka"),
         ("Bacardi 151", "White rum"),
         ("Aviation gin", "Gin"),
+        ("Gin, navy strength", "Gin"),
+        ("Acme Barrel Proof Bourbon", "Bourbon"),
+        ("Wray & Nephew white rum", "White rum"),
+        ("Torani Amaretto", "Amaretto"),
     ],
 )
 def test_a_name_that_leaves_the_strength_open_is_uncertain_until_it_is_declared(

@@ -29,7 +29,7 @@ def test_the_figures_in_the_manual_hold() -> None:
     """If they change, update docs/running-a-bar/shelf.md."""
     assert Counter((row["set"], outcome(row)) for row in NAMES) == {
         ("tuning", "right"): 251,
-        ("tuning", "asked"): 52,
+        ("tuning", "asked"): 64,
         ("held-out", "right"): 100,
         ("held-out", "asked"): 9,
         ("held-out", "unknown"): 1,

@@ -588,6 +588,7 @@ export type BottleListAnswer = {
  *
  * A bottle that keeps its `name`. It counts as `kind`, or else as the kind that its name
  * clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
+ * `abv_permille` is also required if the name has an unknown word or leaves the strength open.
  * `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
  * one is used, and its level stays as it is if it is tracked.
  */
@@ -7216,7 +7217,8 @@ export type ShelfChangeAnswer = {
  * `ingredients` names the bar's ingredients of this kind that are in stock. A `tracked` kind
  * follows its quantity and cannot be added or removed; a tracked ingredient in `questions` has
  * the same effect. `gives` lists the kinds that can be made from it. `typical_allergens` is
- * model-labelled and must be checked against the bottle; null if brands differ.
+ * model-labelled and must be checked against the bottle; null if brands differ, or if the name
+ * of an undeclared bottle is not certainly this kind. `allergens_checked` skips such a bottle.
  * `allergens_declared`: the bar has made its own declaration, or makes it from a recipe of its
  * own. `pack` is the usual one where the bar is; null for kinds that are not counted.
  */

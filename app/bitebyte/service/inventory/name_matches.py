@@ -11,7 +11,13 @@ from typing import Final, NamedTuple
 
 import msgspec
 
-from bitebyte.classics.brands import Recognition, is_plain_name, recognise
+from bitebyte.classics.brands import (
+    Recognition,
+    is_plain_name,
+    may_stand_for,
+    recognise,
+    says_alcohol_free,
+)
 from bitebyte.classics.library import Kind
 from bitebyte.classics.packs import JUICES
 from bitebyte.classics.shelf import is_in_stock, matched_name
@@ -95,6 +101,7 @@ class NameMatcher:
                 one.ingredient
                 for one in self.find(name).candidates
                 if is_remembered or not base_unit or is_measured_in(one, base_unit)
+                if is_remembered or not (says_alcohol_free(name) and _has_alcohol(one))
             )
             matches[key] = NameMatch(name, next(fitting, None), is_remembered)
         return tuple(matches.values())
@@ -154,6 +161,13 @@ def is_measured_in(kept: IngredientView, base_unit: str) -> bool:
     )
 
 
+def _has_alcohol(kept: IngredientView) -> bool:
+    declared = None if kept.contents is None else kept.contents.abv_permille
+    found = recognise(matched_name(kept.ingredient, kept.contents), declared).match
+    abv_permille = declared if found is None else found.abv_permille
+    return bool(abv_permille) and not says_alcohol_free(kept.ingredient.name)
+
+
 def _sorted_words(name: str) -> tuple[str, ...]:
     """Keeps sizes and strengths, because a bar may stock both `Cola 0.33` and `Cola 0.5`."""
     words = name_words(name)
@@ -170,5 +184,7 @@ def _counts_as(name: str, kind: Kind | None, entry: _Entry) -> bool:
     """A brand means the bar's plain `Gin`, and `gin` its brand, but no brand means another."""
     own = entry.recognition.kind
     if kind is None or own is None:
+        return False
+    if (kept := entry.recognition.match) is None or not may_stand_for(name, kept.abv_permille):
         return False
     return is_plain_name(name, kind) or is_plain_name(entry.kept.ingredient.name, own)

@@ -7,7 +7,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte.classics.brands import identify, is_plain_name
+from bitebyte.classics.brands import abv_by_name, identify, is_plain_name, kind_of, recognise
 from bitebyte.classics.library import Group, Kind, library
 from bitebyte.classics.menu_file import VolumeUnit
 from bitebyte.classics.packs import BOTTLE, usual_pack
@@ -72,7 +72,7 @@ class Listed(msgspec.Struct, frozen=True):
     bottle: ListedBottle
     kind: Kind | None
     abv_permille: int | None
-    """None if the host has to be asked, about the kind too."""
+    """This and `kind` are None if the host has to be asked."""
     is_tracked: bool
     """Whether the bar tracks an ingredient of this name, whose level adding it does not change."""
 
@@ -226,24 +226,34 @@ def _settle(bottle: OwnBottle, pointer: str) -> Settled:
         if abv is None:
             raise _invalid(f"{pointer}/abv_permille", "is required for a bottle of no known kind")
         return Settled(bottle, Kind("", bottle.group, "ml", abv), abv)
-    found = identify(bottle.name, abv)
-    if bottle.kind is None:
-        if found is None or not found.is_certain:
-            raise _invalid(f"{pointer}/kind", f"or `group` must say what {bottle.name} is")
-        return Settled(bottle, found.kind, found.abv_permille)
-    kind = library().kinds.get(bottle.kind)
+    named = _named_kind(bottle.name, abv)
+    if bottle.kind is None and named is None:
+        raise _invalid(f"{pointer}/kind", f"or `group` must say what {bottle.name} is")
+    kind = named if bottle.kind is None else library().kinds.get(bottle.kind)
     if kind is None:
         raise _invalid(
             f"{pointer}/kind", "must be the `id` of a kind on the shelf page, such as Gin"
         )
+    if abv is None and kind is named:
+        abv = abv_by_name(bottle.name)
     if abv is None:
-        abv = found.abv_permille if found is not None and found.kind == kind else kind.abv_permille
+        raise _invalid(f"{pointer}/abv_permille", f"is required: see the label of {bottle.name}")
     if identify(kind.name, abv) is None:
         typical = f"{kind.abv_permille / 10:g}%"
         raise _invalid(
             f"{pointer}/abv_permille", f"does not suit {kind.name}, which usually has {typical}"
         )
     return Settled(bottle, kind, abv)
+
+
+def _named_kind(name: str, abv_permille: int | None) -> Kind | None:
+    """Returns the kind if at most the strength is in doubt. An ABV settles no doubt about the
+    product: `Disaronno Velvet` is a cream liqueur, whatever its strength."""
+    found = identify(name, abv_permille)
+    if found is None:
+        return None
+    is_named = kind_of(name) is found.kind or recognise(name, found.abv_permille).is_exact
+    return found.kind if is_named else None
 
 
 def _pack_of(
@@ -268,9 +278,9 @@ def _preview(listed: BottleList, tracked: set[str], bar: Bar) -> ListPreview:
         if fault := _fault_of(bottle, kind, bottles.values(), bar):
             errors.append(ImportRowError(bottle.row, "", f"{bottle.name}: {fault}"))
             continue
-        is_certain = found is not None and found.is_certain
-        abv = found.abv_permille if found is not None and is_certain else bottle.abv_permille
-        bottles[key] = Listed(_in_usual_packs(bottle, kind, bar), kind, abv, key in tracked)
+        named = _named_kind(bottle.name, bottle.abv_permille)
+        abv = abv_by_name(bottle.name) if bottle.abv_permille is None else bottle.abv_permille
+        bottles[key] = Listed(_in_usual_packs(bottle, kind, bar), named, abv, key in tracked)
     errors.sort(key=lambda error: error.row)
     return ListPreview(tuple(bottles.values()), tuple(errors), listed.notes)
 

@@ -22,6 +22,7 @@ from bitebyte.classics.shelf import (
     identify_ingredient,
     is_counted,
     is_in_stock,
+    is_typical,
     listed_as,
     match,
     purchases,
@@ -432,7 +433,8 @@ class Shelves:
         said = kept.contents
         before = (None, None) if said is None else (said.abv_permille, said.allergens)
         abv = (identify_ingredient(kept.ingredient, said) or kind).abv_permille
-        allergens = kind.allergens if is_checked and before[1] is None else before[1]
+        is_confirmed = is_checked and before[1] is None and is_typical(kept.ingredient, said)
+        allergens = kind.allergens if is_confirmed else before[1]
         if (abv, allergens) == before:
             return 0
         declared = await self._inventory.declare_contents(
@@ -479,6 +481,13 @@ def _last_index(outcomes: Iterable[int | BaseException]) -> int:
 
 def is_allergen_declared(kept: IngredientView) -> bool:
     return kept.contents is not None and kept.contents.allergens is not None
+
+
+def suggested_allergens(kind: Kind, kept: Iterable[IngredientView]) -> tuple[str, ...] | None:
+    """Returns the kind's allergens, or None if an undeclared bottle may be another product."""
+    undeclared = (one for one in kept if not is_allergen_declared(one) and one.house_made is None)
+    is_known = all(is_typical(one.ingredient, one.contents) for one in undeclared)
+    return kind.allergens if is_known else None
 
 
 def is_tickable(kept: Iterable[IngredientView]) -> bool:
@@ -530,6 +539,7 @@ def _outlook(
     for name in remove:
         shelf.pop(name, None)
     matches = tuple(match(classic, shelf) for classic in known.classics.values())
+    found, bottle = recognise(find), kind_of_own_name(find)
     return ShelfOutlook(
         stocked,
         matches,
@@ -537,8 +547,8 @@ def _outlook(
         tuple(purchases(matches, shelf)),
         frozenset(listed_as(stocked.product_names)),
         tuple(find_kinds(find)),
-        bool(recognise(find).candidates),
-        kind_of_own_name(find),
+        bool(found.candidates) or (bottle is not None and not found.is_exact),
+        bottle,
     )
 
 

@@ -306,3 +306,39 @@ async def test_a_list_takes_no_age_for_a_count_and_no_level_for_a_size(http: Htt
     listed = (await owner.send("POST", f"{bar}/shelf/lists", content=table)).json()["bottles"]
     found = [(one["name"], one["packs"], one["size_ml"]) for one in listed]
     assert found == [("Gin", "2", None), ("12 year old Glenfiddich", None, None)]
+
+
+async def test_a_doubtful_name_gets_no_guessed_kind_or_strength(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    expected = {
+        "Tanqueray": ("Gin", 420),
+        "Acme gin 44%": ("Gin", 440),
+        "Acme gin": ("Gin", None),
+        "Navy strength gin": ("Gin", None),
+        "Monin Blue Curaçao": (None, None),
+        "Baileys Almande": (None, None),
+        "Disaronno Velvet, 17%": (None, 170),
+    }
+    for line, (kind, abv) in expected.items():
+        sent = await owner.send("POST", f"{bar}/shelf/lists", content=line.encode())
+        [listed] = sent.json()["bottles"]
+        assert (listed["kind"], listed["abv_permille"]) == (kind, abv), line
+    for name in ("Acme gin", "Navy strength gin"):
+        assert (await owner.get(f"{bar}/shelf", params={"find": name}))["found_uncertain"]
+        body = {"bottles": [{"name": name, "kind": "Gin"}]}
+        assert "/bottles/0/abv_permille" in (await owner.send("PATCH", f"{bar}/shelf", body)).text
+
+
+async def test_typical_allergens_are_only_for_a_name_that_is_certainly_its_kind(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    bottles = [
+        {"name": "Clamato", "kind": "Tomato juice", "abv_permille": 0},
+        {"name": "Oyster gin", "abv_permille": 420},
+        {"name": "Smirnoff"},
+    ]
+    kinds = ["Gin", "Vodka", "Tomato juice"]
+    await patch(owner, f"{bar}/shelf", bottles=bottles, allergens_checked=kinds)
+    shelf = await owner.get(f"{bar}/shelf", params={"consistency": "linearizable"})
+    found = {one["id"]: one for one in shelf["kinds"]}
+    assert [found[kind]["typical_allergens"] for kind in kinds] == [None, [], None]
+    assert [found[kind]["allergens_declared"] for kind in kinds] == [False, True, False]

@@ -22,6 +22,12 @@ def matcher(names: str) -> NameMatcher:
         ("Beefeater", "gin", "Beefeater", True),
         ("Strawberry", "strawberries", "Strawberry", True),
         ("Fino, Sherry - Amontillado", "Amontillado sherry", "Sherry - Amontillado, Fino", True),
+        ("Gin", "Gin 42%", "Gin", True),
+        ("Gin", "Gin 57%", "Gin", False),
+        ("Gin", "Gin 47", "Gin", False),
+        ("Gin", "Navy strength gin", "Gin", False),
+        ("Gin", "Oyster gin", "Gin", False),
+        ("Amaretto", "Monin Amaretto", "Amaretto", False),
         ("Beefeater", "Tanqueray", "Beefeater", False),
         ("Beefeater, Roku", "gin", "Beefeater, Roku", False),
         ("Bourbon, Gin", "whiskey", "Bourbon", False),
@@ -46,3 +52,10 @@ def test_a_name_is_a_match_a_question_or_nothing(
 def test_a_file_is_offered_only_an_ingredient_that_its_unit_suits() -> None:
     matches = matcher("Bourbon").match([("whiskey", "ul"), ("whisky", "mg")])
     assert [one.ingredient and one.ingredient.name for one in matches] == ["Bourbon", None]
+
+
+def test_a_file_is_not_offered_a_spirit_for_an_alcohol_free_product() -> None:
+    names = ("Tanqueray 0.0%", "Gordon's 0.0", "Alkoholfreier Gin", "Gordon's", "Coke Zero")
+    matches = matcher("Tanqueray, Cola").match((name, "") for name in names)
+    offered = [one.ingredient and one.ingredient.name for one in matches]
+    assert offered == [None, None, None, "Tanqueray", "Cola"]

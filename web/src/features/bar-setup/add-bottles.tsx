@@ -56,24 +56,29 @@ interface AddBottlesProps {
   kinds: readonly Kind[];
   /** Without a name, the dialog takes a list. */
   name: string | undefined;
+  /** The kind that the host has already chosen for that name. */
+  kind: string | undefined;
+  /** Gets the ids of the kinds that the host chose. */
+  onAdded?(ids: readonly string[]): void;
   onClose(): void;
 }
 
 /** Adds bottles under their own names, and asks only about those that BiteByte does not know. */
-export function AddBottles({ name, ...props }: AddBottlesProps) {
+export function AddBottles({ name, kind, ...props }: AddBottlesProps) {
   return (
     <Dialog title={name === undefined ? t`Add a list` : t`Add a bottle`} onClose={props.onClose}>
-      {name === undefined ? <BottleList {...props} /> : <OneBottle {...props} name={name} />}
+      {name === undefined ? <BottleList {...props} /> : <OneBottle {...props} name={name} kind={kind} />}
     </Dialog>
   );
 }
 
-type Props = Omit<AddBottlesProps, "name">;
+type Props = Omit<AddBottlesProps, "name" | "kind">;
 
-function OneBottle({ name, ...props }: Props & { name: string }) {
+function OneBottle({ name, kind, ...props }: Props & { name: string; kind: string | undefined }) {
   const { data, isPending } = useShelf(props.bar, NO_DRAFT, name);
   if (isPending) return <Skeleton rows={2} label={t`Loading menu and stock`} />;
-  const row = { name, choice: data?.found_bottle ?? "", abv: "", packs: "", sizeMl: null, isAsked: true };
+  const choice = kind ?? (data?.found_uncertain ? null : data?.found_bottle) ?? "";
+  const row = { name, choice, abv: "", packs: "", sizeMl: null, isAsked: true };
   return <Review {...props} start={[row]} />;
 }
 
@@ -134,7 +139,7 @@ function Remarks({ list: { bottles, errors, notes } }: { list: BottleListAnswer 
   );
 }
 
-function Review({ bar, kinds, start, onClose }: Props & { start: Row[] }) {
+function Review({ bar, kinds, start, onAdded, onClose }: Props & { start: Row[] }) {
   const [rows, setRows] = useState(() => start.toSorted((a, b) => Number(b.isAsked) - Number(a.isAsked)));
   const save = useSaveShelf(bar);
   const wanted = rows.filter(({ choice }) => choice !== LEFT_OUT);
@@ -154,6 +159,7 @@ function Review({ bar, kinds, start, onClose }: Props & { start: Row[] }) {
       {
         onSuccess: () => {
           showToast(t`Shelf saved.`);
+          onAdded?.(wanted.map(({ choice }) => choice));
           onClose();
         },
       },

@@ -35,8 +35,10 @@ export function useShelf(bar: string, draft: Draft, find = "") {
 interface FoundKinds {
   found: readonly string[] | null;
   isUncertain: boolean;
-  /** The search text, if it is the name of a bottle of this kind. */
+  /** The search text, if it is certainly the name of a bottle of this kind. */
   ownName(id: string): string | undefined;
+  /** The kind that the search text may be a bottle of. Adding that bottle needs its ABV. */
+  doubtfulKind: string | null;
 }
 
 /** The ids of the kinds that match a search, best first; null without a search. */
@@ -44,9 +46,10 @@ export function useFoundKinds(bar: string, text: string): FoundKinds {
   const sought = text.trim();
   const { data, isPlaceholderData } = useShelf(bar, NO_DRAFT, sought);
   if (sought === "" || data === undefined || (isPlaceholderData && data.found.length === 0))
-    return { found: null, isUncertain: false, ownName: () => undefined };
-  const ownName = (id: string) => (id === data.found_bottle ? sought : undefined);
-  return { found: data.found, isUncertain: data.found_uncertain, ownName };
+    return { found: null, isUncertain: false, ownName: () => undefined, doubtfulKind: null };
+  const { found, found_uncertain: isUncertain, found_bottle: bottle } = data;
+  const ownName = (id: string) => (id === bottle && !isUncertain ? sought : undefined);
+  return { found, isUncertain, ownName, doubtfulKind: isUncertain ? bottle : null };
 }
 
 /** Sends a list of bottles and gets back their kinds. Nothing changes yet. */

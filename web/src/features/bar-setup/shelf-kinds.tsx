@@ -64,11 +64,11 @@ interface ShelfKindsProps {
 export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: ShelfKindsProps) {
   const [sought, setSought] = useState("");
   const [showsAll, setShowsAll] = useState(false);
-  const { found, isUncertain, ownName } = useFoundKinds(bar, sought);
-  const [adding, setAdding] = useState<{ name: string | undefined } | null>(null);
-  const add = (name: string | undefined) => {
+  const { found, isUncertain, ownName, doubtfulKind } = useFoundKinds(bar, sought);
+  const [adding, setAdding] = useState<{ name: string | undefined; kind: string | undefined } | null>(null);
+  const add = (name: string | undefined, kind?: string) => {
     onAdd();
-    setAdding({ name });
+    setAdding({ name, kind });
   };
   const typedName = sought.trim();
   const given = new Set(kinds.flatMap((kind) => (isTicked(draft, kind) ? kind.gives : [])));
@@ -81,7 +81,9 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
       hint={(draft.ticks[kind.id] === true && draft.names[kind.id]) || hintOf(kind)}
       checked={isTicked(draft, kind)}
       disabled={kind.tracked}
-      onChange={(event) => onTick([kind.id], event.currentTarget.checked, ownName(kind.id))}
+      onChange={({ currentTarget: { checked } }) =>
+        checked && kind.id === doubtfulKind ? add(typedName, kind.id) : onTick([kind.id], checked, ownName(kind.id))
+      }
     />
   );
   return (
@@ -91,7 +93,7 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
         {scanButton}
         <Button aria-haspopup="dialog" onClick={() => add(undefined)}>{t`Add a list`}</Button>
       </FilterBar>
-      {adding !== null && <AddBottles bar={bar} kinds={kinds} name={adding.name} onClose={() => setAdding(null)} />}
+      {adding !== null && <AddBottles bar={bar} kinds={kinds} {...adding} onClose={() => setAdding(null)} />}
       {isUncertain && <UncertainMatch />}
       {found === null ? (
         <>

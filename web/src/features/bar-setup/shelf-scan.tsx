@@ -4,6 +4,7 @@ import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
 import { Notice } from "~/components/states";
 import { ApiProblem, describeError } from "~/lib/problem";
+import { AddBottles } from "./add-bottles";
 import { useBarcodeHolder, useFoundKinds } from "./shelf-api";
 import type { Draft, Kind } from "./shelf-draft";
 import { KindSearch, UncertainMatch } from "./shelf-kinds";
@@ -20,11 +21,14 @@ interface ShelfScanProps {
   Scanner: Scanner;
   /** `code` is null if the bar knows it already. */
   onFound(kind: Kind, code: string | null, ownName?: string): void;
+  /** The dialog that adds a bottle is opening. */
+  onAdd(): void;
 }
 
 /** There is no list of the world's barcodes on a node: the host names each bottle once. */
-export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProps) {
+export function ShelfScan({ bar, kinds, draft, Scanner, onFound, onAdd }: ShelfScanProps) {
   const [isOpen, setIsOpen] = useState(false);
+  const [adding, setAdding] = useState<{ name: string; kind: string; code: string | null } | null>(null);
   const lookUp = useBarcodeHolder(bar);
   const { data: holder, variables: code = "", error } = lookUp;
   const unknown = holder === null ? code : null;
@@ -34,6 +38,11 @@ export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProp
   };
   const finish = (kind: Kind, ownName?: string) => {
     onFound(kind, unknown, ownName);
+    close();
+  };
+  const ask = ({ id }: Kind, name: string) => {
+    onAdd();
+    setAdding({ name, kind: id, code: unknown });
     close();
   };
   const look = (read: string) => {
@@ -59,9 +68,28 @@ export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProp
           {unknown === null ? (
             <Scanner onCode={look} />
           ) : (
-            <NameBottle bar={bar} code={unknown} kinds={kinds.filter((one) => !one.tracked)} onFound={finish} />
+            <NameBottle
+              bar={bar}
+              code={unknown}
+              kinds={kinds.filter((one) => !one.tracked)}
+              onFound={finish}
+              onDoubt={ask}
+            />
           )}
         </Dialog>
+      )}
+      {adding !== null && (
+        <AddBottles
+          bar={bar}
+          kinds={kinds}
+          name={adding.name}
+          kind={adding.kind}
+          onAdded={(ids) => {
+            const kind = kinds.find(({ id }) => ids.includes(id));
+            if (kind !== undefined) onFound({ ...kind, tracked: false }, adding.code);
+          }}
+          onClose={() => setAdding(null)}
+        />
       )}
     </>
   );
@@ -70,11 +98,12 @@ export function ShelfScan({ bar, kinds, draft, Scanner, onFound }: ShelfScanProp
 type NameBottleProps = Pick<ShelfScanProps, "bar" | "kinds"> & {
   code: string;
   onFound(kind: Kind, ownName?: string): void;
+  onDoubt(kind: Kind, name: string): void;
 };
 
-function NameBottle({ bar, code, kinds, onFound }: NameBottleProps) {
+function NameBottle({ bar, code, kinds, onFound, onDoubt }: NameBottleProps) {
   const [sought, setSought] = useState("");
-  const { found, isUncertain, ownName } = useFoundKinds(bar, sought);
+  const { found, isUncertain, ownName, doubtfulKind } = useFoundKinds(bar, sought);
   const offered = found?.flatMap((id) => kinds.filter((kind) => kind.id === id)) ?? kinds;
   return (
     <div className="stack">
@@ -83,7 +112,10 @@ function NameBottle({ bar, code, kinds, onFound }: NameBottleProps) {
       {isUncertain && <UncertainMatch />}
       <div className="cluster">
         {offered.slice(0, SHOWN_MAX).map((kind) => (
-          <Button key={kind.id} onClick={() => onFound(kind, ownName(kind.id))}>
+          <Button
+            key={kind.id}
+            onClick={() => (kind.id === doubtfulKind ? onDoubt(kind, sought.trim()) : onFound(kind, ownName(kind.id)))}
+          >
             {kind.name}
           </Button>
         ))}

@@ -137,7 +137,16 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
             draft={draft}
             onTick={setTicks}
             onAdd={() => setTab(tab)}
-            scanButton={<ShelfScan bar={bar} kinds={kinds} draft={draft} Scanner={Scanner} onFound={takeScanned} />}
+            scanButton={
+              <ShelfScan
+                bar={bar}
+                kinds={kinds}
+                draft={draft}
+                Scanner={Scanner}
+                onFound={takeScanned}
+                onAdd={() => setTab(tab)}
+              />
+            }
           />
           <ShelfAllergens {...allergens} />
         </>

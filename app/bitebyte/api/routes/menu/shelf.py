@@ -30,6 +30,7 @@ from bitebyte.service.menu.shelves import (
     Stocked,
     is_allergen_declared,
     is_tickable,
+    suggested_allergens,
 )
 
 router = Routes("menu")
@@ -62,6 +63,7 @@ class OpeningLevelRequest(RequestModel):
 class BottleRequest(RequestModel):
     """A bottle that keeps its `name`. It counts as `kind`, or else as the kind that its name
     clearly gives. For any other bottle, send its `group` and `abv_permille`: no classic uses it.
+    `abv_permille` is also required if the name has an unknown word or leaves the strength open.
     `packs` and `size_ml` default to the usual ones. If the bar has an ingredient of this name, that
     one is used, and its level stays as it is if it is tracked."""
 
@@ -115,7 +117,8 @@ class ShelfKindAnswer(TypedDict):
     `ingredients` names the bar's ingredients of this kind that are in stock. A `tracked` kind
     follows its quantity and cannot be added or removed; a tracked ingredient in `questions` has
     the same effect. `gives` lists the kinds that can be made from it. `typical_allergens` is
-    model-labelled and must be checked against the bottle; null if brands differ.
+    model-labelled and must be checked against the bottle; null if brands differ, or if the name
+    of an undeclared bottle is not certainly this kind. `allergens_checked` skips such a bottle.
     `allergens_declared`: the bar has made its own declaration, or makes it from a recipe of its
     own. `pack` is the usual one where the bar is; null for kinds that are not counted.
     """
@@ -318,6 +321,7 @@ def _shelf_answer(outlook: ShelfOutlook, language: Language) -> ShelfAnswer:
 def _kind_answer(kind: Kind, stocked: Stocked, language: Language) -> ShelfKindAnswer:
     kept = stocked.kinds.get(kind.name, ())
     there = [one for one in kept if is_in_stock(one.ingredient)]
+    allergens = suggested_allergens(kind, there)
     return {
         "id": kind.name,
         "name": library().name_in(language, kind.name),
@@ -328,7 +332,7 @@ def _kind_answer(kind: Kind, stocked: Stocked, language: Language) -> ShelfKindA
         "tracked": not is_tickable(kept) or stocked.blocking_question(kind.name) is not None,
         "ingredients": [one.ingredient.name for one in there],
         "barcodes": [code for one in kept for code in one.barcodes],
-        "typical_allergens": None if kind.allergens is None else list(kind.allergens),
+        "typical_allergens": None if allergens is None else list(allergens),
         "allergens_declared": bool(kept)
         and all(is_allergen_declared(one) or one.house_made is not None for one in there or kept),
         "pack": pack_answer(usual_pack(kind, stocked.bar.timezone)),
