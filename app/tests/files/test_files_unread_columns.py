@@ -60,6 +60,11 @@ def test_a_column_that_may_matter_is_asked_about(header: str, cell: str, field: 
     assert read(table, stated=MappingOverrides(("#3=ignore",))).products
 
 
+def test_the_question_about_a_column_of_yes_and_no_is_a_sentence() -> None:
+    (error,) = read("name,price,Live\nPils,4,FALSE").errors
+    assert "(FALSE) the `available` column?" in error.message
+
+
 @pytest.mark.parametrize("first", [0, 1])
 @pytest.mark.parametrize("path", ["ingredients/{}/{}", "ingredients[{}].{}", "Ingredient {} {}"])
 def test_numbered_columns_are_paired_by_their_numbers(path: str, first: int) -> None:

@@ -293,7 +293,9 @@ class TableMapping:
         answers = [_answer(name, [column]) for name in (field, *others, IGNORE)]
         values = f" ({', '.join(column.samples)})" if column.samples else ""
         hint = "Confirm or ignore the column" if blocks else "It is ignored unless you say so"
-        message = f"is {column.quoted}{values} the {field}? {hint}"
+        is_flag = any(one.name == field and one.holds == "flag" for one in self.layout.fields)
+        meaning = f"`{field}` column" if is_flag else field
+        message = f"is {column.quoted}{values} the {meaning}? {hint}"
         kind = "stock" if field == "stock" else "unsure"
         self._ask(kind, field, [column], message, answers, blocks=blocks)
 
