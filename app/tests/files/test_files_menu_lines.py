@@ -10,6 +10,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 from measure_corpus import READ, REFUSED, REFUSED_OTHERWISE, spellings
 
+from bitebyte.domain.inventory.ingredient_details import IngredientUnits, parse_conversion
 from bitebyte.domain.menu.import_commands import CreateMenuImport
 from bitebyte.domain.menu.menu_import import MenuImport
 from bitebyte.files.measures.parser import parse_stated_sizes
@@ -116,6 +117,21 @@ def test_what_the_bar_keeps_decides_before_the_file() -> None:
     parsed = read(rows, kept_units={"lime": "piece"})
     assert [error.row for error in parsed.errors] == [2, 3]
     assert "at this bar" in parsed.errors[0].message
+
+
+def test_a_count_of_eggs_or_lemons_uses_the_size_of_one() -> None:
+    sizes = {"eggs": ("egg", "30"), "lemons": ("lemon", "45"), "lemon juice": ("lemon", "45")}
+    parsed = read(
+        "A,One,,1,Eggs,1,,\n,,,,Lemons,juice of 1/2,,\n"
+        "A,Two,,1,Lemons,2,slices,\n,,,,Lemon juice,1,slice,\n",
+        kept_units=dict.fromkeys(sizes, "ml"),
+        conversions={
+            name: IngredientUnits("ul", (parse_conversion("1", unit, ml, "ml", base_unit="ul"),))
+            for name, (unit, ml) in sizes.items()
+        },
+    )
+    bases = [line.quantity and line.quantity.base for line in parsed.lines]
+    assert bases == [30_000, 22_500, 11_250, None]
 
 
 def test_a_part_that_counts_as_a_whole_piece_is_said() -> None:

@@ -28,6 +28,7 @@ from bitebyte.files.measures.numbers import starts_number
 from bitebyte.files.measures.parser import NO_SIZES, Reading, read_measure
 from bitebyte.files.measures.term import MeasureRefused
 from bitebyte.files.measures.tokens import tokenize
+from bitebyte.files.menus.counted_amounts import as_eggs_or_fruit, whole_piece_notes
 from bitebyte.files.money.decimal_numbers import AmbiguousNumber
 from bitebyte.files.tables.column_mapping import MappingOverrides
 from bitebyte.files.tables.headers import phrases, words_of
@@ -167,7 +168,9 @@ def read_amount(
     reading = _read_amount(amount, unit, ingredient, {**sizes, **kept.sizes()})
     is_fluid = reading.quantity.unit == "oz" and "fl" in typed_text(amount, unit).casefold()
     quantity = kept.convert(reading.quantity.amount, "fl oz" if is_fluid else reading.quantity.unit)
-    return reading if quantity is None else msgspec.structs.replace(reading, quantity=quantity)
+    if quantity is None:
+        return as_eggs_or_fruit(reading, ingredient, kept) or reading
+    return msgspec.structs.replace(reading, quantity=quantity)
 
 
 def _in_own_unit(text: str, kept: IngredientUnits) -> Quantity | None:
@@ -256,17 +259,7 @@ class Dimensions:
                 f" here, but in {unit} ({dimension}) {where}. Write a {dimension}, or give this a"
                 f" name of its own"
             )
-        if (
-            quantity.base_unit == "mpc"
-            and quantity.base == _plain_base(quantity)
-            and quantity.unit != unit
-            and "piece" in (unit, quantity.unit)
-        ):
-            line.notes = (
-                *line.notes,
-                f"one {quantity.unit} counts as one {unit}, in which {line.ingredient!r} is counted"
-                f" {where}: write a part, such as 0.125, if that is meant",
-            )
+        line.notes = (*line.notes, *whole_piece_notes(quantity, line.ingredient, unit, where))
         return ""
 
     def judge_substitutes(self, line: PendingLine) -> str:
@@ -291,14 +284,6 @@ class Dimensions:
         base_unit, _ = self._used[folded].most_common(1)[0]
         unit, row = self._first[folded, base_unit]
         return unit, f"in row {row}"
-
-
-def _plain_base(quantity: Quantity) -> int | None:
-    """Returns the amount in base units, ignoring the ingredient's own conversions."""
-    try:
-        return parse_quantity(quantity.amount, quantity.unit).base
-    except QuantityError:
-        return None
 
 
 def _dimension(unit: str) -> str:

@@ -6,7 +6,7 @@ words in another order or spelling. Any other name is matched by its kind (`clas
 
 import functools
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple
 
 import msgspec
@@ -23,7 +23,10 @@ from bitebyte.classics.packs import JUICES
 from bitebyte.classics.shelf import is_in_stock, matched_name
 from bitebyte.classics.vocabulary import is_misspelling, name_words, without_links
 from bitebyte.domain.inventory.ingredient import Ingredient
-from bitebyte.domain.kernel.units import UNITS
+from bitebyte.domain.inventory.ingredient_details import IngredientUnits
+from bitebyte.domain.kernel.units import UNITS, Quantity
+from bitebyte.files.measures.parser import Reading
+from bitebyte.files.menus.counted_amounts import as_eggs_or_fruit
 from bitebyte.files.tables.headers import name_key
 from bitebyte.service.inventory.ingredient_views import IngredientView
 
@@ -88,19 +91,25 @@ class NameMatcher:
         ranked = {one.kept.ingredient.id: one.kept for one in (*similar, *alike)}
         return Found(tuple(ranked.values())[:CANDIDATES_MAX], is_certain=len(certain) == 1)
 
-    def match(self, names: Iterable[tuple[str, str]]) -> tuple[NameMatch, ...]:
+    def match(
+        self, names: Iterable[tuple[str, str]], amounts: Mapping[str, Quantity] | None = None
+    ) -> tuple[NameMatch, ...]:
         """Matches pairs of a name and its required base unit. An empty unit matches any. A file
-        changes much at once, so even a certain match is only suggested until it is remembered."""
+        changes much at once, so even a certain match is only suggested until it is remembered.
+        `amounts` has a recipe amount for each name, if the file has recipes."""
         matches = dict[str, NameMatch]()
         for name, base_unit in names:
             key = name_key(name)
             if key in self._own or key in matches:
                 continue
-            is_remembered = key in self._aliases
+            is_remembered, amount = key in self._aliases, (amounts or {}).get(name)
             fitting = (
                 one.ingredient
                 for one in self.find(name).candidates
-                if is_remembered or not base_unit or is_measured_in(one, base_unit)
+                if is_remembered
+                or not base_unit
+                or is_measured_in(one, base_unit)
+                or (amount and counted_from(one, Reading(amount)))
                 if is_remembered or not (says_alcohol_free(name) and _has_alcohol(one))
             )
             matches[key] = NameMatch(name, next(fitting, None), is_remembered)
@@ -159,6 +168,13 @@ def is_measured_in(kept: IngredientView, base_unit: str) -> bool:
     return kept.ingredient.base_unit == base_unit or any(
         one.unit in UNITS and UNITS[one.unit].base_unit == base_unit for one in conversions
     )
+
+
+def counted_from(kept: IngredientView, reading: Reading) -> Reading | None:
+    """Converts a count of eggs or fruit, if the ingredient is stocked as their volume."""
+    conversions = () if kept.details is None else kept.details.conversions
+    units = IngredientUnits(kept.ingredient.base_unit, conversions)
+    return as_eggs_or_fruit(reading, kept.ingredient.name, units)
 
 
 def _has_alcohol(kept: IngredientView) -> bool:

@@ -155,7 +155,8 @@ class MenuImports:
                 {fold(one.name): digest_of(choices.of(one.id)) for one in products},
             )
             parsed, command = _read(content, bar, options, kept if wants_thresholds else None)
-            return parsed, command, matcher.match(parsed.names)
+            amounts = {line.ingredient: line.quantity for line in parsed.lines if line.quantity}
+            return parsed, command, matcher.match(parsed.names, amounts)
 
         parsed, command, matches = await self._thread.run(caller, read)
         created = await self._backend.propose(caller, command)

@@ -20,6 +20,7 @@ from bitebyte.domain.kernel.units import KNOWN_UNITS, Quantity
 from bitebyte.domain.menu.product_commands import RecipeLineInput
 from bitebyte.domain.menu.product_with_ingredients import RecipeIngredient
 from bitebyte.files.measures.parser import NO_SIZES, Reading
+from bitebyte.files.menus.counted_amounts import whole_piece_notes
 from bitebyte.files.menus.recipe_lines import LineRefused, read_amount
 from bitebyte.read_models.servings import sum_minor
 from bitebyte.service.bars.bars import Bars
@@ -28,7 +29,7 @@ from bitebyte.service.inventory.ingredient_views import (
     kept_ingredients,
     with_details,
 )
-from bitebyte.service.inventory.name_matches import Found, NameMatcher, is_measured_in
+from bitebyte.service.inventory.name_matches import Found, NameMatcher, counted_from, is_measured_in
 from bitebyte.service.inventory.typed_prices import read_price
 from bitebyte.service.inventory.typed_quantities import TypedQuantity, convert, convert_for
 from bitebyte.service.kernel.backend import Backend
@@ -218,7 +219,7 @@ class _Page:
             ]
         except Denied as refusal:
             self.refusals.append(refusal)
-            return ReadLine(name, is_new, candidates=_candidates(found, "") if is_new else ())
+            return ReadLine(name, is_new, candidates=_candidates(found, None) if is_new else ())
         line = RecipeLineInput(
             ingredient_id=ingredient_id,
             amount=quantity.amount,
@@ -230,8 +231,12 @@ class _Page:
             substitute_ids=(*entry.substitute_ids, *substitutes),
         )
         cost = None if known is None else cost_of(quantity.base, known.cost)
-        candidates = _candidates(found, quantity.base_unit) if is_new else ()
-        return ReadLine(name, is_new, line, reading.notes, cost, candidates)
+        candidates = _candidates(found, reading) if is_new else ()
+        stock = self.new.get(fold(name)) if known is None else known.ingredient
+        notes = (
+            () if stock is None else whole_piece_notes(quantity, name, stock.unit, "at this bar")
+        )
+        return ReadLine(name, is_new, line, (*reading.notes, *notes), cost, candidates)
 
     def _amount_of(self, entry: RecipeEntry, match: IngredientView) -> Reading | None:
         """Parses the amount for a matched ingredient. Returns None if it is not measured that way:
@@ -259,11 +264,15 @@ class _Page:
     ) -> Reading:
         if entry.unit:
             typed = TypedQuantity(entry.amount, entry.unit)
-            return Reading(
-                convert(typed, pointer=pointer)
-                if known is None
-                else convert_for(known.ingredient, known.details, typed, pointer=pointer)
-            )
+            if known is None:
+                return Reading(convert(typed, pointer=pointer))
+            try:
+                return Reading(convert_for(known.ingredient, known.details, typed, pointer=pointer))
+            except Denied:
+                with suppress(Denied):
+                    if counted := counted_from(known, Reading(convert(typed, pointer=pointer))):
+                        return counted
+                raise
         pointer = f"{pointer}/amount"
         try:
             reading = read_amount(entry.amount, "", name, NO_SIZES, _measures(known))
@@ -293,9 +302,14 @@ class _Page:
         return made.id
 
 
-def _candidates(found: Found, base_unit: str) -> tuple[str, ...]:
-    fitting = (one for one in found.candidates if not base_unit or is_measured_in(one, base_unit))
-    return tuple(one.ingredient.name for one in fitting)
+def _candidates(found: Found, reading: Reading | None) -> tuple[str, ...]:
+    return tuple(
+        one.ingredient.name
+        for one in found.candidates
+        if reading is None
+        or is_measured_in(one, reading.quantity.base_unit)
+        or counted_from(one, reading)
+    )
 
 
 def _measures(known: IngredientView | None) -> IngredientUnits | None:

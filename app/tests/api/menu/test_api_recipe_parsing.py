@@ -211,3 +211,50 @@ async def test_a_doubtful_name_is_offered_until_the_bar_remembers_it(
     alias = {"name": "Rhubarb gin", "ingredient_id": bar.gin}
     await merchant.send("PUT", f"{path}/ingredient-aliases", alias)
     assert await read("rhubarb gin") == ("Gin", False, [])
+
+
+async def _read_line(merchant: Http, bar: Bar, line: dict[str, str]) -> dict[str, Any]:
+    path = f"/bars/{bar.slug}/recipe-readings"
+    read = await merchant.post(path, {"recipe": [line]}, status=200)
+    assert read["errors"] == [], line
+    return read["lines"][0]
+
+
+@pytest.mark.parametrize(
+    ("shelf", "eggs", "lemons"),
+    [
+        ({"add": ["Egg white", "Lemon juice"], "track": True}, "Egg white", "Lemon juice"),
+        ({"bottles": [{"name": "Eggs"}, {"name": "lemons"}]}, "Eggs", "lemons"),
+    ],
+)
+async def test_eggs_and_lemons_are_counted_from_a_stock_kept_by_volume(
+    merchant: Http, bar: Bar, shelf: dict[str, Any], eggs: str, lemons: str
+) -> None:
+    await merchant.send("PATCH", f"/bars/{bar.slug}/shelf", shelf)
+    for line, name, base in (
+        ({"amount": "1", "ingredient": "egg white"}, eggs, 30_000),
+        ({"amount": "2", "ingredient": "Eggs"}, eggs, 60_000),
+        ({"amount": "1", "unit": "piece", "ingredient": "egg white"}, eggs, 30_000),
+        ({"amount": "juice of 1", "ingredient": "lemon"}, lemons, 45_000),
+        ({"amount": "juice of 1", "ingredient": "lemons"}, lemons, 45_000),
+        ({"amount": "0.5", "unit": "piece", "ingredient": "lemon"}, lemons, 22_500),
+    ):
+        read = await _read_line(merchant, bar, line)
+        assert (read["ingredient"], read["quantity"]["base"]) == (name, base), line
+
+    path = f"/bars/{bar.slug}/menu-imports"
+    menu = "product,price,ingredient,amount\nSour,9,egg,1\nSour,9,lemon,juice of 1\n"
+    headers = {"Content-Type": "text/csv"}
+    upload = (await merchant.send("POST", path, content=menu.encode(), headers=headers)).json()
+    assert [one["ingredient"] for one in upload["matches"]] == [eggs, lemons]
+
+
+async def test_a_wedge_says_how_much_of_the_fruit_it_uses(merchant: Http, bar: Bar) -> None:
+    bottles = [{"name": "limes"}, {"name": "lemons"}]
+    await merchant.send("PATCH", f"/bars/{bar.slug}/shelf", {"bottles": bottles})
+    for amount in ({"amount": "1 wedge"}, {"amount": "1", "unit": "wedge"}):
+        lime = await _read_line(merchant, bar, {"ingredient": "lime", **amount})
+        assert lime["notes"][0].startswith("one wedge counts as one piece, in which 'limes'")
+        lemon = await _read_line(merchant, bar, {"ingredient": "lemon", **amount})
+        assert (lemon["ingredient"], lemon["quantity"]["base"]) == ("lemons", 5_625)
+        assert lemon["notes"] == ["one wedge is taken as 1/8 lemon"]
