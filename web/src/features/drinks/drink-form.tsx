@@ -89,15 +89,15 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
     );
   };
 
-  const sent = save.variables === undefined ? [] : filledLines(save.variables.typed).map((line) => line.key);
+  const sent = save.variables === undefined ? [] : filledLines(save.variables.typed);
   const newsOf = (line: TypedLine): LineNews => {
     const place = news?.keys.indexOf(line.key) ?? -1;
-    const refused = sent.indexOf(line.key);
+    const sentAt = sent.findIndex((one) => JSON.stringify(one) === JSON.stringify(line));
+    const refusal = errorBelow(problem?.errors, sentAt);
     return {
       read: reading?.lines[place],
-      error:
-        (line.amount.trim() === "" ? undefined : errorBelow(reading?.errors, place)) ??
-        errorBelow(problem?.errors, refused),
+      error: (line.amount.trim() === "" ? undefined : errorBelow(reading?.errors, place)) ?? refusal,
+      isRefused: refusal !== undefined,
     };
   };
 

@@ -158,6 +158,22 @@ it("shows an error at its field, and begins another attempt after it", async () 
   expect(saves[0]?.key).not.toBe(saves[1]?.key);
 });
 
+it("shows a refused line's error while the line has the focus, until it is edited", async () => {
+  const errors = [{ pointer: "/recipe/0/amount", message: "must be a volume" }];
+  answerSave = () => Response.json({ code: "validation_failed", detail: "Bad.", errors }, { status: 422 });
+  const form = await open();
+  void form.type("Amount 1", "1");
+  void form.type("Ingredient 1", "Gin");
+  act(() => form.field("Amount 1")?.focus());
+  await form.save();
+  await waitFor(() => expect(form.field("Amount 1")?.getAttribute("aria-invalid")).toBe("true"));
+  const line = form.place.querySelector("[data-testid=recipe-line]");
+  expect(line?.textContent).toContain("a volume");
+  void form.type("Amount 1", "1 cl");
+  act(() => form.field("Name")?.focus());
+  expect(line?.textContent).not.toContain("a volume");
+});
+
 it("sends only what was changed, and shows what somebody else has made of the same", async () => {
   answerSave = () => Response.json({ code: "stale_version", detail: "Stale." }, { status: 412 });
   stored = { ...NEGRONI, version: 2, price_minor: 1200 };

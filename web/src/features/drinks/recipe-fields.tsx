@@ -18,6 +18,8 @@ export interface LineNews {
   read?: Reading["lines"][number] | undefined;
   /** What is wrong with it. */
   error?: string | undefined;
+  /** Whether the last save was refused for this line, as it is still typed. */
+  isRefused?: boolean;
 }
 
 interface RecipeFieldsProps {
@@ -67,7 +69,7 @@ function LineFields({ line, number, ingredients, currency, news, onEdit, onRemov
   const id = useId();
   const [isHere, setIsHere] = useState(false);
   const [isOpen, setIsOpen] = useState(line.isOptional || line.isGarnish || line.substitutes !== "");
-  const isBad = news.error !== undefined && !isHere; // Half a word is no mistake yet.
+  const isBad = news.error !== undefined && (news.isRefused === true || !isHere); // Half a word is no mistake yet.
   const note = isBad ? news.error : describeLine(line, news, currency);
   const name = line.ingredient.trim() || t`ingredient ${number}`;
   const candidates = news.read?.candidates ?? [];
