@@ -19,7 +19,12 @@ interface ShelfAllergensProps {
 }
 
 function undeclaredOf(kinds: readonly Kind[], draft: Draft): Kind[] {
-  return kinds.filter((kind) => isTicked(draft, kind) && !kind.allergens_declared);
+  const undeclared = kinds.filter((kind) => isTicked(draft, kind) && !kind.allergens_declared);
+  // Limes are also the ingredient of lime juice, and have one label.
+  const firstWith = (name: string) => undeclared.find(({ ingredients }) => ingredients.includes(name));
+  return undeclared.filter(
+    (kind) => kind.ingredients.length === 0 || kind.ingredients.some((name) => firstWith(name) === kind),
+  );
 }
 
 /** The ids of the selected kinds whose typical allergens the host can confirm. */

@@ -4,7 +4,9 @@ import { Button } from "~/components/button";
 import { Chip, Chips } from "~/components/chips";
 import { FilterBar, Search } from "~/components/staff/filter-bar";
 import { Notice } from "~/components/states";
+import { foldedWords } from "~/lib/fold";
 import { joinNames } from "~/lib/lists";
+import { useStockLevels } from "~/lib/stock-levels";
 import { AddBottles } from "./add-bottles";
 import { useFoundKinds } from "./shelf-api";
 import { isTicked, type Draft, type Kind } from "./shelf-draft";
@@ -27,6 +29,12 @@ function nameGroups(): [Kind["group"], string][] {
 function hintOf({ name, id, ingredients, tracked, in_stock: isThere }: Kind): string {
   const brands = ingredients.filter((own) => own !== name && own !== id);
   return joinNames(tracked && !isThere ? [...brands, t`tracked in Stock`] : brands);
+}
+
+/** Whether each word of the search text starts a word of the name. */
+export function isNameFound(name: string, sought: string): boolean {
+  const [words, typed] = [foldedWords(name), foldedWords(sought)];
+  return typed.length > 0 && typed.every((start) => words.some((word) => word.startsWith(start)));
 }
 
 interface KindSearchProps {
@@ -71,6 +79,11 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
     setAdding({ name, kind });
   };
   const typedName = sought.trim();
+  // The search for kinds does not know the names that the host has given to bottles.
+  const ownBottles = (useStockLevels(bar).data ?? []).filter(
+    ({ name }) =>
+      isNameFound(name, sought) && (found?.length === 0 || !kinds.some((kind) => kind.ingredients.includes(name))),
+  );
   const given = new Set(kinds.flatMap((kind) => (isTicked(draft, kind) ? kind.gives : [])));
   const isShown = (kind: Kind) =>
     showsAll || kind.common || ((kind.in_stock || kind.id in draft.ticks) && !given.has(kind.id));
@@ -95,6 +108,13 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
       </FilterBar>
       {adding !== null && <AddBottles bar={bar} kinds={kinds} {...adding} onClose={() => setAdding(null)} />}
       {isUncertain && <UncertainMatch />}
+      {found !== null && ownBottles.length > 0 && (
+        <Chips legend={t`Shelf`}>
+          {ownBottles.map(({ ingredient_id: id, name, state }) => (
+            <Chip key={id} label={name} checked={state !== "out"} disabled />
+          ))}
+        </Chips>
+      )}
       {found === null ? (
         <>
           {nameGroups().map(([group, legend]) => {
@@ -110,7 +130,7 @@ export function ShelfKinds({ bar, kinds, draft, scanButton, onTick, onAdd }: She
           {!showsAll && <Button onClick={() => setShowsAll(true)}>{t`Show all ingredients`}</Button>}
         </>
       ) : found.length === 0 ? (
-        <p role="status">{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>
+        ownBottles.length === 0 && <p role="status">{t`No match. Try what the bottle is, such as gin or dark rum.`}</p>
       ) : (
         <Chips legend={isUncertain ? t`Is it one of these?` : t`Counts as`}>
           {found.flatMap((id) => kinds.filter((kind) => kind.id === id).map(chip))}
