@@ -89,6 +89,7 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
         },
       },
     );
+  const adding = { bar, kinds, draft, onAdd: () => setTab(tab) };
   const allergens = { kinds, draft, onChange: (checked: readonly string[]) => setDraft({ ...draft, checked }) };
   const hasAllergenStep =
     isEmpty && own.data.kind === "home" && checkableIds(kinds, draft).some((id) => !draft.checked.includes(id));
@@ -132,21 +133,9 @@ export function ShelfView({ bar, isEmpty, levels, Scanner, onDone }: ShelfViewPr
         <>
           <Hint>{t`Select what you have. Each counts as one full bottle, unless you choose another amount.`}</Hint>
           <ShelfKinds
-            bar={bar}
-            kinds={kinds}
-            draft={draft}
+            {...adding}
             onTick={setTicks}
-            onAdd={() => setTab(tab)}
-            scanButton={
-              <ShelfScan
-                bar={bar}
-                kinds={kinds}
-                draft={draft}
-                Scanner={Scanner}
-                onFound={takeScanned}
-                onAdd={() => setTab(tab)}
-              />
-            }
+            scanButton={<ShelfScan {...adding} Scanner={Scanner} onFound={takeScanned} />}
           />
           <ShelfAllergens {...allergens} />
         </>
