@@ -4,6 +4,7 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
+from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.view import View, find, find_or
@@ -40,7 +41,7 @@ def tells_apart(view: View, pair: Pair, product: Product) -> bool:
 
 
 def move_drink(
-    changes: Changeset, command: Command[object], pair: Pair, product: Product
+    changes: Changeset, command: Command[Ingredient], pair: Pair, product: Product
 ) -> Product:
     """Stores and returns the product with the target in place of the source."""
     recipe, groups = moved_recipe(pair, product.recipe), _groups(changes, product)
