@@ -52,7 +52,7 @@ class Ingredient(Entity, frozen=True, array_like=True, gc=False):
     version: int = 1
     """Incremented by edits but not by stock changes, so that an order cannot make an edit stale."""
     shortfall: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
-    """What open orders need beyond the stock on hand. Incoming stock covers it first."""
+    """The quantity that open orders need beyond `on_hand`. Incoming stock covers it first."""
     counted_at_ms: Annotated[int, Since(SHORTFALL_LEVEL)] = 0
     """When the level was last counted or known to be zero. Earlier pours cannot be returned."""
     last_correction: Annotated[str, Since(SHORTFALL_LEVEL)] = ""

@@ -17,7 +17,7 @@ from typing import Final, Literal, NamedTuple, TypeVar
 T = TypeVar("T")
 Amount = int | Fraction
 Recounted = Literal["no", "maybe", "yes"]
-"""Whether somebody has established a level since an event. That level includes any mistake in the
+"""Whether staff have set the stock level since an event. That level includes any mistake in the
 event, so taking the event back must not change it. A rough statement leaves this open."""
 
 REFUSED: Final = None
@@ -74,7 +74,7 @@ class Shelf:
     batches: int = 0
     has_soda: bool = True
     vermouth: int | None = None
-    """None until somebody ticks it."""
+    """The stock of vermouth, or None until the host selects it on the shelf."""
     spare: int = 0
     """The stock that is on the shelf under another name, until the two are merged."""
     tickets: tuple[Ticket, ...] = ()

@@ -53,7 +53,7 @@ export function SaveFailure({ error, names }: { error: unknown; names: Names }) 
   );
 }
 
-/** What is wrong with anything in the recipe line at `place`. */
+/** Finds the errors of the recipe line at `place`, in any of its fields. */
 export function errorBelow(
   errors: readonly { pointer: string; message: string }[] | undefined,
   place: number,
