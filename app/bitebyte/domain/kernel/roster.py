@@ -15,7 +15,7 @@ CLUSTER_ROW_ID: Final = "cluster"
 """The id of the only `Cluster` row."""
 
 LEVEL_FIRST: Final = 1
-LEVEL_NEWEST: Final = 11
+LEVEL_NEWEST: Final = 12
 """The highest command level that this version supports. A command or optional field that older
 versions cannot read gets a new level, and is proposed only once all members support that level."""
 
