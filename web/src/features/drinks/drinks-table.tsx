@@ -13,6 +13,7 @@ import { describeError } from "~/lib/problem";
 import { useChangeDrink, type Product, type Report } from "./api";
 import styles from "./drinks.module.css";
 import { useIngredientNames } from "./editor-api";
+import type { SelectionState } from "./use-selection";
 
 const PICTURE_PX = 36;
 const price = (one: Product) => (one.needs_price ? null : one.price_minor);
@@ -24,9 +25,11 @@ interface DrinksTableProps {
   report: Report;
   /** Only owners can edit a drink. All staff can mark one as sold out. */
   isOwner: boolean;
+  selection: SelectionState;
 }
 
-export function DrinksTable({ bar, products, report, isOwner }: DrinksTableProps) {
+export function DrinksTable({ bar, products, report, isOwner, selection }: DrinksTableProps) {
+  const isSelecting = selection.ids !== null;
   const isParty = usePartyMode(bar);
   const names = useIngredientNames(bar);
   const reports = new Map(report.products.map((one) => [one.product_id, one]));
@@ -35,6 +38,7 @@ export function DrinksTable({ bar, products, report, isOwner }: DrinksTableProps
   const showName = (one: Product) => (
     <DrinkName
       product={one}
+      selection={selection}
       report={reports.get(one.id)}
       ingredients={one.recipe.flatMap(({ ingredient_id: id }) => names?.get(id) ?? [])}
     />
@@ -46,7 +50,8 @@ export function DrinksTable({ bar, products, report, isOwner }: DrinksTableProps
       rows={products}
       keyOf={({ id }) => id}
       targetOf={({ id, name }) =>
-        isOwner && {
+        isOwner &&
+        !isSelecting && {
           label: t`Edit ${name}`,
           link: { to: "/work/$bar/drinks/$productId", params: { bar, productId: id } },
         }
@@ -70,7 +75,7 @@ export function DrinksTable({ bar, products, report, isOwner }: DrinksTableProps
           isOptional: true,
         },
         !isParty && { label: t`Price`, value: price, show: (one) => money(price(one)), isNumeric: true },
-        { label: t`More actions`, show: showActions, isControl: true },
+        !isSelecting && { label: t`More actions`, show: showActions, isControl: true },
       ]}
     />
   );
@@ -80,12 +85,24 @@ interface DrinkNameProps {
   product: Product;
   report: Report["products"][number] | undefined;
   ingredients: string[];
+  selection: SelectionState;
 }
 
-function DrinkName({ product, report, ingredients }: DrinkNameProps) {
-  const { name, image, status, choice_groups: groups = [] } = product;
+function DrinkName({ product, report, ingredients, selection }: DrinkNameProps) {
+  const { id, name, image, status, choice_groups: groups = [] } = product;
+  const Wrapper = selection.ids ? "label" : "span";
   return (
-    <span className={styles.drink}>
+    <Wrapper className={styles.drink}>
+      {selection.ids && (
+        <input
+          type="checkbox"
+          className={styles.tick}
+          data-row-target
+          aria-label={name}
+          checked={selection.ids.has(id)}
+          onChange={(event) => selection.set([id], event.currentTarget.checked)}
+        />
+      )}
       {image ? (
         <img src={image.small} width={PICTURE_PX} height={PICTURE_PX} loading="lazy" alt="" />
       ) : (
@@ -98,7 +115,7 @@ function DrinkName({ product, report, ingredients }: DrinkNameProps) {
         {groups.length > 0 && <Hint>{joinNames(groups)}</Hint>}
         {!!report?.missing.length && <Hint>{describeMissing(report)}</Hint>}
       </span>
-    </span>
+    </Wrapper>
   );
 }
 

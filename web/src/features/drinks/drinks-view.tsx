@@ -1,5 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { useState, type ReactNode } from "react";
+import { Button } from "~/components/button";
 import { FilterBar, Search, Segments } from "~/components/staff/filter-bar";
 import { Hint, Loaded } from "~/components/staff/section";
 import { Notice } from "~/components/states";
@@ -11,6 +12,8 @@ import { useDrinks, type Moved, type Product, type Report } from "./api";
 import { DrinksTable } from "./drinks-table";
 import { MovedDrinks } from "./moved-drinks";
 import { groupBySection } from "./order";
+import { SelectionBar, type Selection } from "./selection-bar";
+import { useSelection } from "./use-selection";
 
 const UNLOCKS_SHOWN_MAX = 3;
 
@@ -19,6 +22,8 @@ interface DrinksViewProps {
   isOwner: boolean;
   /** What a bar without drinks shows. */
   empty: ReactNode;
+  /** Further buttons for the selection bar, from other features. */
+  selectionActions?(selection: Selection): ReactNode;
 }
 
 /** Everything that the bar sells, in the order in which guests read it. */
@@ -36,9 +41,11 @@ function FilteredDrinks({
   products,
   report,
   moved,
+  selectionActions,
 }: Omit<DrinksViewProps, "empty"> & { products: Product[]; report: Report; moved: Moved[] }) {
   const [query, setQuery] = useState("");
   const [filter, setFilter] = useState<"all" | "unavailable" | "archived">("all");
+  const selection = useSelection();
   const isParty = usePartyMode(bar);
   const isHome = useIsHome(bar);
   const all = groupBySection(products.filter(({ status }) => status !== "archived")).flatMap((one) => one.products);
@@ -49,11 +56,14 @@ function FilteredDrinks({
   const shown = { all, unavailable, archived }[filter].filter(({ name, section }) =>
     fold(`${name} ${section}`).includes(words),
   );
+  const { ids, close } = selection;
+  const selected = [...all, ...archived].filter(({ id }) => ids?.has(id));
   return (
     <>
       <MovedDrinks bar={bar} products={products} moved={moved} />
       <FilterBar>
         <Search label={t`Find a drink`} value={query} onChange={setQuery} />
+        {isOwner && <Button onClick={ids ? close : selection.open}>{ids ? t`Cancel` : t`Select`}</Button>}
         <Segments
           label={t`Show`}
           value={filter}
@@ -68,9 +78,23 @@ function FilteredDrinks({
       {isParty && !isHome && <Hint>{t`Party mode is on: drinks are free, and no prices are shown.`}</Hint>}
       {filter === "unavailable" && <Hint>{t`Sold-out drinks stay on the menu but can’t be ordered.`}</Hint>}
       {shown.length > 0 ? (
-        <DrinksTable bar={bar} products={shown} report={report} isOwner={isOwner} />
+        <DrinksTable bar={bar} products={shown} report={report} isOwner={isOwner} selection={selection} />
       ) : (
         <p className="aside">{t`No results.`}</p>
+      )}
+      {ids && (
+        <SelectionBar
+          count={selected.length}
+          isAllSelected={shown.length > 0 && shown.every(({ id }) => ids.has(id))}
+          onSelectAll={(isSelected) =>
+            selection.set(
+              shown.map(({ id }) => id),
+              isSelected,
+            )
+          }
+        >
+          {selectionActions?.({ products: selected, close })}
+        </SelectionBar>
       )}
       <Unlocks report={report} />
     </>
