@@ -310,6 +310,7 @@ class Scenario:
         sections = [{"name": "Soft", "product_ids": [cola["id"]]}]
         await self.ask("PUT", f"{BAR}/menu-order", {"sections": sections})
         await self.ask("PATCH", f"/api/v1/products/{cola['id']}", {"section": "Sodas"})
+        await self.ask("PATCH", f"/api/v1/products/{cola['id']}", {"garnish": "Lime wheel"})
         await self.ask("PUT", f"/api/v1/me/favourites/{cola['id']}", token=self.guest)
         daiquiri = {"name": "Daiquiri", "recipeIngredient": ["60 ml Rum", "20 ml Lime"]}
         await self._import({"@context": "https://schema.org", "@type": "Recipe"} | daiquiri)

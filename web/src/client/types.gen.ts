@@ -5190,6 +5190,10 @@ export type ProductAnswer = {
      */
     eighty_sixed: boolean;
     /**
+     * Garnish
+     */
+    garnish: string;
+    /**
      * Glass
      */
     glass: string;
@@ -5324,6 +5328,10 @@ export type ProductPatch = {
      */
     eighty_sixed?: boolean | null;
     /**
+     * Garnish
+     */
+    garnish?: string | null;
+    /**
      * Glass
      */
     glass?: string | null;
@@ -5441,6 +5449,10 @@ export type ProductRequest = {
      * Description
      */
     description?: string;
+    /**
+     * Garnish
+     */
+    garnish?: string | null;
     /**
      * Glass
      */

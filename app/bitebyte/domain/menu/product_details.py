@@ -1,10 +1,11 @@
-"""Optional product details: glass, method, ABV, tags, allergens, translations and hours."""
+"""Optional product details: glass, garnish, method, ABV, tags, allergens, translations, hours."""
 
-from typing import Final
+from typing import Annotated, Final
 
 import msgspec
 
 from bitebyte.domain.kernel.allergens import ALLERGENS
+from bitebyte.domain.kernel.optional_fields import Since
 
 TAGS_MAX: Final = 20
 TAG_LENGTH_MAX: Final = 40
@@ -12,7 +13,8 @@ HOURS_MAX: Final = 14
 """The maximum number of time spans per week, enough for two a day."""
 TRANSLATIONS_MAX: Final = 4
 WORDS_LENGTH_MAX: Final = 80
-"""The maximum length of the glass and method fields, in characters."""
+"""The maximum length of the glass, garnish and method fields, in characters."""
+GARNISH_LEVEL: Final = 12
 ABV_PERMILLE_MAX: Final = 1_000
 
 DAY_MINUTES: Final = 24 * 60
@@ -59,6 +61,8 @@ class ProductDetails(msgspec.Struct, frozen=True, array_like=True, gc=False):
     translations: tuple[Translation, ...] = ()
     hours: tuple[WeeklyHours, ...] = ()
     """The serving hours. Empty means whenever the bar is open."""
+    garnish: Annotated[str, Since(GARNISH_LEVEL)] = ""
+    """An instruction for the bartender. Only a recipe line counts towards stock and allergens."""
 
 
 NO_DETAILS: Final = ProductDetails()
@@ -75,6 +79,7 @@ class DetailsChange(msgspec.Struct, frozen=True, gc=False, kw_only=True, omit_de
     allergens: tuple[str, ...] | None = None
     translations: tuple[Translation, ...] | None = None
     hours: tuple[WeeklyHours, ...] | None = None
+    garnish: Annotated[str | None, Since(GARNISH_LEVEL)] = None
 
 
 def change_details(before: ProductDetails, change: DetailsChange | None) -> ProductDetails:

@@ -5,6 +5,7 @@
     "translations": [{"locale": "de", "name": "...", "description": "..."}]
 
 Cells look like `24.5`, `sour; classic` or `fri sat 18:00-02:00`. Tables have no translations.
+The JSON field `garnish` is the column `garnish_text`, because the column `garnish` marks a line.
 """
 
 import re
@@ -34,9 +35,9 @@ T = TypeVar("T")
 
 DAYS: Final = ("mon", "tue", "wed", "thu", "fri", "sat", "sun")
 DETAIL_FIELDS: Final = (
-    "glass", "method", "abv_permille", "tags", "allergens", "hours", "translations",
+    "glass", "method", "abv_permille", "tags", "allergens", "hours", "translations", "garnish",
 )  # fmt: skip
-DETAIL_COLUMNS: Final = ("glass", "method", "abv", "tags", "allergens", "hours")
+DETAIL_COLUMNS: Final = ("glass", "method", "abv", "tags", "allergens", "hours", "garnish_text")
 
 _PERCENT: Final = re.compile(
     r"([0-9]{1,3}(?:[.,][0-9]{0,20})?|[.,][0-9]{1,20}) ?%?(?: ?(?:vol\.?|abv))?", re.IGNORECASE
@@ -68,6 +69,7 @@ class _Translation(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 class _Document(msgspec.Struct, frozen=True):
     glass: str | None = None
     method: str | None = None
+    garnish: str | None = None
     abv_permille: int | None = None
     tags: list[str] | None = None
     allergens: list[str] | None = None
@@ -96,6 +98,7 @@ def read_details(fields: dict[str, Any]) -> DetailsChange | None:
     return details_change(
         glass=document.glass,
         method=document.method,
+        garnish=document.garnish,
         abv_permille=document.abv_permille,
         clears_abv="abv_permille" in said and document.abv_permille is None,
         tags=document.tags,
@@ -115,6 +118,7 @@ def details_change(
     allergens: Sequence[str] | None,
     hours: Sequence[tuple[Sequence[str], str, str]] | None,
     translations: Sequence[tuple[str, str, str]] | None,
+    garnish: str | None = None,
 ) -> DetailsChange:
     """Validates raw values and builds a change. `hours` are (days, start, end), and `translations`
     are (language, name, description). Raises DetailsError."""
@@ -122,6 +126,7 @@ def details_change(
         DetailsChange(
             glass=_text("glass", glass, WORDS_LENGTH_MAX),
             method=_text("method", method, WORDS_LENGTH_MAX),
+            garnish=_text("garnish", garnish, WORDS_LENGTH_MAX),
             abv_permille=abv_permille,
             clears_abv=clears_abv,
             tags=_each(tags, parse_tag),
@@ -137,6 +142,7 @@ def write_details(details: ProductDetails) -> dict[str, Any]:
     document: dict[str, Any] = {
         "glass": details.glass,
         "method": details.method,
+        "garnish": details.garnish,
         "abv_permille": details.abv_permille,
         "tags": list(details.tags),
         "allergens": list(details.allergens),
@@ -166,6 +172,7 @@ def read_cells(cells: dict[str, str]) -> DetailsChange | None:
         DetailsChange(
             glass=_text("glass", cells.get("glass"), WORDS_LENGTH_MAX),
             method=_text("method", cells.get("method"), WORDS_LENGTH_MAX),
+            garnish=_text("garnish_text", cells.get("garnish_text"), WORDS_LENGTH_MAX),
             abv_permille=parse_abv(abv) if abv else None,
             clears_abv="abv" in cells and not abv,
             tags=_each(_parts(cells.get("tags")), parse_tag),
@@ -181,6 +188,7 @@ def write_cells(details: ProductDetails) -> dict[str, str]:
     return {
         "glass": details.glass,
         "method": details.method,
+        "garnish_text": details.garnish,
         "abv": "" if abv is None else f"{abv // 10}.{abv % 10}".removesuffix(".0"),
         "tags": "; ".join(details.tags),
         "allergens": "; ".join(details.allergens),

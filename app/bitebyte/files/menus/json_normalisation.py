@@ -73,8 +73,10 @@ def _tidy(value: Any, field: str = "") -> Any:
     if isinstance(value, list):
         return [_tidy(one, field) for one in cast("list[Any]", value)]
     if isinstance(value, dict):
+        # A product's `garnish` is a text, and a recipe line's is a flag.
+        forms = {"garnish": "name"} if field == "products" else {}
         return {
-            name: _tidy(one, name)
+            name: _tidy(one, forms.get(name, name))
             for name, one in cast("Object", value).items()
             if (one is not None or name in _MEANS_NOTHING) and not name.startswith(("$", "_", "@"))
         }

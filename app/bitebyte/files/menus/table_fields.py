@@ -4,7 +4,7 @@ import re
 from typing import Final
 
 from bitebyte.files.tables.column_mapping import Column, Field, Layout, TableMapping
-from bitebyte.files.tables.columns import ON_SALE
+from bitebyte.files.tables.columns import FLAGS, ON_SALE
 from bitebyte.files.tables.headers import SIZE_WORDS, UNIT_WORDS, Words, words_of
 
 _PLAIN: Final = ("glass", "method", "tags", "allergens", "choices")
@@ -42,6 +42,7 @@ _FIELDS: Final = (
     Field("unit", ("unit",), repeats=True),
     Field("servings", ("servings",), "number", is_vital=True),
     Field("abv", ("abv",), "number", is_vital=True),
+    Field("garnish_text", ("garnish text", "garnish")),
     *(
         Field(name, (name,), repeats=name in {*LISTS, *LINE_FLAGS})
         for name in (*_PLAIN, "hours", *_OF_RECIPES[:3], "brand")
@@ -100,6 +101,7 @@ def _settle(mapping: TableMapping) -> None:
     _choose_flags(mapping)
     for name in ("description", "currency", "hours", *_PLAIN):
         mapping.choose(name, fits=lambda one: is_used(one) and not _is_price_of_size(one))
+    mapping.choose("garnish_text", fits=_names_garnishes)
     mapping.choose("abv", fits=lambda one: is_used(one) and _may_be_strengths(one))
     if mapping.of("ingredient") or mapping.is_asked("ingredient"):
         _choose_recipes(mapping)
@@ -172,6 +174,15 @@ def ingredient_in_header(column: Column) -> str:
     """Returns the ingredient in a header such as `Gin (ml)`, or "" for any other header."""
     is_one = column.heading.meaning == "measure" and not column.heading.is_leading
     return _LAST_WORD.sub("", column.header) if is_one else ""
+
+
+def _names_garnishes(column: Column) -> bool:
+    """Tells a `Garnish` column of words ("Orange twist") from one that marks recipe lines."""
+    if column.heading.meaning == "garnish text":
+        return True
+    flags = [FLAGS.get(one.casefold()) for one in column.filled]
+    has_words = None in flags and True not in flags
+    return has_words and not column.heading.is_numbered
 
 
 def _may_be_strengths(column: Column) -> bool:

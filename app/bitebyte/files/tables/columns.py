@@ -14,6 +14,7 @@ COLUMNS: Final[tuple[str, ...]] = (
 )
 MORE_COLUMNS: Final[tuple[str, ...]] = (
     "glass", "method", "abv", "tags", "allergens", "hours", "garnish", "substitutes", "choices",
+    "garnish_text",
 )  # fmt: skip
 """Exported only if the menu uses them. Importing a file without one leaves that field unchanged."""
 

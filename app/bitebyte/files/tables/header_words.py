@@ -145,6 +145,7 @@ MEANINGS: Final = {
     "hours": "hours, served, availability, zeiten, horaires, horario, orari",
     "garnish": "garnish, is garnish, deko, dekoration, garnitur, garniture, guarnición,"
     " guarnizione",
+    "garnish text": "garnish text",
     "substitutes": "substitutes, substitute, alternatives, ersatz, substituts, sustitutos,"
     " sostituti",
     "choices": "choices",

@@ -147,6 +147,33 @@ def test_details_survive_files_byte_for_byte_and_old_files_leave_them(scene: Bar
     assert to_json(*contents(other)) == as_json
 
 
+@pytest.mark.parametrize("garnish", ["Orange twist", "yes", "1"])
+def test_a_garnish_text_survives_export_and_import(scene: BarScene, garnish: str) -> None:
+    scene.upgrade()
+    drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
+    change = DetailsChange(garnish=garnish)
+    scene.accepted(scene.say(UpdateProduct, product_id=drink, details=change))
+    for parsed in (
+        parse_csv(to_csv(*contents(scene)).encode(), currency="EUR"),
+        parse_json(to_json(*contents(scene)).encode(), currency="EUR"),
+    ):
+        assert parsed.errors == ()
+        assert change_details(NO_DETAILS, parsed.products[0].details).garnish == garnish
+
+
+@pytest.mark.parametrize(
+    ("cell", "text", "is_line_garnish"),
+    [("Orange twist", "Orange twist", False), ("yes", "", True)],
+)
+def test_a_garnish_column_holds_either_words_or_flags(
+    cell: str, text: str, is_line_garnish: bool
+) -> None:
+    table = f"product,price,ingredient,amount,unit,Garnish\nNegroni,9,Gin,30,ml,{cell}\n"
+    (drink,) = parse_csv(table.encode(), currency="EUR").products
+    assert change_details(NO_DETAILS, drink.details).garnish == text
+    assert drink.lines[0].is_garnish == is_line_garnish
+
+
 def test_cells_and_fields_are_read_as_they_are_written() -> None:
     details = change_details(NO_DETAILS, FULL)
     assert change_details(NO_DETAILS, read_details(write_details(details))) == details

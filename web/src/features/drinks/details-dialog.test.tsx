@@ -28,6 +28,7 @@ const OPENED: Product = {
   translations: [],
   glass: "coupe",
   method: "shake",
+  garnish: "",
   abv_permille: 125,
   tags: ["sour"],
   allergens: ["eggs"],

@@ -76,6 +76,7 @@ export function fieldName(field: string, isStock: boolean): string {
     hours: t`Serving hours`,
     optional: t`Optional`,
     garnish: t`Garnish`,
+    garnish_text: t`Garnish (text)`,
     substitutes: t`Substitutes`,
     brand: t`Brand`,
     barcode: t`Barcode`,

@@ -147,6 +147,7 @@ class ProductAnswer(TypedDict):
     servings_left: int | None
     glass: str
     method: str
+    garnish: str
     abv_permille: int | None
     tags: list[str]
     allergens: list[str]

@@ -54,6 +54,12 @@ class DetailsRequest(RequestModel):
 
     glass: Words | None = None
     method: Words | None = None
+    garnish: (
+        Annotated[
+            Words, Field(description="Shown to staff. It does not affect stock or allergens.")
+        ]
+        | None
+    ) = None
     abv_permille: (
         Annotated[
             int,
@@ -88,6 +94,7 @@ class DetailsRequest(RequestModel):
             change = details_change(
                 glass=self.glass,
                 method=self.method,
+                garnish=self.garnish,
                 abv_permille=self.abv_permille,
                 # Null clears the ABV, but leaves the lists and texts unchanged.
                 clears_abv="abv_permille" in self.model_fields_set and self.abv_permille is None,
