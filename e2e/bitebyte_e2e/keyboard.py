@@ -22,8 +22,9 @@ _FOCUSED = """async () => {
   });
   const box = (label?.contains(focused) ? label : focused).getBoundingClientRect();
   const isOnTop = [0.1, 0.5, 0.9].some((across) => [0.1, 0.5, 0.9].some((down) => {
-    const top = document.elementFromPoint(box.x + across * box.width, box.y + down * box.height);
-    return top !== null && (focused.contains(top) || top.contains(focused) || label?.contains(top));
+    const top = document.elementsFromPoint(box.x + across * box.width, box.y + down * box.height)
+      .find((one) => !one.matches("[data-tap-cover]"));
+    return !!top && (focused.contains(top) || top.contains(focused) || label?.contains(top));
   }));
   return { name: name.split("\\n").at(-1).trim(), hasOutline, isOnTop };
 }"""

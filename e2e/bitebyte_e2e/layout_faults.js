@@ -104,7 +104,9 @@ async () => {
     const isReachable = ["center", "end", "start"].some((block) => {
       control.scrollIntoView({ block, inline: "center", behavior: "instant" });
       return [...control.getClientRects()].some(({ x, y, width, height }) => {
-        const hit = document.elementFromPoint(x + width / 2, y + height / 2);
+        const hit = document
+          .elementsFromPoint(x + width / 2, y + height / 2)
+          .find((one) => !one.matches("[data-tap-cover]"));
         return (control.closest("label") ?? control).contains(hit);
       });
     });

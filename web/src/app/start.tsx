@@ -7,6 +7,7 @@ import { prepareDialogs } from "~/components/dialog";
 import { awaitEarlyMenu } from "~/features/menu/api";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
+import { ignoreSecondTaps } from "~/lib/double-tap";
 import { loadWords, onLanguageChosen, startLanguage, withWords } from "~/lib/language";
 import { followers } from "~/lib/live";
 import { findMembersTag } from "~/lib/member";
@@ -18,6 +19,7 @@ import "~/styles/base.css";
 export async function startSite(): Promise<void> {
   configureClient();
   followNetwork();
+  ignoreSecondTaps();
   onLanguageChosen(prepareProblems);
   const root = document.getElementById("root");
   if (root === null) throw new Error("index.html has no #root");

@@ -16,6 +16,7 @@ export function Stepper({ label, value, min, max, onChange }: StepperProps) {
     <div className={styles.stepper} role="group" aria-label={t`Quantity of ${label}`}>
       <button
         type="button"
+        data-repeats
         aria-label={value <= 1 && min === 0 ? t`Remove ${label}` : t`Decrease ${label}`}
         disabled={value <= min}
         onClick={() => onChange(value - 1)}
@@ -27,6 +28,7 @@ export function Stepper({ label, value, min, max, onChange }: StepperProps) {
       </output>
       <button
         type="button"
+        data-repeats
         aria-label={t`Increase ${label}`}
         disabled={value >= max}
         onClick={() => onChange(value + 1)}

@@ -1,4 +1,4 @@
-/** Longer than the gap in a double tap, and shorter than it takes to read a row and aim at it. */
+/** Longer than it takes to stop a finger, and shorter than it takes to read a row and aim at it. */
 const SETTLE_MS = 400;
 /** A pressed button shrinks by less than this. */
 const MOVE_PX_MIN = 8;
@@ -8,8 +8,8 @@ const EXPECTED_MOVES = ["scroll", "resize", "toggle", "animationend"];
 const EDGES = ["top", "right", "bottom", "left"] as const;
 
 /**
- * A `ref` for a list whose rows move. Rows and controls that have just moved or appeared ignore taps for a moment, so
- * that a double tap, or a colleague's change, cannot put the wrong one under a finger. The keyboard is not affected.
+ * A `ref` for a list that changes by itself. Rows and controls that have just moved or appeared ignore taps for a moment,
+ * so that a colleague's change cannot put the wrong one under a finger. Double taps need no `ref`: see `double-tap.ts`.
  */
 export function guardTaps(list: HTMLElement | null): (() => void) | undefined {
   if (list === null) return undefined;

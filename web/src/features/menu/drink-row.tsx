@@ -83,7 +83,13 @@ export const DrinkRow = memo(function DrinkRow(props: DrinkRowProps) {
         </span>
       </button>
       {drink.available && (
-        <button type="button" className={styles.add} aria-label={t`Add ${called}`} onClick={() => add(drink)}>
+        <button
+          type="button"
+          className={styles.add}
+          data-repeats
+          aria-label={t`Add ${called}`}
+          onClick={() => add(drink)}
+        >
           {isNear && <InCart barId={barId} productId={drink.id} />}
         </button>
       )}

@@ -11,7 +11,6 @@ import { formatMoney } from "~/lib/money";
 import type { OrderNames } from "~/lib/order-names";
 import { describeError, isProblem } from "~/lib/problem";
 import { useAvoided } from "~/lib/session";
-import { guardTaps } from "~/lib/tap-guard";
 import { describeRetry, ingredientsAtStake, labelOf } from "./cart-facts";
 import { CartLineRow } from "./cart-line-row";
 import { allowSubstitutes, countInCart, keyOfLine, replaceDrink, setQuantity, useCart, type CartLine } from "./cart";
@@ -118,7 +117,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
 
   const drinks = (
     <>
-      <ul ref={guardTaps} className={styles.lines}>
+      <ul className={styles.lines}>
         {lines.map((line, index) => {
           const drink = offered.get(line.productId);
           const quoted = quote?.lines[index];

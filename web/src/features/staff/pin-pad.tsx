@@ -44,7 +44,7 @@ export function PinPad({ bar, cashier, onRefused, onDone }: PinPadProps) {
   useEffect(focus, []);
   if (!left) return <Notice tone="bad">{t`This PIN is locked. Sign in with your password and set it again.`}</Notice>;
   const key = (digit: number) => (
-    <Button key={digit} large onClick={() => setPin(`${pin}${digit}`.slice(0, PIN_INPUT.maxLength))}>
+    <Button key={digit} large data-repeats onClick={() => setPin(`${pin}${digit}`.slice(0, PIN_INPUT.maxLength))}>
       {digit}
     </Button>
   );

@@ -62,6 +62,7 @@ export function BottleLevel({ name, tenths, onChange }: BottleLevelProps) {
           type="button"
           aria-label={t`Increase ${name} by a tenth`}
           disabled={tenths >= TENTHS - 1}
+          data-repeats
           onClick={() => set(tenths + 1)}
         >
           <Icon name="plus" />
@@ -73,6 +74,7 @@ export function BottleLevel({ name, tenths, onChange }: BottleLevelProps) {
           type="button"
           aria-label={t`Decrease ${name} by a tenth`}
           disabled={tenths <= 0}
+          data-repeats
           onClick={() => set(tenths - 1)}
         >
           <Icon name="minus" />

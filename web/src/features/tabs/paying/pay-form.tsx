@@ -158,7 +158,6 @@ function Outcome({ unbooked, receiptId, sums, currency, onReceipt, onDone }: Out
         {unbooked === undefined ? t`Payment recorded.` : waiting}
       </Notice>
       <Button look="primary" large wide onClick={onDone}>{t`Done`}</Button>
-      {/* Last, and at first disabled: the second tap of a double one lands here, and the change stays in sight. */}
       <Button
         large
         wide

@@ -72,6 +72,7 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
         <button
           type="button"
           data-testid="tile"
+          data-repeats={!isMarking}
           disabled={!drink.available && !isMarking}
           aria-pressed={isMarking ? favourites.includes(drink.id) : undefined}
           onClick={() => tap(drink)}

@@ -5,7 +5,6 @@ import { Button } from "~/components/button";
 import { Dialog, prepareDialogs } from "~/components/dialog";
 import { Notice } from "~/components/states";
 import { useStore } from "~/lib/store";
-import { guardTaps } from "~/lib/tap-guard";
 import { wordsOf, type MenuWords } from "~/lib/translations";
 import { useWakeLock } from "~/lib/wake-lock";
 import { useSending } from "./api";
@@ -58,7 +57,7 @@ export function RegisterView({ bar, menu, Choices, staff }: RegisterViewProps) {
           <h2>{ticket.tab?.label ?? t`Current sale`}</h2>
           <Button look="quiet" onClick={() => changeTicket(bar, { lines: [], tab: undefined })}>{t`Clear`}</Button>
         </header>
-        <div ref={guardTaps} className={styles.lines}>
+        <div className={styles.lines}>
           {lines.map((line) => (
             <TicketLine
               key={keyOfLine(line)}
