@@ -24,6 +24,7 @@ from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find
 from bitebyte.domain.menu.branding import BarLook
 from bitebyte.domain.menu.menu_import import MenuImport
+from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.prices import Club, PriceRules
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.translations import MenuTranslations
@@ -47,10 +48,18 @@ _UNLOGGED_FIELDS: Final = (
     "corrected_at",
     "position",
     "earlier",
+    "list_started_at",
 )
 """Fields whose names contain one of these words are not logged: they are secret or derived."""
 
-_OF_EVERY_BAR: Final = (BusinessDays, BarLook, MenuTranslations, PriceRules, OrderingRules)
+_OF_EVERY_BAR: Final = (
+    BusinessDays,
+    BarLook,
+    MenuTranslations,
+    PriceRules,
+    OrderingRules,
+    PartyPlan,
+)
 """Settings rows that are absent until first changed. A new one is compared with the defaults."""
 
 ABOUT_A_PERSON: Final = frozenset({BarMember.KIND, OrderingRules.KIND})

@@ -63,6 +63,7 @@ from bitebyte.domain.menu.choices import (
 )
 from bitebyte.domain.menu.favourites import Favourites
 from bitebyte.domain.menu.menu_import import ImportChoices, MenuImport
+from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.prices import Club, PriceRules
 from bitebyte.domain.menu.product import Product, RecipeRevision
 from bitebyte.domain.menu.product_image import ImageUsage, ProductImage
@@ -441,6 +442,7 @@ TABLES: Final[Mapping[str, Table]] = {
             uuids=("subscription_id", "account_id"),
             delete_after_ms=PUSH_SUBSCRIPTION_DELETE_AFTER_MS,
         ),
+        Table("party_plans", PartyPlan, key=("bar_id",), uuids=("bar_id",)),
         Table("register_locks", RegisterLock, key=("bar_id",), uuids=("bar_id",)),
         Table("registers", Register, key=("bar_id",), uuids=("bar_id",)),
         Table("tab_settings", TabSettings, key=("bar_id",), uuids=("bar_id",)),

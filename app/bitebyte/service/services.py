@@ -45,6 +45,7 @@ from bitebyte.service.menu.menu_imports import MenuImports
 from bitebyte.service.menu.menu_report import MenuReports
 from bitebyte.service.menu.menu_search import MenuSearch
 from bitebyte.service.menu.own_bottles import OwnBottles
+from bitebyte.service.menu.party_plans import PartyPlans
 from bitebyte.service.menu.prices import Prices
 from bitebyte.service.menu.products import Products
 from bitebyte.service.menu.recipes import Recipes
@@ -139,6 +140,11 @@ class Services:
     def gate(self) -> AccessGate:
         """The access gate. It is not a field, so that `Services` cannot be built without it."""
         return AccessGate(self.bars.backend, self.bars)
+
+    @cached_property
+    def party_plans(self) -> PartyPlans:
+        """It is not a field, because released programs build `Services` without it."""
+        return PartyPlans(self.bars.backend, self.bars)
 
 
 def build_services(

@@ -189,6 +189,8 @@ MATRIX: Final[dict[str, Access]] = {
     "commit_menu_import": Access(OWNER, refusals=BARTENDER_REFUSED),
     "export_menu": Access(STAFF),
     "arrange_menu": Access(OWNER, {"sections": [{"name": "Short"}]}, refusals=BARTENDER_REFUSED),
+    "get_party_plan": Access(STAFF),
+    "plan_party": Access(OWNER, {"guest_count": 12}, refusals=BARTENDER_REFUSED),
     "list_recipes": Access(STAFF),
     "remove_product_image": Access(OWNER, refusals=BARTENDER_REFUSED),
     "get_menu_report": Access(STAFF),

@@ -131,6 +131,7 @@ def test_apply_names_all_rows_that_it_is_known_to_lack() -> None:
     assert {key.kind for key in raised.value.keys} == {
         "cluster",
         "ordering_rules",
+        "party_plan",
         "price_rules",
         "product_choices",
         "bar",

@@ -66,6 +66,7 @@ from bitebyte.domain.menu.menu_import import (
     MenuImport,
     NamedChoices,
 )
+from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.prices import Club, PriceRule, PriceRules
 from bitebyte.domain.menu.product import Product, RecipeLine, RecipeRevision
 from bitebyte.domain.menu.product_details import ProductDetails, Translation, WeeklyHours
@@ -336,6 +337,7 @@ _EXAMPLES: tuple[Entity, ...] = (
     Seating(
         BAR_ID, is_permanent=True, code_salt="salt", business_day="2025-11-24", party_id=BAR_ID
     ),
+    PartyPlan(BAR_ID, (OWNER_ID,), 12, 4, is_menu_on=True, list_started_at_ms=5),
     RegisterLock(BAR_ID, 60, (DeviceUse(OWNER_ID, 5),)),
     Register(BAR_ID, (Cashier(OWNER_ID, "hash", 2, may_close_till=True),), (NEGRONI_ID,)),
     PartyMember(CUSTOMER_ID, BAR_ID),

@@ -33,6 +33,13 @@ async def work_the_register(
     undo, reason = f"{bar}/sales/{mistake['order_id']}/undo", {"reason": "Rung up twice"}
     await ask("POST", undo, reason, headers={"Idempotency-Key": "undo-1"})
 
+    # The owner pours a drink from the party menu.
+    party = {"product_ids": [drink["id"]], "guest_count": 12, "drinks_per_guest": 2}
+    await ask("PATCH", f"{bar}/party-plan", party | {"is_menu_on": True})
+    pour = ticket | {"is_on_the_house": True}
+    await ask("POST", f"{bar}/sales", pour, headers={"Idempotency-Key": "pour-1"})
+    await ask("PATCH", f"{bar}/party-plan", {"is_menu_on": False})
+
     # An even swap of a paid drink, which is set off.
     queued = sale | {"is_served": False}
     paid = await ask("POST", f"{bar}/sales", queued, headers={"Idempotency-Key": "sale-3"})

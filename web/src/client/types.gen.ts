@@ -4000,8 +4000,13 @@ export type NewRefund = {
  *
  * Give `payment` to settle the sale now, or `tab_id` to charge an open tab. With neither, it
  * starts a new tab, named `tab_name`. With `is_served` false, the order goes to the board.
+ * With `is_on_the_house`, which is for owners, the drinks are free and there is no tab.
  */
 export type NewSale = {
+    /**
+     * Is On The House
+     */
+    is_on_the_house?: boolean;
     /**
      * Is Served
      */
@@ -4784,6 +4789,194 @@ export type PackRequest = {
      * `ml`, `cl`, `oz`, `dash`, `piece`, ...
      */
     unit: string;
+};
+
+/**
+ * PartyBoughtAnswer
+ *
+ * A delivery of one item since the party was planned, or since its menu last ended.
+ */
+export type PartyBoughtAnswer = {
+    /**
+     * Delivery Id
+     */
+    delivery_id: string;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Is Tracked
+     */
+    is_tracked: boolean;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Pack Unit
+     */
+    pack_unit: string | null;
+    /**
+     * Packs
+     */
+    packs: number | null;
+    quantity: QuantityAnswer;
+};
+
+/**
+ * PartyDrinkAnswer
+ *
+ * A drink of the party. The guests' drinks are spread evenly over these.
+ */
+export type PartyDrinkAnswer = {
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Product Id
+     */
+    product_id: string;
+    /**
+     * Servings
+     */
+    servings: number;
+};
+
+/**
+ * PartyItemAnswer
+ *
+ * A quantity of an ingredient. `packs` and `pack_unit` give it in whole bottles or fruit, and
+ * are null if that is not possible.
+ */
+export type PartyItemAnswer = {
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Is Tracked
+     */
+    is_tracked: boolean;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Pack Unit
+     */
+    pack_unit: string | null;
+    /**
+     * Packs
+     */
+    packs: number | null;
+    quantity: QuantityAnswer;
+};
+
+/**
+ * PartyPlanAnswer
+ *
+ * A party, which is planned if it has `product_ids`. `drinks` omits the hidden ones. `to_buy`
+ * is what the unreserved stock lacks for them and for the batches in `to_make`. `to_check` has the
+ * needed quantity of each untracked ingredient that is in stock.
+ */
+export type PartyPlanAnswer = {
+    /**
+     * Bought
+     */
+    bought: Array<PartyBoughtAnswer>;
+    /**
+     * Drinks
+     */
+    drinks: Array<PartyDrinkAnswer>;
+    /**
+     * Drinks Per Guest
+     */
+    drinks_per_guest: number;
+    /**
+     * Guest Count
+     */
+    guest_count: number;
+    /**
+     * Is Menu On
+     */
+    is_menu_on: boolean;
+    /**
+     * Product Ids
+     */
+    product_ids: Array<string>;
+    /**
+     * To Buy
+     */
+    to_buy: Array<PartyPurchaseAnswer>;
+    /**
+     * To Check
+     */
+    to_check: Array<PartyItemAnswer>;
+    /**
+     * To Make
+     */
+    to_make: Array<BatchDueAnswer>;
+};
+
+/**
+ * PartyPlanPatch
+ *
+ * Omitted fields stay as they are. Empty `product_ids` discards the plan. While `is_menu_on`,
+ * only the plan's drinks can be seen and ordered; hidden ones stay hidden.
+ */
+export type PartyPlanPatch = {
+    /**
+     * Drinks Per Guest
+     */
+    drinks_per_guest?: number | null;
+    /**
+     * Guest Count
+     */
+    guest_count?: number | null;
+    /**
+     * Is Menu On
+     */
+    is_menu_on?: boolean | null;
+    /**
+     * Product Ids
+     */
+    product_ids?: Array<string> | null;
+};
+
+/**
+ * PartyPurchaseAnswer
+ *
+ * An item to buy. Receive its `quantity` as a delivery with `idempotency_key`, so that it
+ * counts once even if two devices send it.
+ */
+export type PartyPurchaseAnswer = {
+    /**
+     * Idempotency Key
+     */
+    idempotency_key: string;
+    /**
+     * Ingredient Id
+     */
+    ingredient_id: string;
+    /**
+     * Is Tracked
+     */
+    is_tracked: boolean;
+    /**
+     * Name
+     */
+    name: string;
+    /**
+     * Pack Unit
+     */
+    pack_unit: string | null;
+    /**
+     * Packs
+     */
+    packs: number | null;
+    quantity: QuantityAnswer;
 };
 
 /**
@@ -14515,6 +14708,156 @@ export type PlaceOrderResponses = {
 };
 
 export type PlaceOrderResponse = PlaceOrderResponses[keyof PlaceOrderResponses];
+
+export type GetPartyPlanData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/party-plan';
+};
+
+export type GetPartyPlanErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type GetPartyPlanError = GetPartyPlanErrors[keyof GetPartyPlanErrors];
+
+export type GetPartyPlanResponses = {
+    /**
+     * The plan and its shopping list
+     */
+    200: PartyPlanAnswer;
+};
+
+export type GetPartyPlanResponse = GetPartyPlanResponses[keyof GetPartyPlanResponses];
+
+export type PlanPartyData = {
+    body: PartyPlanPatch;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/party-plan';
+};
+
+export type PlanPartyErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type PlanPartyError = PlanPartyErrors[keyof PlanPartyErrors];
+
+export type PlanPartyResponses = {
+    /**
+     * The plan and its shopping list
+     */
+    200: PartyPlanAnswer;
+};
+
+export type PlanPartyResponse = PlanPartyResponses[keyof PlanPartyResponses];
 
 export type CheckPaymentLinkData = {
     body?: never;

@@ -14,6 +14,7 @@ from bitebyte.domain.kernel.handlers import ReadSet, handles
 from bitebyte.domain.kernel.limits import ORDER_STEPS_MAX
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find
+from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE
 from bitebyte.domain.orders.guest_orders import charge_guest
@@ -145,6 +146,7 @@ def _reads_restore_order(view: View, command: RestoreOrder) -> ReadSet:
     yield [
         BarMember.at(order.bar_id, command.actor_id),
         TabSettings.at(order.bar_id),
+        PartyPlan.at(order.bar_id),
         *limit_keys(order),
         *(Product.at(line.product_id) for line in order.lines),
     ]

@@ -37,12 +37,13 @@ from bitebyte.domain.kernel.limits import (
 from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, FieldError, Shortage
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
-from bitebyte.domain.kernel.view import View, find, require
+from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.choices import (
     ProductChoices,
 )
-from bitebyte.domain.menu.prices import PriceRules
-from bitebyte.domain.menu.product import Product, ProductStatus
+from bitebyte.domain.menu.party_plan import PartyPlan
+from bitebyte.domain.menu.prices import PriceRule, PriceRules
+from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE, is_served_at
 from bitebyte.domain.menu.substitutes import allocate_ingredients, sum_up, wants_of
 from bitebyte.domain.orders.customer_rules import (
@@ -104,7 +105,6 @@ class PlaceOrder(Command[Order], frozen=True, gc=False, tag="place_order", kw_on
     """The total that the guest has seen. A higher one is refused with price_changed."""
 
 
-_ACTIVE: Final = ProductStatus.ACTIVE.value
 _PLACED: Final = OrderStatus.PLACED.value
 _ACCEPTED: Final = OrderStatus.ACCEPTED.value
 _RESERVED: Final = ReservationState.ACTIVE.value
@@ -136,11 +136,14 @@ def _place_order(view: View, command: PlaceOrder) -> Applied[Order]:
     return refusal or _reserve(view, command, bar, account, rules)
 
 
-def place_at_counter(view: View, command: PlaceOrder) -> Applied[Order]:
+def place_at_counter(
+    view: View, command: PlaceOrder, discounts: tuple[PriceRule, ...] = ()
+) -> Applied[Order]:
     """Places an order that staff take for a guest. It ignores a pause, and the staff member's own
-    prices, allergies and tab. The caller must authorise it, charge it and detect retries."""
+    prices, allergies and tab. `discounts` apply beside the bar's price rules. The caller must
+    authorise it, charge it and detect retries."""
     bar = require(view, Bar, command.bar_id)
-    return refuse_lines(command.lines) or _reserve(view, command, bar)
+    return refuse_lines(command.lines) or _reserve(view, command, bar, discounts=discounts)
 
 
 def _reserve(
@@ -149,9 +152,11 @@ def _reserve(
     bar: Bar,
     account: Account | None = None,
     rules: OrderingRules | None = None,
+    *,
+    discounts: tuple[PriceRule, ...] = (),
 ) -> Applied[Order]:
     """Prices the order and reserves its stock. `account` is None for a counter sale."""
-    sales = _sales_as_agreed(view, command, bar, account.id if account else "")
+    sales = _sales_as_agreed(view, command, bar, account.id if account else "", discounts)
     if isinstance(sales, Applied):
         return sales
 
@@ -164,12 +169,12 @@ def _reserve(
 
 
 def _sales_as_agreed(
-    view: View, command: PlaceOrder, bar: Bar, customer_id: str
+    view: View, command: PlaceOrder, bar: Bar, customer_id: str, discounts: tuple[PriceRule, ...]
 ) -> list[Sale] | Applied[Any]:
     products = products_on_menu(view, bar.id, command.lines, command.minute_of_week)
     if isinstance(products, Applied):
         return products
-    rules = rules_in_force(view, bar.id, customer_id, command.minute_of_week)
+    rules = rules_in_force(view, bar.id, customer_id, command.minute_of_week) + discounts
     sales = sales_of(view, products, command.choices, rules)
     if isinstance(sales, Applied) or command.total_minor_max is None:
         return sales
@@ -208,12 +213,13 @@ def products_on_menu(
     """Returns each line's product, or a refusal listing every line whose product is unavailable."""
     products: list[Product] = []
     errors: list[FieldError] = []
+    plan = find_or(view, PartyPlan(bar_id))
     for index, line in enumerate(lines):
         product = find(view, Product, line.product_id)
         if (
             product is None
             or product.bar_id != bar_id
-            or product.status != _ACTIVE
+            or not plan.is_on_menu(product)
             or product.is_eighty_sixed
             or (product.details.hours and not is_served_at(product.details, minute_of_week))
         ):
@@ -488,6 +494,7 @@ def reads_place_order(view: View, command: PlaceOrder) -> ReadSet:
         tabs_key,
         CLUSTER_KEY,
         rules_key,
+        PartyPlan.at(command.bar_id),
         *record_keys(command),
         *product_keys,
         *terms_keys,

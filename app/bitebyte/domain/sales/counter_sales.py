@@ -5,11 +5,12 @@ Each step follows the rules of its own command. If any step is refused, the whol
 
 from functools import partial
 from itertools import chain, zip_longest
-from typing import Final
+from typing import Annotated, Final
 
 import msgspec
 from msgspec.structs import replace
 
+from bitebyte.domain.bars.membership import refuse_unless_owner
 from bitebyte.domain.billing.amounts import round_cash
 from bitebyte.domain.billing.payments import PayTab, pay_tab
 from bitebyte.domain.billing.settings import TabSettings
@@ -21,8 +22,10 @@ from bitebyte.domain.inventory.stock import open_alert_keys
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied, Refused
 from bitebyte.domain.kernel.view import View, find
+from bitebyte.domain.menu.prices import PriceRule
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import ANY_MINUTE
 from bitebyte.domain.orders.line_pricing import LineChoices
@@ -31,6 +34,8 @@ from bitebyte.domain.orders.placement import PlaceOrder, place_at_counter, reads
 from bitebyte.domain.orders.status import OrderStatus, next_normal_status
 from bitebyte.domain.orders.tab_charges import charge_order
 from bitebyte.domain.orders.transitions import TransitionOrder, transition_order
+
+_ON_THE_HOUSE: Final = PriceRule("On the house", "percent_off", 100)
 
 
 class Tender(msgspec.Struct, frozen=True, gc=False):
@@ -46,8 +51,8 @@ class RingUp(Command[Order], frozen=True, gc=False, tag="ring_up", kw_only=True)
     """Rings up a sale and returns its order: completed if `is_served`, otherwise accepted.
 
     The order is charged to `tab_id` or to a new tab, which `tender` pays. A free order gets no tab.
-    Refused: price_changed, tab_not_found, tab_settled, and the refusals of `PlaceOrder` and
-    `PayTab`.
+    Refused: price_changed, tab_not_found, tab_settled, owner_required, and the refusals of
+    `PlaceOrder` and `PayTab`.
     """
 
     request: TillRequest = EMPTY_TILL_REQUEST
@@ -58,6 +63,8 @@ class RingUp(Command[Order], frozen=True, gc=False, tag="ring_up", kw_only=True)
     tab_id: str = ""
     display_name: str = ""
     tender: Tender | None = None
+    is_on_the_house: Annotated[bool, Since(12)] = False
+    """Whether an owner gives the drinks away, so that nothing is charged, not even a deposit."""
 
 
 class SaleQuote(msgspec.Struct, frozen=True, gc=False):
@@ -101,6 +108,12 @@ def quote_sale(view: View, command: RingUp) -> SaleQuote | Refused:
 def _place_and_charge(books: TabWriter, command: RingUp) -> tuple[Order, str]:
     changes = books.changes
     placing = _placing(command, changes.next_id())
+    if command.is_on_the_house:
+        if refusal := refuse_unless_owner(changes, books.bar_id, command.actor_id):
+            raise Refusal.of(refusal)
+        is_uncharged = not (command.tender or command.tab_id or command.display_name)
+        expect(is_uncharged, "/is_on_the_house", "must not be given with a payment or a tab")
+        return _take_over(books, place_at_counter(changes, placing, (_ON_THE_HOUSE,))), ""
     order = _take_over(books, place_at_counter(changes, placing))
     tab_id = charge_order(books, order, partial(_tab_for, books, command), "")
     if tab_id:

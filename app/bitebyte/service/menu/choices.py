@@ -18,8 +18,9 @@ from bitebyte.domain.menu.choices import (
     ingredients_of,
     with_ingredients,
 )
+from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.prices import Price, price_by
-from bitebyte.domain.menu.product import Product, ProductStatus
+from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
 from bitebyte.domain.menu.variants import (
     Place,
@@ -175,7 +176,8 @@ class Choices:
         found = await self._bars.find(bar_ref, intent)
         bar = found.value
         product = await self._backend.row(Product, (product_id,), intent)
-        if product is None or product.bar_id != bar.id or product.status != ProductStatus.ACTIVE:
+        plan = await self._backend.row_or(PartyPlan(bar.id))
+        if product is None or product.bar_id != bar.id or not plan.is_on_menu(product):
             raise Denied("product_not_found", "This drink is not on the menu.")
         drink = await self._drink(product)
         selection = select(drink.groups, wanted)

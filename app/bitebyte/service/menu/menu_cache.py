@@ -20,6 +20,7 @@ from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.menu.branding import BarLook
 from bitebyte.domain.menu.choices import ingredients_of
+from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.product_details import is_served_at
 from bitebyte.domain.menu.translations import MenuTranslations
@@ -116,6 +117,8 @@ class MenuCache:
             # Read the version first, so that the rest is at least as new.
             version = await queries.menu_version(bar_id)
             products, choices, ingredients = await queries.menu_rows(bar_id)
+            plan = await self._backend.row_or(PartyPlan(bar_id))
+            products = tuple(filter(plan.is_on_menu, products))
             names = {one.id: one.name for one in ingredients}
             said = (await self._backend.row_or(MenuTranslations(bar_id))).items
             language = (await self._backend.row_or(BarLook(bar_id))).language

@@ -8,6 +8,7 @@ from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.kernel.view import find, find_or
 from bitebyte.domain.memory import MemoryState
 from bitebyte.domain.menu.choices import ProductChoices, ingredients_of
+from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.product import Product
 from bitebyte.domain.orders.line_pricing import LineChoices
 from bitebyte.domain.orders.order import OrderLineInput
@@ -55,7 +56,9 @@ class Quoting:
     ) -> Quote | Refused:
         state = MemoryState()
         ids = {line.product_id for line in lines}
-        keys = {kind.at(one) for one in ids for kind in (Product, ProductChoices)}
+        keys = {kind.at(one) for one in ids for kind in (Product, ProductChoices)} | {
+            PartyPlan.at(bar.id)
+        }
         state.store(tuple((await self._backend.rows(keys)).values()))
         poured = set[str]()
         for product in filter(None, (find(state, Product, one) for one in ids)):

@@ -91,6 +91,7 @@ from bitebyte.domain.menu import (
     favourite_commands,
     image_commands,
     import_commands,
+    party_plan,
     price_commands,
     product_commands,
     product_image,
@@ -358,6 +359,7 @@ def _import(bar: FullBar, drinks: int, *, is_new: bool = False) -> Steps:
     yield (upload := bar.say(legacy.CreateImportWithChoices, choices=choices, contents=(), **file))
     yield bar.say(import_commands.CommitRecipes, import_id=upload.id)
     ids = tuple(key.parts[0] for key in bar.state.rows if key.kind == "product")
+    yield bar.say(party_plan.PlanParty, product_ids=ids[: party_plan.PARTY_PRODUCTS_MAX])
     yield bar.say(arrangement.ArrangeMenu, product_ids=ids[::-1])
     yield bar.say(arrangement.LayOutMenu, sections=(arrangement.SectionPlan(text("", 80), ids),))
     plans = tuple(arrangement.SectionPlan(f"Part {n}", ids[n::200]) for n in range(200))

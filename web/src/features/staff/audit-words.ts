@@ -19,6 +19,7 @@ const nameActions = (): Readonly<Record<string, string>> => ({
   remove_from_club: t`removed a club member`,
   set_product_image: t`changed a drink’s photo`,
   arrange_menu: t`rearranged the menu`,
+  plan_party: t`changed the party plan`,
   lay_out_menu: t`rearranged the menu`,
   commit_menu_import: t`imported drinks`,
   commit_recipes: t`imported drinks`,

@@ -33,12 +33,14 @@ class SalePayment(RequestModel):
 
 class NewSale(OrderRequest):
     """Give `payment` to settle the sale now, or `tab_id` to charge an open tab. With neither, it
-    starts a new tab, named `tab_name`. With `is_served` false, the order goes to the board."""
+    starts a new tab, named `tab_name`. With `is_served` false, the order goes to the board.
+    With `is_on_the_house`, which is for owners, the drinks are free and there is no tab."""
 
     payment: SalePayment | None = None
     tab_id: Id | None = None
     tab_name: Name | None = None
     is_served: bool = True
+    is_on_the_house: bool = False
 
     @model_validator(mode="after")
     def _check_tab(self) -> Self:
@@ -84,6 +86,7 @@ async def ring_up(
         lines=tuple(line.parsed() for line in body.lines),
         choices=body.choices(),
         is_served=body.is_served,
+        is_on_the_house=body.is_on_the_house,
         tab_id=body.tab_id or "",
         display_name=body.tab_name or "",
         tender=body.payment and Tender(**body.payment.model_dump(exclude_none=True)),

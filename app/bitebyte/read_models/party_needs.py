@@ -1,0 +1,76 @@
+"""Computes how much of each ingredient a party needs, and how much of that the bar lacks."""
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+
+import msgspec
+
+from bitebyte.domain.inventory.batch_recipe import Recipes, components_first
+from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.menu.choices import Groups
+from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.substitutes import allocate_ingredients, sum_up, wants_of
+from bitebyte.domain.menu.variants import defaults_of, lacking, options_of, places_of, recipe_with
+
+
+class Need(msgspec.Struct, frozen=True, gc=False):
+    """A party's demand for one ingredient, in base units."""
+
+    needed_base: int
+    short_base: int
+    """The part that the stock does not cover. An untracked ingredient covers all or nothing."""
+    batches: int = 0
+    """The number of batches to make of a house-made ingredient, which is never bought."""
+
+
+def spread_evenly(drink_count: int, product_count: int) -> list[int]:
+    """Returns the servings of each product. The first products get the remainder."""
+    return [len(range(number, drink_count, product_count)) for number in range(product_count)]
+
+
+def as_usually_ordered(product: Product, groups: Groups) -> Product:
+    """Applies the default options, and the first options of a required group that has none."""
+    selection = set(defaults_of(groups))
+    for at in lacking(groups, defaults_of(groups)):
+        selection.update([x for x in places_of(groups) if x[0] == at and x not in selection][:1])
+    recipe = recipe_with(product.recipe, options_of(groups, selection))
+    return product if recipe is None else msgspec.structs.replace(product, recipe=recipe)
+
+
+def needs_of(
+    drinks: Sequence[tuple[Product, int]], stock: Mapping[str, Ingredient], recipes: Recipes
+) -> dict[str, Need]:
+    """Returns the needs by ingredient id, for these products and their servings.
+
+    Substitutes are allocated as for one large order. Optional ingredients count too, because a host
+    shops for garnishes. `stock` must have every ingredient that the recipes name.
+    """
+    wants = [
+        want
+        for number, (product, servings) in enumerate(drinks)
+        for want in wants_of(number, product, servings, takes_substitutes=True)
+    ]
+    demand = Counter(sum_up(allocate_ingredients(wants, stock.get)))
+    for product, servings in drinks:
+        for line in product.recipe:
+            if line.is_optional:
+                demand[line.ingredient_id] += servings * line.quantity_base
+    batches = dict[str, int]()
+    # A batch adds to the demand for its components, so they come after it.
+    for made_id in reversed(components_first(recipes, list(demand))):
+        recipe = recipes[made_id]
+        batches[made_id] = -(-_short(stock[made_id], demand[made_id]) // recipe.makes.quantity_base)
+        for line in recipe.lines:
+            demand[line.ingredient_id] += batches[made_id] * line.quantity_base
+    return {
+        one: Need(needed, _short(stock[one], needed), batches.get(one, 0))
+        for one, needed in demand.items()
+        if needed
+    }
+
+
+def _short(ingredient: Ingredient, needed: int) -> int:
+    if ingredient.tracking != Tracking.EXACT:
+        return needed if ingredient.is_out else 0
+    # New stock goes to open orders first.
+    return needed and max(needed + ingredient.missing - ingredient.available, 0)

@@ -1,0 +1,160 @@
+"""Plans a party, and derives its shopping list from the plan, the stock and the deliveries."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from typing import Final
+
+import msgspec
+
+from bitebyte.classics.packs import Pack
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.inventory.delivery import Delivery
+from bitebyte.domain.inventory.ingredient import Ingredient, Tracking
+from bitebyte.domain.inventory.reversal import first_reversal_key
+from bitebyte.domain.kernel.limits import RECIPE_LINES_MAX
+from bitebyte.domain.kernel.units import UNITS
+from bitebyte.domain.menu.party_plan import PartyPlan, PlanParty
+from bitebyte.domain.menu.product import Product
+from bitebyte.read_models.party_needs import Need, as_usually_ordered, needs_of, spread_evenly
+from bitebyte.read_models.stock_forecast import as_bought
+from bitebyte.service.bars.bars import Bars
+from bitebyte.service.inventory.ingredient_views import IngredientView, with_details
+from bitebyte.service.inventory.stock_defaults import pack_of
+from bitebyte.service.kernel.backend import Backend
+from bitebyte.service.kernel.caller import Caller
+from bitebyte.service.kernel.offload import computed
+from bitebyte.service.kernel.reads import At, ReadIntent
+
+_DELIVERIES_READ: Final = 200
+"""More than the items of a list. An older purchase is still in stock, but no longer listed."""
+
+
+class PartyItem(msgspec.Struct, frozen=True):
+    """A quantity of an ingredient on the shopping list."""
+
+    ingredient: Ingredient
+    quantity_base: int
+    pack: Pack | None
+    """The bottle or fruit of which the quantity is a whole number, if there is one."""
+
+
+class PartyOutlook(msgspec.Struct, frozen=True):
+    """A party's plan and its shopping list. Each list of ingredients is sorted by name."""
+
+    plan: PartyPlan
+    drinks: tuple[tuple[Product, int], ...] = ()
+    """The plan's drinks that are not hidden, in menu order, with their expected servings."""
+    to_buy: tuple[tuple[PartyItem, str], ...] = ()
+    """Each item has the idempotency key for its delivery, which is the same on every device."""
+    bought: tuple[tuple[PartyItem, str], ...] = ()
+    """Each item has the id of its delivery."""
+    to_make: tuple[tuple[Ingredient, int], ...] = ()
+    """House-made ingredients, with their number of batches."""
+    to_check: tuple[PartyItem, ...] = ()
+    """Untracked ingredients that are in stock. Only the host knows whether there is enough."""
+
+
+@dataclass(frozen=True)
+class PartyPlans:
+    """All methods raise Denied `bar_not_found`."""
+
+    _backend: Backend
+    _bars: Bars
+
+    async def change(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, command: PlanParty
+    ) -> At[PartyOutlook]:
+        """For owners. Raises NotYetSupported, or the refusals of `PlanParty` as Denied."""
+        bar = (await self._bars.find_as_owner(caller, bar_ref, intent)).value
+        done = await self._backend.propose(caller, msgspec.structs.replace(command, bar_id=bar.id))
+        return await self.outlook(caller, bar.id, ReadIntent(min_index=done.index))
+
+    async def outlook(self, caller: Caller, bar_ref: str, intent: ReadIntent) -> At[PartyOutlook]:
+        """For all staff."""
+        found = await self._bars.find_as_staff(caller, bar_ref, intent)
+        bar = found.value
+        plan = await self._backend.row_or(PartyPlan(bar.id))
+        if not plan.product_ids:
+            return At(PartyOutlook(plan), found.index)
+        index = await self._backend.settle_flushed(intent)
+        # Deliveries are read before the stock. If one arrives in between, an item keeps the key
+        # that the delivery has used, and cannot be bought twice.
+        deliveries = await self._purchases(plan)
+        products, choices, ingredients = await self._backend.queries.menu_rows(bar.id)
+        kept = {one.ingredient.id: one for one in await with_details(self._backend, ingredients)}
+        planned = [
+            as_usually_ordered(one, choices.of(one.id))
+            for one in products
+            if one.id in plan.product_ids
+        ]
+        servings = spread_evenly(plan.guest_count * plan.drinks_per_guest, len(planned))
+        drinks = tuple(zip(planned, servings, strict=True))
+        stock = {key: one.ingredient for key, one in kept.items()}
+        recipes = {key: one.house_made.recipe for key, one in kept.items() if one.house_made}
+        lines = len(drinks) * RECIPE_LINES_MAX
+        needs = await computed(lambda: needs_of(drinks, stock, recipes), lines=lines)
+        needed = [(one, needs[key]) for key, one in kept.items() if key in needs]
+        latest_ids = {one.lines[0].ingredient_id: one.id for one in deliveries}
+        outlook = PartyOutlook(
+            plan,
+            drinks,
+            to_buy=tuple(
+                (_purchase(bar, one, need), _delivery_key(plan, one.ingredient, latest_ids))
+                for one, need in needed
+                if need.short_base and not need.batches
+            ),
+            bought=await self._bought(bar, deliveries, kept),
+            to_make=tuple((one.ingredient, need.batches) for one, need in needed if need.batches),
+            to_check=tuple(
+                _item(bar, one, need.needed_base)
+                for one, need in needed
+                if one.ingredient.tracking != Tracking.EXACT and not need.short_base
+            ),
+        )
+        return At(outlook, index)
+
+    async def _purchases(self, plan: PartyPlan) -> list[Delivery]:
+        """Returns the deliveries of a single item since the list was started, oldest first."""
+        page = await self._backend.queries.deliveries(plan.bar_id, _DELIVERIES_READ)
+        return [
+            one
+            for one in reversed(page.items)
+            if one.received_at_ms >= plan.list_started_at_ms and len(one.lines) == 1
+        ]
+
+    async def _bought(
+        self, bar: Bar, deliveries: Sequence[Delivery], kept: dict[str, IngredientView]
+    ) -> tuple[tuple[PartyItem, str], ...]:
+        reversals = await self._backend.rows(list(map(first_reversal_key, deliveries)))
+        standing = [one for one in deliveries if first_reversal_key(one) not in reversals]
+        return tuple(
+            (_item(bar, one, delivery.lines[0].quantity_base), delivery.id)
+            for key, one in kept.items()
+            for delivery in standing
+            if delivery.lines[0].ingredient_id == key
+        )
+
+
+def _delivery_key(plan: PartyPlan, ingredient: Ingredient, latest_ids: dict[str, str]) -> str:
+    return f"party-{ingredient.id}-{latest_ids.get(ingredient.id, plan.list_started_at_ms)}"
+
+
+def _pack(bar: Bar, kept: IngredientView) -> Pack | None:
+    return pack_of(kept.ingredient.name, kept.ingredient.base_unit, kept.details, bar.timezone)
+
+
+def _item(bar: Bar, kept: IngredientView, quantity_base: int) -> PartyItem:
+    pack = _pack(bar, kept)
+    is_whole = pack is not None and quantity_base > 0 and quantity_base % pack.size_base == 0
+    return PartyItem(kept.ingredient, quantity_base, pack if is_whole else None)
+
+
+def _purchase(bar: Bar, kept: IngredientView, need: Need) -> PartyItem:
+    """Rounds the shortage up to whole bottles or fruit, or else to a round amount."""
+    if (pack := _pack(bar, kept)) is not None:
+        step = pack.size_base
+    elif kept.ingredient.base_unit == "mpc":
+        step = UNITS["piece"].base_units
+    else:
+        return _item(bar, kept, as_bought(need.short_base, kept.ingredient))
+    return _item(bar, kept, -(-need.short_base // step) * step)

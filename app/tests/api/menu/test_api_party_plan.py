@@ -1,0 +1,195 @@
+"""A party's shopping list and menu, and the host's own pour."""
+
+from typing import Any
+
+import pytest
+from api_scene import Bar, Http, hire, new_number, open_bar, sign_up
+
+pytestmark = pytest.mark.anyio
+
+
+class Host:
+    """The owner of a new bar that has one 700 ml bottle of gin."""
+
+    def __init__(self, http: Http, bar: Bar) -> None:
+        self.http, self.bar, self.path = http, bar, f"/bars/{bar.slug}"
+
+    async def send(self, method: str, path: str, body: Any = None, key: str = "") -> Any:
+        headers = {"Idempotency-Key": key or f"key-{new_number()}", "If-Match": "*"}
+        url = path if path.startswith("/") else f"{self.path}/{path}"
+        return await self.http.send(method, url, body, headers=headers)
+
+    async def do(self, method: str, path: str, body: Any = None, key: str = "") -> Any:
+        response = await self.send(method, path, body, key)
+        assert response.is_success, response.text
+        return response.json()
+
+    async def plan(self, **fields: Any) -> Any:
+        return await self.do("PATCH", "party-plan", fields)
+
+    async def tick(self, item: Any) -> Any:
+        quantity = amount(item["quantity"]["amount"], item["quantity"]["unit"])
+        line = {"ingredient_id": item["ingredient_id"], **quantity}
+        return await self.do("POST", "deliveries", {"lines": [line]}, item["idempotency_key"])
+
+    async def ingredient(self, name: str, unit: str = "ml", tracking: str = "exact") -> str:
+        body = {"name": name, "unit": unit, "tracking": tracking}
+        return (await self.do("POST", "ingredients", body))["id"]
+
+    async def drink(self, name: str, *recipe: Any) -> str:
+        body = {"name": name, "section": "Short", "price_minor": 900, "recipe": recipe}
+        return (await self.do("POST", "products", body))["id"]
+
+    async def gin_ml(self) -> str:
+        return (await self.do("GET", f"/ingredients/{self.bar.gin}"))["stock"]["on_hand"]["amount"]
+
+    async def menu(self) -> list[str]:
+        sections = (await self.do("GET", "menu"))["sections"]
+        return [one["name"] for section in sections for one in section["products"]]
+
+
+@pytest.fixture
+async def host(http: Http) -> Host:
+    owner = await sign_up(http, "merchant")
+    return Host(owner, await open_bar(owner, gin_ml=700))
+
+
+def amount(number: str, unit: str = "ml") -> dict[str, str]:
+    return {"amount": number, "unit": unit}
+
+
+def order_of(product_id: str, quantity: int = 1) -> dict[str, Any]:
+    return {"lines": [{"product_id": product_id, "quantity": quantity}]}
+
+
+def listed(items: list[Any]) -> list[str]:
+    return [
+        f"{one['name']}: {one['packs']} {one['pack_unit']}"
+        if one["packs"]
+        else f"{one['name']}: {one['quantity']['amount']} {one['quantity']['unit']}"
+        for one in items
+    ]
+
+
+async def test_thirty_drinks_of_60_ml_need_two_bottles_besides_the_one_at_home(host: Host) -> None:
+    party = await host.plan(product_ids=[host.bar.martini])
+    assert (party["guest_count"], party["drinks_per_guest"]) == (10, 3)
+    assert listed(party["to_buy"]) == ["Gin: 2 bottle"]
+    assert listed(party["to_check"]) == ["Tonic: 4500 ml"]
+    assert (await host.plan(drinks_per_guest=1))["to_buy"] == []
+
+    await host.do("POST", "orders", order_of(host.bar.martini, 2))
+    assert listed((await host.do("GET", "party-plan"))["to_buy"]) == ["Gin: 1 bottle"]
+
+
+async def test_a_ticked_item_reaches_the_shelf_once_and_can_be_undone(host: Host) -> None:
+    (gin,) = (await host.plan(product_ids=[host.bar.martini]))["to_buy"]
+    for _ in range(2):
+        await host.tick(gin)
+    party = await host.do("GET", "party-plan")
+    assert (party["to_buy"], listed(party["bought"])) == ([], ["Gin: 2 bottle"])
+    assert await host.gin_ml() == "2100"
+
+    await host.do("POST", f"deliveries/{party['bought'][0]['delivery_id']}/reversal")
+    party = await host.do("GET", "party-plan")
+    assert (party["bought"], await host.gin_ml()) == ([], "700")
+    await host.tick(party["to_buy"][0])
+    assert await host.gin_ml() == "2100"
+
+    await host.plan(is_menu_on=True)
+    assert (await host.plan(is_menu_on=False))["bought"] == [], "the next party has a new list"
+
+
+async def test_the_list_covers_substitutes_batches_fruit_and_garnishes(host: Host) -> None:
+    vodka, syrup = await host.ingredient("Vodka"), await host.ingredient("House syrup")
+    sugar, lemon = await host.ingredient("Sugar", "g"), await host.ingredient("Lemon juice")
+    cherry = await host.ingredient("Cherry", "piece")
+    soda = await host.ingredient("Soda water", tracking="ample")
+    await host.do("PATCH", f"/ingredients/{soda}", {"is_out": True})
+    batch = {"makes": amount("250"), "lines": [{"ingredient_id": sugar, **amount("200", "g")}]}
+    await host.do("PUT", f"/ingredients/{syrup}/batch-recipe", batch)
+    collins = await host.drink(
+        "Collins",
+        {"ingredient_id": vodka, **amount("45"), "substitutes": [host.bar.gin]},
+        {"ingredient_id": syrup, **amount("10")},
+        {"ingredient_id": lemon, **amount("25")},
+        {"ingredient_id": soda, **amount("60")},
+        {"ingredient_id": cherry, **amount("1", "piece"), "optional": True},
+    )
+    party = await host.plan(product_ids=[collins])
+    assert listed(party["to_buy"]) == [
+        "Cherry: 30 piece",
+        "Lemon juice: 17 lemon",
+        "Soda water: 2 bottle",
+        "Sugar: 400 g",
+        "Vodka: 1 bottle",  # The gin makes 15 of the 30.
+    ]
+    assert [(one["name"], one["batches"]) for one in party["to_make"]] == [("House syrup", 2)]
+
+    for item in party["to_buy"]:
+        await host.tick(item)
+    await host.do("POST", f"/ingredients/{syrup}/batches", {"batches": "2"})
+    await host.do("POST", "orders", order_of(collins, 30))
+
+
+async def test_the_party_menu_binds_every_way_to_order(host: Host) -> None:
+    martini, other = host.bar.martini, host.bar.gin_and_tonic
+    placed = await host.do("POST", "orders", order_of(martini))
+    await host.plan(product_ids=[martini])
+    assert await host.menu() == ["Gin & Tonic", "Martini"]
+    await host.plan(is_menu_on=True)
+    assert await host.menu() == ["Martini"]
+    assert (await host.do("GET", "menu/search?q=gin"))["total"] == 1
+
+    swap = {"line": 0, "action": "swap", "replacement": order_of(other)["lines"][0]}
+    for path, body in (
+        ("orders", order_of(other)),
+        ("quotes", order_of(other)),
+        ("sales", order_of(other)),
+        ("sales/quotes", order_of(other)),
+        (f"/orders/{placed['id']}/edits", {"changes": [swap]}),
+    ):
+        assert (await host.send("POST", path, body)).json()["code"] == "product_not_available", path
+    await host.do("POST", "orders", order_of(martini))
+
+
+@pytest.mark.parametrize("ending", [{"is_menu_on": False}, {"product_ids": []}])
+async def test_a_hidden_drink_stays_hidden_during_and_after_a_party(
+    host: Host, ending: dict[str, Any]
+) -> None:
+    secret = await host.drink("Secret", {"ingredient_id": host.bar.gin, **amount("10")})
+    await host.do("PATCH", f"/products/{secret}", {"status": "hidden"})
+    refused = await host.send("PATCH", "party-plan", {"product_ids": [secret], "is_menu_on": True})
+    assert refused.json()["errors"][0]["pointer"] == "/product_ids"
+
+    party = await host.plan(product_ids=[secret, host.bar.martini], is_menu_on=True)
+    assert [(one["name"], one["servings"]) for one in party["drinks"]] == [("Martini", 30)]
+    assert await host.menu() == ["Martini"]
+    await host.plan(**ending)
+    assert await host.menu() == ["Gin & Tonic", "Martini"]
+
+
+async def test_a_plan_refuses_a_drink_of_another_bar(host: Host) -> None:
+    foreign = (await open_bar(host.http)).martini
+    refused = await host.send("PATCH", "party-plan", {"product_ids": [host.bar.martini, foreign]})
+    assert (refused.status_code, refused.json()["errors"][0]["pointer"]) == (422, "/product_ids/1")
+
+
+async def test_an_owner_pours_a_priced_drink_on_the_house(host: Host, http: Http) -> None:
+    pour = order_of(host.bar.martini) | {"is_on_the_house": True}
+    for _ in range(2):
+        sale = await host.do("POST", "sales", pour, "pour")
+    assert (sale["order_status"], sale["tab"], await host.gin_ml()) == ("completed", None, "640")
+    (sold,) = (await host.do("GET", "reports/sales"))["products"]
+    assert (sold["name"], sold["sold"], sold["net_sales_minor"]) == ("Martini", 1, 0)
+    await host.do("POST", f"sales/{sale['order_id']}/undo", {"reason": "Wrong drink"})
+    assert await host.gin_ml() == "700"
+
+    bartender = Host(await sign_up(http, "merchant"), host.bar)
+    await hire(host.http, host.bar.slug, bartender.http)
+    for who, body, code in (
+        (host, pour | order_of(host.bar.martini, 12), "insufficient_stock"),
+        (host, pour | {"tab_name": "Ada"}, "validation_failed"),
+        (bartender, pour, "owner_required"),
+    ):
+        assert (await who.send("POST", "sales", body)).json()["code"] == code
