@@ -41,6 +41,16 @@ describe("the map of the site", () => {
     expect(crossing).toEqual([]);
   });
 
+  it("gets the origin of shared links only from the component that warns about localhost", () => {
+    const users = imports.filter(({ from, to }) => to === "lib/link-origin" && !from.includes(".test."));
+    expect(users.map(({ from }) => from).toSorted()).toEqual([
+      "components/staff/shared-link.tsx",
+      "features/notifications/mail-settings.tsx", // It has a field for the origin, with its own warning.
+    ]);
+    const pages = new Set(imports.map(({ from }) => from).filter((from) => /^(app|features)\//.test(from)));
+    expect([...pages].filter((page) => readFileSync(join(root, page), "utf8").includes("location.origin"))).toEqual([]);
+  });
+
   it.each([
     ["features", ["app"]],
     ["components", ["app", "features", "client"]],

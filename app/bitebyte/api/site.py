@@ -16,7 +16,7 @@ import msgspec
 from starlette.types import Receive, Scope, Send
 
 from bitebyte.api.http.compression import Coding, accepts_encoding
-from bitebyte.api.http.cors import MemberOrigins
+from bitebyte.api.http.cors import LinkOrigins, MemberOrigins
 from bitebyte.api.http.entity_tags import etag_matches
 from bitebyte.api.http.errors import problem
 from bitebyte.api.http.headers import POLICY_HEADER, Header, content_security_policy
@@ -126,13 +126,12 @@ class Site:
         members, links = pages.addresses_for(headers), pages.link_origins_for(headers)
         if not members and links is None:
             return page
-        name = "" if links is None else links.name
-        return _page_for(page.body, pages.origin_of(headers), members, pages.cluster_id, name)
+        return _page_for(page.body, pages.origin_of(headers), members, pages.cluster_id, links)
 
 
 @lru_cache(PAGES_KEPT_MAX)
 def _page_for(
-    page: bytes, origin: str, members: tuple[str, ...], cluster_id: str, link_origin: str
+    page: bytes, origin: str, members: tuple[str, ...], cluster_id: str, links: LinkOrigins | None
 ) -> SiteFile:
     """Returns `index.html` for `origin`, listing the members that its CSP lets it call. The list is
     in the body, so the ETag changes with it and no browser keeps a stale policy."""
@@ -142,8 +141,9 @@ def _page_for(
             f'<meta name="bitebyte-members" content="{html.escape(" ".join(members))}"'
             f' data-origin="{html.escape(origin)}" data-cluster="{cluster_id}" />'
         )
-    if link_origin:
-        tags += f'<meta name="bitebyte-link-origin" content="{html.escape(link_origin)}" />'
+    if links is not None:
+        tags += f'<meta name="bitebyte-link-origin" content="{html.escape(links.name)}" />'
+        tags += f'<meta name="bitebyte-link-address" content="{html.escape(links.address)}" />'
     file = _site_file("/index.html", page.replace(b"</head>", tags.encode() + b"</head>", 1))
     policy = (POLICY_HEADER, content_security_policy(members))
     return msgspec.structs.replace(file, more_headers=(policy,))

@@ -6,8 +6,9 @@ import typer
 
 from bitebyte.cli.admin_client import AdminClient
 from bitebyte.cli.operator_command import call_site, operator_command
-from bitebyte.config.addresses import parse_origin
 from bitebyte.domain.kernel.names import TextError, clean_email
+from bitebyte.home.messages import LOOPBACK_LINK
+from bitebyte.service.kernel.loopback import is_loopback_url, parse_origin
 
 
 def _email(text: str) -> str:
@@ -50,6 +51,8 @@ def reset(
     notes = [f"The link works once, within an hour. Using it signs {email} out everywhere."]
     if not origin:
         notes.append("Put the site's address in front of it, or pass --site-url.")
+    if is_loopback_url(origin):
+        notes.append(LOOPBACK_LINK)
     if clear_second_factor:
         notes.append("It also turns off two-factor authentication.")
     if link["needs_second_factor"]:

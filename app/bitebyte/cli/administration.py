@@ -20,6 +20,8 @@ from bitebyte.cli.operator_command import (
 )
 from bitebyte.cli.outcome import print_json
 from bitebyte.domain.accounts.installation import QUOTA_MAX, Policy
+from bitebyte.home.messages import LOOPBACK_LINK
+from bitebyte.service.kernel.loopback import is_loopback_url
 
 BarRef = Annotated[str, typer.Argument(help="The bar's slug or id.")]
 
@@ -94,6 +96,8 @@ def invite(
     made = call_site(client, "POST", "/invitations", {"may_open_bar": bar, "note": note})
     if not site_url:
         typer.echo("Append this to the site's address:", err=True)
+    if is_loopback_url(site_url):
+        typer.echo(LOOPBACK_LINK, err=True)
     typer.echo(f"{site_url.rstrip('/')}/invitation#{made['code']}")
 
 

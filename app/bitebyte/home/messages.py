@@ -4,6 +4,8 @@ import io
 from collections.abc import Sequence
 from typing import Final
 
+from bitebyte.service.kernel.loopback import is_loopback_url
+
 WAITS: Final = (
     "Waiting for the other machines: the bar takes orders once more than half of its machines "
     "are running and connected."
@@ -17,6 +19,10 @@ REMOVED: Final = (
     "this machine was removed from its bar and no longer takes orders. Its data is still in its "
     "folder"
 )
+LOOPBACK_LINK: Final = (
+    "This link works only on this machine. For other devices, pass --site-url with the site's "
+    "network address."
+)
 _NUMBERS: Final = ("No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine")
 
 
@@ -24,7 +30,14 @@ def welcome(urls: Sequence[str], *, bar_path: str, qr: str) -> str:
     """Returns the startup message. The first of `urls` is the preferred one, which `qr` encodes."""
     if not urls:
         return "The bar is open on this machine only: it is not listening on any network."
-    where = "on this machine" if "//127." in urls[0] else "on phones"
+    if is_loopback_url(urls[0]):
+        return f"""\
+The bar is open.
+
+  on this machine {urls[0]}{bar_path}
+
+Phones cannot open this address. To let them in, start the bar with `--listen 0.0.0.0:8080`.
+Ctrl-C closes the bar; its data is kept for the next start."""
     others = "".join(f"\n  {'or':<16}{url}{bar_path}" for url in urls[1:3])
     is_plain = urls[0].startswith("http:")
     trust = "\nThe site uses plain HTTP, so use a network that you trust." if is_plain else ""
@@ -33,7 +46,7 @@ def welcome(urls: Sequence[str], *, bar_path: str, qr: str) -> str:
     return f"""\
 The bar is open.
 
-  {where:<16}{urls[0]}{bar_path}{others}
+  on phones       {urls[0]}{bar_path}{others}
 
 {qr}
 Sign in there to choose your bottles. The Share page has the QR code for your guests.

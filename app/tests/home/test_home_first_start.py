@@ -80,7 +80,11 @@ def test_phones_are_told_the_best_address_and_a_code_for_it() -> None:
     assert "on phones       http://192.168.1.5:8080/bars/zur-eule\n" in text
     assert "or              http://10.0.0.5:8080/bars/zur-eule\n" in text
     assert "▄▄▄▄▄" in text
-    assert "on this machine http" in welcome(["http://127.0.0.1:1"], bar_path="", qr="")
+    for host in ("127.0.0.1", "localhost", "[::1]"):
+        alone = welcome([f"http://{host}:1"], bar_path="", qr="THE CODE")
+        assert "on this machine http" in alone
+        assert "--listen 0.0.0.0" in alone
+        assert "THE CODE" not in alone
     assert "this machine only" in welcome([], bar_path="", qr="")
 
 

@@ -113,6 +113,12 @@ async def check_links(cluster: Cluster) -> None:
             for query, origin in (("", opened), ("?via=name", name), ("?via=address", address)):
                 qr = await page.get(f"/api/v1{path}/qr{query}", headers={"Authorization": bearer})
                 assert qr.content == qr_svg(f"{origin}{path}#{table['code']}"), (opened, query)
+    for loopback in ("http://localhost:8080", "http://[::1]:8080"):
+        async with browser_at(cluster, 1, loopback) as page:
+            tag = f'<meta name="bitebyte-link-address" content="{FIRST}" />'
+            assert tag in (await page.get("/")).text
+            qr = await page.get(f"/api/v1{path}/qr", headers={"Authorization": bearer})
+            assert qr.content == qr_svg(f"{NAME}{path}#{table['code']}")
 
 
 async def check_cors(other: httpx.AsyncClient) -> None:

@@ -2120,8 +2120,9 @@ export const clearTable = <ThrowOnError extends boolean = false>(options: Option
  * Get a table's QR code
  *
  * Staff only. Links to the table's page, with the code in the URL fragment so that it stays out
- * of server logs. The link has the request's host. If the bar has a `.local` name, `via` chooses
- * that name or this member's address instead.
+ * of server logs. The link has the request's host, or the member's network address if that host is
+ * loopback. If the bar has a `.local` name, `via` chooses that name or this member's address
+ * instead. `origin`, such as `http://192.168.1.20:8080`, overrides both.
  */
 export const getTableQr = <ThrowOnError extends boolean = false>(options: Options<GetTableQrData, ThrowOnError>): RequestResult<GetTableQrResponses, GetTableQrErrors, ThrowOnError> => (options.client ?? client).get<GetTableQrResponses, GetTableQrErrors, ThrowOnError>({
     security: [{ scheme: 'bearer', type: 'http' }, {

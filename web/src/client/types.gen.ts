@@ -20578,6 +20578,10 @@ export type GetTableQrData = {
          */
         via?: 'name' | 'address' | null;
         /**
+         * Origin
+         */
+        origin?: string | null;
+        /**
          * Consistency
          *
          * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.

@@ -1,9 +1,58 @@
-/** The bar's `.local` origin, if the server wants it in links that are printed or sent. */
-export function findLocalOrigin(): string | undefined {
-  return document.querySelector<HTMLMetaElement>('meta[name="bitebyte-link-origin"]')?.content;
+import { readStored, writeStored } from "~/lib/storage";
+import { createStore, useStore } from "~/lib/store";
+
+/** The origins for links that other devices open. Pages get them through `components/staff/shared-link.tsx`. */
+
+export interface LinkOrigins {
+  /** What shared links start with. This page's own address may be that of one machine, or localhost. */
+  origin: string;
+  /** An origin that needs no mDNS, if `origin` does. */
+  fallback: string | undefined;
+  /** Neither the server nor this page's address names the machine on the network, so the user has to. */
+  needsAddress: boolean;
 }
 
-/** What shared links start with. This page's own address may be that of one machine, or localhost. */
-export function linkOrigin(): string {
-  return findLocalOrigin() ?? location.origin;
+const STORED_AS = "link-origin";
+const LOOPBACK_HOST = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\])$/;
+
+const typedOrigin = createStore(readStored(STORED_AS, (value) => parseAddress(String(value))));
+
+/** Whether the URL leads whichever device opens it back to that device. */
+export function isLoopback(url: string): boolean {
+  return LOOPBACK_HOST.test(parseUrl(url)?.hostname ?? "");
+}
+
+function parseUrl(text: string): URL | null {
+  try {
+    return new URL(text);
+  } catch {
+    return null;
+  }
+}
+
+/** The origin that a user means by `text`, or null if phones cannot open it. A bare host gets this page's port. */
+export function parseAddress(text: string): string | null {
+  const isBare = !text.includes("://");
+  const url = parseUrl(isBare ? `${location.protocol}//${text}` : text);
+  if (url === null || isLoopback(url.href)) return null;
+  // A browser would complete "192.168.1" to 192.168.0.1.
+  if (!text.toLowerCase().includes(url.hostname) && !url.hostname.includes("xn--")) return null;
+  if (isBare && !/:\d+(\/|$)/.test(text)) url.port = location.port;
+  return /^https?:\/\/([\w.-]+|\[[\da-f:]+\])(:\d+)?$/.test(url.origin) ? url.origin : null;
+}
+
+/** Keeps the machine's network address in this browser. */
+export function rememberAddress(origin: string): void {
+  writeStored(STORED_AS, origin);
+  typedOrigin.set(origin);
+}
+
+const readTag = (name: string) => document.querySelector<HTMLMetaElement>(`meta[name="${name}"]`)?.content;
+
+export function useLinkOrigins(): LinkOrigins {
+  const typed = useStore(typedOrigin);
+  const known = readTag("bitebyte-link-origin") ?? location.origin;
+  if (isLoopback(known)) return { origin: typed ?? known, fallback: undefined, needsAddress: true };
+  const address = readTag("bitebyte-link-address");
+  return { origin: known, fallback: address === known ? undefined : address, needsAddress: false };
 }

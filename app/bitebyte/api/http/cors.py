@@ -11,6 +11,7 @@ from typing import Final, NamedTuple
 from bitebyte.api.http.headers import Header
 from bitebyte.node.apply.configuration import ids_of
 from bitebyte.node.node import Node
+from bitebyte.service.kernel.loopback import is_loopback_url
 
 PREFLIGHT_HEADERS: Final[tuple[Header, ...]] = (
     (b"access-control-allow-methods", b"GET, POST, PUT, PATCH, DELETE"),
@@ -52,13 +53,18 @@ class MemberOrigins:
 
     def link_origins_for(self, headers: Iterable[Header]) -> LinkOrigins | None:
         """Returns the origins for links that a page shares, or None if it should use its own: that
-        of a reverse proxy, or a DNS name that the owner has set up."""
+        of a reverse proxy, or a DNS name that the owner has set up. A page on loopback gets the
+        member's network address, if the member knows one."""
+        if not self._origins.is_enabled:
+            return None
         origin = self.origin_of(headers)
+        (address,) = self._origins.addresses_of((self._node.identity.member_id,))
+        if is_loopback_url(origin) and not is_loopback_url(address):
+            return LinkOrigins(self._link_origin or address, address)
         if self._link_origin is None or not self._origins.is_trusted(origin):
             return None
         if _OF_ONE_NETWORK.fullmatch(origin) is None:
             return None
-        (address,) = self._origins.addresses_of((self._node.identity.member_id,))
         return LinkOrigins(self._link_origin, address)
 
     def origin_of(self, headers: Iterable[Header]) -> str:

@@ -29,6 +29,7 @@ from bitebyte.node.types import NodeError
 from bitebyte.service.accounts.sessions import not_authenticated
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
+from bitebyte.service.kernel.loopback import is_loopback_url
 from bitebyte.service.kernel.reads import Consistency, ReadIntent
 from bitebyte.service.services import Services
 
@@ -158,6 +159,14 @@ def site_url_of(request: Request) -> str:
         raise Denied("validation_failed", "The Host header is not valid.")
     scheme = "https" if expects_https(request) else "http"
     return f"{scheme}://{host}"
+
+
+def shared_url_of(request: Request) -> str:
+    """Returns `site_url_of` for a link that another device opens. A loopback address is replaced
+    with one on the network, if the member knows one."""
+    own, pages = site_url_of(request), app_state(request).pages
+    origins = pages and pages.link_origins_for(request.headers.raw)
+    return origins.name if origins and is_loopback_url(own) else own
 
 
 def user_agent_of(request: Request) -> str:

@@ -3,6 +3,8 @@
 import pytest
 from api_scene import BarScene, Http, open_bar, order, set_up_table, sign_up, sit_down
 
+from bitebyte.api.http.qr_codes import qr_svg
+
 pytestmark = pytest.mark.anyio
 
 
@@ -87,6 +89,10 @@ async def test_the_code_to_scan_leads_to_the_page_of_the_table(scene: BarScene) 
     assert answer.headers["Content-Type"] == "image/svg+xml"
     assert b"<svg" in answer.content
     before = answer.content
+    chosen = await scene.bartender.send("GET", f"{path}?origin=http://192.168.1.20:8080")
+    link = f"http://192.168.1.20:8080{path.removesuffix('/qr')}#{table['code']}"
+    assert chosen.content == qr_svg(link)
+    assert (await scene.bartender.send("GET", f"{path}?origin=192.168.1.20")).status_code == 422
     await scene.bartender.post(path.removesuffix("qr") + "code", status=200)
     assert (await scene.bartender.send("GET", path)).content != before
 

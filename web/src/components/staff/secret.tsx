@@ -3,8 +3,10 @@ import type { ReactNode } from "react";
 import { CopyButton } from "~/components/copy-button";
 import { Notice } from "~/components/states";
 import styles from "./section.module.css";
+import { SharedLink } from "./shared-link";
 
 interface SecretProps {
+  /** The secret, or the link's path on this site. */
   text: string;
   kind?: "link" | "secret";
   testId: string;
@@ -12,7 +14,12 @@ interface SecretProps {
 }
 
 /** A link or a key that the server returns only once, with a button to copy it. */
-export function Secret({ text, kind = "link", testId, children }: SecretProps) {
+export function Secret(props: SecretProps) {
+  if (props.kind === "secret") return <SecretNotice {...props} />;
+  return <SharedLink>{(origin) => <SecretNotice {...props} text={origin + props.text} />}</SharedLink>;
+}
+
+function SecretNotice({ text, kind = "link", testId, children }: SecretProps) {
   const [note, label, done] =
     kind === "link"
       ? [t`Share this link. It won’t be shown again.`, t`Copy link`, t`Link copied.`]

@@ -9,7 +9,6 @@ import { Secret } from "~/components/staff/secret";
 import { Section } from "~/components/staff/section";
 import { ErrorState } from "~/components/states";
 import { unwrap } from "~/lib/api";
-import { linkOrigin } from "~/lib/link-origin";
 import { formatDay } from "~/lib/time";
 import { useChange } from "./api";
 
@@ -23,7 +22,7 @@ export function Invitations() {
     unwrap(revokeSiteInvitation({ path: { invitation_id: id } })),
   );
   const send = (mayOpenBar: boolean) => invite.mutate(mayOpenBar, { onSuccess: () => setNote("") });
-  const link = `${linkOrigin()}/invitation#${invite.data?.code}`;
+  const link = `/invitation#${invite.data?.code}`;
   return (
     <Section title={t`Invitations`}>
       <Field

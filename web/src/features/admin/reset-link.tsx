@@ -7,7 +7,6 @@ import { Form } from "~/components/staff/form";
 import { Secret } from "~/components/staff/secret";
 import { unwrap } from "~/lib/api";
 import { fieldError } from "~/lib/field-error";
-import { linkOrigin } from "~/lib/link-origin";
 
 /** Creates a password reset link for the administrator to hand over. */
 export function ResetLinkForm({ accountId }: { accountId: string }) {
@@ -19,7 +18,7 @@ export function ResetLinkForm({ accountId }: { accountId: string }) {
   });
   if (create.isSuccess) {
     return (
-      <Secret text={linkOrigin() + create.data.path} testId="reset-link">
+      <Secret text={create.data.path} testId="reset-link">
         {create.data.needs_second_factor && <p>{t`They’ll also need their authenticator or a recovery code.`}</p>}
       </Secret>
     );

@@ -9,6 +9,7 @@ import { List } from "~/components/staff/list";
 import { Section } from "~/components/staff/section";
 import { ErrorState, Notice, Skeleton } from "~/components/states";
 import { unwrap } from "~/lib/api";
+import { isLoopback, useLinkOrigins } from "~/lib/link-origin";
 import { useChange, useMailSettings } from "./api";
 import { DeliveryRow } from "./delivery-row";
 import { useFields } from "./use-fields";
@@ -54,7 +55,8 @@ export function MailSettings() {
 function MailForm({ server, onDone }: { server: MailServerAnswer | null; onDone(): void }) {
   const save = useChange((body: MailServerRequest) => unwrap(setMailServer({ body })));
   const [security, setSecurity] = useState(server?.security ?? "starttls");
-  const empty = { host: "", username: "", password: "", sender: "", site_url: location.origin, ca_certificate: "" };
+  const { origin } = useLinkOrigins();
+  const empty = { host: "", username: "", password: "", sender: "", site_url: origin, ca_certificate: "" };
   const { values, setValues, field } = useFields(
     { ...empty, ...server, security, port: String(server?.port ?? PORTS.starttls) },
     save.error,
@@ -101,7 +103,7 @@ function MailForm({ server, onDone }: { server: MailServerAnswer | null; onDone(
         label={t`Site URL`}
         required
         type="url"
-        hint={t`Links in messages start with this.`}
+        hint={isLoopback(values.site_url) ? t`Phones can’t open this link.` : t`Links in messages start with this.`}
         {...field("site_url")}
       />
       <TextArea label={t`CA certificate (only for a private server)`} rows={2} {...field("ca_certificate")} />

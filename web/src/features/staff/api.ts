@@ -11,7 +11,6 @@ import {
 } from "~/client/sdk.gen";
 import type { ColleagueAnswer, InvitationAnswer } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
-import { linkOrigin } from "~/lib/link-origin";
 
 export type Colleague = ColleagueAnswer;
 export type Invitation = InvitationAnswer;
@@ -82,7 +81,7 @@ export function useJoin(bar: string) {
   });
 }
 
-/** Where an invitation is accepted. The code is behind the #, so no server ever logs it. */
+/** The path at which an invitation is accepted. The code is behind the #, so no server ever logs it. */
 export function invitationLink(bar: string, code: string): string {
-  return `${linkOrigin()}/join/${encodeURIComponent(bar)}#${code}`;
+  return `/join/${encodeURIComponent(bar)}#${code}`;
 }

@@ -2,10 +2,9 @@ import { t } from "@lingui/core/macro";
 import { useEffect, useState } from "react";
 import { createPortal } from "react-dom";
 import { useBar } from "~/lib/bar";
-import { findLocalOrigin } from "~/lib/link-origin";
 import type { Table } from "./api";
 import styles from "./print-sheet.module.css";
-import { describeExpiry, QrCode } from "./table-code";
+import { describeExpiry, PrintedCode } from "./table-code";
 
 interface PrintSheetProps {
   bar: string;
@@ -39,15 +38,10 @@ export function PrintSheet({ bar, tables, readAt }: PrintSheetProps) {
         <section key={table.id} className={styles.card}>
           <p>{barName}</p>
           <p className={styles.name}>{table.name}</p>
-          <QrCode bar={bar} table={table} readAt={readAt} />
-          <p className={styles.call}>{t`Scan to order`}</p>
-          <p>{t`No account or app needed.`}</p>
-          {findLocalOrigin() !== undefined && (
-            <div className={styles.fallback}>
-              <QrCode bar={bar} table={table} readAt={readAt} via="address" />
-              <p>{t`If the page doesn’t open, scan this one.`}</p>
-            </div>
-          )}
+          <PrintedCode bar={bar} table={table} readAt={readAt}>
+            <p className={styles.call}>{t`Scan to order`}</p>
+            <p>{t`No account or app needed.`}</p>
+          </PrintedCode>
           <p className={styles.small}>
             {table.code} {table.code_kind === "daily" && `· ${describeExpiry(table)}`}
           </p>

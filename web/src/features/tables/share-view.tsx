@@ -4,6 +4,7 @@ import { Button, ButtonLink } from "~/components/button";
 import { Chip } from "~/components/chips";
 import { CopyButton } from "~/components/copy-button";
 import { Hint, Loaded } from "~/components/staff/section";
+import { SharedLink } from "~/components/staff/shared-link";
 import { StaffPage } from "~/components/staff/staff-page";
 import { EmptyState, Notice, Skeleton } from "~/components/states";
 import { showToast } from "~/components/toasts";
@@ -54,9 +55,25 @@ export function ShareView({ bar }: { bar: string }) {
   );
 }
 
-function Invitation({ bar, table, readAt }: { bar: string; table: Table; readAt: number }) {
+interface InvitationProps {
+  bar: string;
+  table: Table;
+  readAt: number;
+}
+
+function Invitation({ bar, table, readAt }: InvitationProps) {
+  return (
+    <div className={styles.invitation}>
+      <p>{t`Guests scan the code or open the link. They don’t need an account or an app.`}</p>
+      <SharedLink>{(origin) => <CodeAndLink {...{ bar, table, readAt, origin }} />}</SharedLink>
+      <PrintSheet bar={bar} tables={[table]} readAt={readAt} />
+    </div>
+  );
+}
+
+function CodeAndLink({ bar, table, readAt, origin }: InvitationProps & { origin: string }) {
   const name = useBar(bar).data?.name ?? "";
-  const link = linkOf(bar, table);
+  const link = linkOf(origin, bar, table);
   const canShare = "share" in navigator; // Only over HTTPS, and not in every desktop browser.
   const share = () =>
     navigator.share({ title: name, text: t`Order your drinks at ${name}`, url: link }).catch((error: unknown) => {
@@ -64,9 +81,8 @@ function Invitation({ bar, table, readAt }: { bar: string; table: Table; readAt:
       if (!isDismissed) showToast(t`Sharing didn’t work. Copy the link instead.`, { isBad: true });
     });
   return (
-    <div className={styles.invitation}>
-      <p>{t`Guests scan the code or open the link. They don’t need an account or an app.`}</p>
-      <QrCode bar={bar} table={table} readAt={readAt} />
+    <>
+      <QrCode bar={bar} table={table} readAt={readAt} origin={origin} />
       <p className={styles.link} data-testid="menu-link">
         {link.split(/(?=#)/).map((part) => (
           <span key={part}>{part}</span>
@@ -80,8 +96,7 @@ function Invitation({ bar, table, readAt }: { bar: string; table: Table; readAt:
           {t`View as guest`}
         </ButtonLink>
       </div>
-      <PrintSheet bar={bar} tables={[table]} readAt={readAt} />
-    </div>
+    </>
   );
 }
 

@@ -1,10 +1,12 @@
 import { plural, t } from "@lingui/core/macro";
+import type { ReactNode } from "react";
 import { Button } from "~/components/button";
 import { CopyButton } from "~/components/copy-button";
 import { Hint } from "~/components/staff/section";
-import { linkOrigin } from "~/lib/link-origin";
+import { PrintedLink, SharedLink } from "~/components/staff/shared-link";
 import { formatClock, formatDay } from "~/lib/time";
 import type { Table } from "./api";
+import printed from "./print-sheet.module.css";
 import styles from "./tables.module.css";
 
 interface TableCodeProps {
@@ -15,9 +17,9 @@ interface TableCodeProps {
 }
 
 /** The link to send. It leads to the address in the QR code. */
-export function linkOf(bar: string, table: Table): string {
-  if (table.short_code) return `${linkOrigin()}/t#${table.short_code}`;
-  return `${linkOrigin()}/bars/${encodeURIComponent(bar)}/tables/${table.id}#${table.code}`;
+export function linkOf(origin: string, bar: string, table: Table): string {
+  if (table.short_code) return `${origin}/t#${table.short_code}`;
+  return `${origin}/bars/${encodeURIComponent(bar)}/tables/${table.id}#${table.code}`;
 }
 
 export function describeExpiry({ code_kind, code_expires_at }: Table): string {
@@ -27,10 +29,32 @@ export function describeExpiry({ code_kind, code_expires_at }: Table): string {
   return t`Valid until ${day}, ${time}.`;
 }
 
-export function QrCode({ bar, table, readAt, via = "name" }: TableCodeProps & { via?: "name" | "address" }) {
+/** `origin` comes from `SharedLink` or `PrintedLink`. */
+export function QrCode({ bar, table, readAt, origin }: TableCodeProps & { origin: string }) {
   // An address of its own each time: a browser shows the picture that it has, whatever its headers say.
-  const picture = `/api/v1/bars/${encodeURIComponent(bar)}/tables/${table.id}/qr?via=${via}&read=${readAt}`;
+  const query = new URLSearchParams({ origin, read: String(readAt) }).toString();
+  const picture = `/api/v1/bars/${encodeURIComponent(bar)}/tables/${table.id}/qr?${query}`;
   return <img className={styles.qr} src={picture} width={200} height={200} alt={t`QR code for ${table.name}`} />;
+}
+
+/** A table's QR code for paper, with a smaller one for phones that cannot resolve the bar's `.local` name. */
+export function PrintedCode({ children, ...code }: TableCodeProps & { children?: ReactNode }) {
+  return (
+    <PrintedLink>
+      {(origin, fallback) => (
+        <>
+          <QrCode {...code} origin={origin} />
+          {children}
+          {fallback !== undefined && (
+            <div className={printed.fallback}>
+              <QrCode {...code} origin={fallback} />
+              <p>{t`If the page doesn’t open, scan this one.`}</p>
+            </div>
+          )}
+        </>
+      )}
+    </PrintedLink>
+  );
 }
 
 export function describeUse({ guest_count: count }: Table): string {
@@ -41,20 +65,25 @@ export function describeUse({ guest_count: count }: Table): string {
 
 /** The QR code, the code to type and the link, with which guests order without an account. */
 export function TableCode({ bar, table, readAt, onPrint }: TableCodeProps & { onPrint(): void }) {
-  const link = linkOf(bar, table);
   return (
     <div className={styles.code}>
-      <QrCode bar={bar} table={table} readAt={readAt} />
-      <strong className="number">{table.code}</strong>
-      <Hint>{describeExpiry(table)}</Hint>
-      <p>{t`Or send them this link to the menu:`}</p>
-      <p className={styles.link} data-testid="menu-link">
-        {link}
-      </p>
-      <div className="cluster">
-        <CopyButton text={link} label={t`Copy link`} done={t`Link copied.`} />
-        <Button onClick={onPrint}>{t`Print`}</Button>
-      </div>
+      <SharedLink>
+        {(origin) => (
+          <>
+            <QrCode bar={bar} table={table} readAt={readAt} origin={origin} />
+            <strong className="number">{table.code}</strong>
+            <Hint>{describeExpiry(table)}</Hint>
+            <p>{t`Or send them this link to the menu:`}</p>
+            <p className={styles.link} data-testid="menu-link">
+              {linkOf(origin, bar, table)}
+            </p>
+            <div className="cluster">
+              <CopyButton text={linkOf(origin, bar, table)} label={t`Copy link`} done={t`Link copied.`} />
+              <Button onClick={onPrint}>{t`Print`}</Button>
+            </div>
+          </>
+        )}
+      </SharedLink>
     </div>
   );
 }

@@ -7,6 +7,7 @@ import { Field } from "~/components/field";
 import { Form } from "~/components/staff/form";
 import { List, ListRow } from "~/components/staff/list";
 import { Loaded, Section } from "~/components/staff/section";
+import { LoopbackWarning } from "~/components/staff/shared-link";
 import { StaffPage } from "~/components/staff/staff-page";
 import { EmptyState, Pill } from "~/components/states";
 import { showToast } from "~/components/toasts";
@@ -45,6 +46,7 @@ export function TablesView({ bar, isOwner }: { bar: string; isOwner: boolean }) 
             </EmptyState>
           ) : (
             <>
+              <LoopbackWarning />
               <List>
                 {items.map((table) => (
                   <TableRow key={table.id} {...{ bar, isOwner, table, readAt }} onPrint={() => printOnly(table.id)} />

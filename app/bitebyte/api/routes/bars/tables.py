@@ -1,9 +1,10 @@
 """Routes for tables and their guests, who order without an account."""
 
-from typing import Annotated, Literal
+import re
+from typing import Annotated, Final, Literal
 
 from fastapi import Path, Request, Response
-from pydantic import Field
+from pydantic import AfterValidator, Field
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.deps import (
@@ -14,7 +15,7 @@ from bitebyte.api.http.deps import (
     WithServices,
     WithState,
     address_of,
-    site_url_of,
+    shared_url_of,
 )
 from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.api.http.response_types import FileAnswer, JsonAnswer, NoContent
@@ -30,10 +31,20 @@ from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX
 from bitebyte.service.bars.tables import Floor, ShownTable
 from bitebyte.service.kernel.reads import At
 
+_ORIGIN: Final = re.compile(r"https?://([A-Za-z0-9._-]+|\[[0-9A-Fa-f:]+\])(:[0-9]{1,5})?")
+
 router = Routes("tables")
+
+
+def _link_origin(text: str) -> str:
+    if _ORIGIN.fullmatch(text) is None:
+        raise ValueError("must be http://HOST[:PORT] or https://HOST[:PORT], without a path")
+    return text
+
 
 TableId = Annotated[Id, Path(description="Id of the table.")]
 GuestId = Annotated[Id, Path(description="Id of the guest: the `customer_id` of their orders.")]
+LinkOrigin = Annotated[str, Field(max_length=300), AfterValidator(_link_origin)]
 CodeKind = Annotated[
     Literal["permanent", "daily"],
     Field(
@@ -228,14 +239,16 @@ async def get_table_qr(
     intent: OwnRead,
     state: WithState,
     via: Literal["name", "address"] | None = None,
+    origin: LinkOrigin | None = None,
 ) -> Response:
     """Staff only. Links to the table's page, with the code in the URL fragment so that it stays out
-    of server logs. The link has the request's host. If the bar has a `.local` name, `via` chooses
-    that name or this member's address instead."""
+    of server logs. The link has the request's host, or the member's network address if that host is
+    loopback. If the bar has a `.local` name, `via` chooses that name or this member's address
+    instead. `origin`, such as `http://192.168.1.20:8080`, overrides both."""
     shown = await state.services.tables.table(caller, bar, intent, table_id)
     origins = state.pages and state.pages.link_origins_for(request.headers.raw)
-    site = site_url_of(request) if via is None or origins is None else getattr(origins, via)
-    link = f"{site}/bars/{bar}/tables/{table_id}#{shown.value.code}"
+    site = shared_url_of(request) if via is None or origins is None else getattr(origins, via)
+    link = f"{origin or site}/bars/{bar}/tables/{table_id}#{shown.value.code}"
     return FileAnswer(qr_svg(link), "image/svg+xml", index=shown.index)
 
 

@@ -8,7 +8,7 @@ from fastapi import Path, Query, Request
 from pydantic import AfterValidator, Field
 from typing_extensions import TypedDict
 
-from bitebyte.api.http.deps import Paging, WithServices, site_url_of
+from bitebyte.api.http.deps import Paging, WithServices, shared_url_of
 from bitebyte.api.http.idempotency import RequiredKey
 from bitebyte.api.http.qr_codes import qr_svg
 from bitebyte.api.http.response_types import FileAnswer
@@ -212,7 +212,7 @@ async def create_payment_link(
     """Available to anyone who can view the tab. The payment is recorded automatically within
     seconds."""
     command = AddPaymentLink(tab_id=tab_id, **body.model_dump())
-    made = await services.payment_links.create(asking, command, key, site_url_of(request))
+    made = await services.payment_links.create(asking, command, key, shared_url_of(request))
     return made.to(_link_answer)
 
 

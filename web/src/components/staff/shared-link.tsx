@@ -1,0 +1,99 @@
+import { t } from "@lingui/core/macro";
+import { useState, type ReactNode } from "react";
+import { Button } from "~/components/button";
+import { Field } from "~/components/field";
+import { Notice } from "~/components/states";
+import { isLoopback, parseAddress, rememberAddress, useLinkOrigins } from "~/lib/link-origin";
+import styles from "./shared-link.module.css";
+
+/** Every link and QR code for another device is shown through this file, so that none leads to localhost unnoticed. */
+
+/** Gives its children the origin for a link on screen, and lets the user switch to one that works. */
+export function SharedLink({ children }: { children(origin: string): ReactNode }) {
+  const { origin, fallback, needsAddress } = useLinkOrigins();
+  const [usesFallback, setUsesFallback] = useState(false);
+  return (
+    <>
+      <LoopbackWarning />
+      {children(usesFallback ? (fallback ?? origin) : origin)}
+      {fallback !== undefined && (
+        <Button look="quiet" onClick={() => setUsesFallback(!usesFallback)}>
+          {usesFallback ? t`Use the bar’s name again` : t`Link doesn’t open? Use the IP address`}
+        </Button>
+      )}
+      {needsAddress && !isLoopback(origin) && <AddressChange origin={origin} />}
+    </>
+  );
+}
+
+/** The same for paper, which has room for both origins. Put a `LoopbackWarning` next to the button that prints. */
+export function PrintedLink({ children }: { children(origin: string, fallback: string | undefined): ReactNode }) {
+  const { origin, fallback } = useLinkOrigins();
+  return (
+    <>
+      {children(origin, fallback)}
+      {isLoopback(origin) && <strong className={styles.printed}>{t`Phones can’t open this link.`}</strong>}
+    </>
+  );
+}
+
+/** Asks for the machine's network address while links lead to localhost. Otherwise it shows nothing. */
+export function LoopbackWarning() {
+  const { origin } = useLinkOrigins();
+  if (!isLoopback(origin)) return null;
+  const { hostname } = new URL(origin);
+  return (
+    <div className={styles.address} data-testid="loopback-warning">
+      <Notice tone="warn">
+        <strong>{t`Phones can’t open this link.`}</strong>
+        <p>{t`It leads to ${hostname}, which only works on this computer.`}</p>
+        <AddressField />
+      </Notice>
+    </div>
+  );
+}
+
+function AddressChange({ origin }: { origin: string }) {
+  const [isOpen, setIsOpen] = useState(false);
+  if (!isOpen) return <Button look="quiet" onClick={() => setIsOpen(true)}>{t`Change address`}</Button>;
+  return (
+    <div className={styles.address}>
+      <AddressField initial={origin} onDone={() => setIsOpen(false)} />
+    </div>
+  );
+}
+
+/** This is not a form, because some links are shown inside one. */
+function AddressField({ initial = "", onDone }: { initial?: string; onDone?: () => void }) {
+  const [text, setText] = useState(initial);
+  const [isWrong, setIsWrong] = useState(false);
+  const save = () => {
+    const origin = parseAddress(text.trim());
+    setIsWrong(origin === null);
+    if (origin === null) return;
+    rememberAddress(origin);
+    onDone?.();
+  };
+  return (
+    <div className="stack">
+      <Field
+        label={t`This computer’s network address`}
+        hint={t`You’ll find it in the computer’s Wi-Fi or network settings.`}
+        error={isWrong ? t`Enter an address that phones can reach, such as 192.168.1.20.` : undefined}
+        placeholder="192.168.1.20"
+        inputMode="url"
+        autoComplete="off"
+        autoCapitalize="none"
+        maxLength={250}
+        value={text}
+        onChange={(event) => setText(event.currentTarget.value)}
+        onKeyDown={(event) => {
+          if (event.key !== "Enter") return;
+          event.preventDefault();
+          save();
+        }}
+      />
+      <Button onClick={save}>{t`Use this address`}</Button>
+    </div>
+  );
+}
