@@ -6,9 +6,10 @@ import typer
 
 from bitebyte.cli.admin_client import AdminClient
 from bitebyte.cli.operator_command import call_site, operator_command
+from bitebyte.config.addresses import parse_origin
 from bitebyte.domain.kernel.names import TextError, clean_email
 from bitebyte.home.messages import LOOPBACK_LINK
-from bitebyte.service.kernel.loopback import is_loopback_url, parse_origin
+from bitebyte.service.kernel.loopback import is_loopback_url
 
 
 def _email(text: str) -> str:
