@@ -88,6 +88,7 @@ from bitebyte.domain.orders import (
     edits,
     expired_restore,
     expiry,
+    made_earlier,
     placement,
     recalls,
     stocktake_commands,
@@ -141,7 +142,7 @@ _MODULES: Final = (
         party_plan,
     ),
     (choice_commands, allergen_commands, price_commands, renames),
-    (placement, transitions, recalls, expiry, expired_restore),
+    (placement, transitions, recalls, expiry, expired_restore, made_earlier),
     (edits, tab_voids),
     (
         settings_commands,

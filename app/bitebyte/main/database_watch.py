@@ -12,8 +12,10 @@ from bitebyte.main.member import OpenMember
 from bitebyte.repository.reads.metrics import (
     DatabaseStatistics,
     Open,
+    OrderStatistics,
     Statistics,
 )
+from bitebyte.service.orders.left_over import QUEUED_MS_MIN, queue_start_ms
 from bitebyte.telemetry.catalogue.orders import OPEN_STATUSES
 from bitebyte.telemetry.catalogue.stock import INGREDIENTS_MAX
 from bitebyte.telemetry.metrics import Metrics
@@ -159,7 +161,8 @@ class _Watch:
 
     async def _read_orders(self) -> int:
         orders, found = self._metrics.orders, await self._statistics.look_at_orders(OPEN_STATUSES)
-        for status, one in found.open_by_status.items():
+        queued = await queued_orders(self._statistics, found, int(time.time() * 1000))
+        for status, one in queued.items():
             orders.open_orders.set(one.count, status)
             orders.oldest_order_age.set(_age_s(one), status)
         orders.stored_orders.set(found.stored)
@@ -199,3 +202,17 @@ def _age_s(oldest: Open | None) -> float:
     if oldest is None or oldest.oldest_at_ms is None:
         return 0.0
     return max(0.0, time.time() - oldest.oldest_at_ms / 1000)
+
+
+async def queued_orders(
+    statistics: DatabaseStatistics, found: OrderStatistics, now_ms: int
+) -> dict[str, Open]:
+    """Returns the open orders of `found` by status, without the left-over ones."""
+    old_ms = now_ms - QUEUED_MS_MIN
+    if all((one.oldest_at_ms or now_ms) >= old_ms for one in found.open_by_status.values()):
+        return found.open_by_status
+    starts = {
+        days.bar_id: queue_start_ms(now_ms, timezone, days)
+        for timezone, days in await statistics.bars_with_old_orders(OPEN_STATUSES, old_ms)
+    }
+    return await statistics.look_at_queues(OPEN_STATUSES, starts)

@@ -321,6 +321,9 @@ MATRIX: Final[dict[str, Access]] = {
         status=412,
         refusals={Who.CUSTOMER: 403},
     ),
+    "mark_order_made": Access(
+        STAFF, None, {"If-Match": '"99"'}, status=412, refusals={Who.CUSTOMER: 403}
+    ),
     "restore_order": Access(
         STAFF, None, {"If-Match": '"99"'}, status=412, refusals={Who.CUSTOMER: 403}
     ),
@@ -412,7 +415,15 @@ OF_NO_BAR: Final = ("/admin/", "/destinations/", "/me/", "/notifications/")
 """Any other path with a parameter is about a bar, and is refused while that bar is suspended."""
 
 OWN_ORDER: Final = frozenset(
-    {"get_order", "get_place_in_queue", "move_order", "recall_order", "edit_order", "restore_order"}
+    {
+        "get_order",
+        "get_place_in_queue",
+        "move_order",
+        "recall_order",
+        "edit_order",
+        "restore_order",
+        "mark_order_made",
+    }
 )
 """The order's customer is answered as usual while the bar is suspended."""
 

@@ -205,6 +205,8 @@ class Scenario:
         )
         restore = f"/api/v1/orders/{late['id']}/restore"
         await self.move(await self.ask("POST", restore, headers={"If-Match": '"2"'}), "cancelled")
+        made = f"/api/v1/orders/{(await self.order('Gin & Tonic'))['id']}/made"
+        await self.ask("POST", made, headers={"If-Match": '"1"'})
         short = await self.order("Martini", 40, status=409)
         assert short["code"] == "insufficient_stock", short
         await self.order("Martini", 18, token=self.regular)

@@ -4407,7 +4407,8 @@ export type OptionSalesAnswer = {
  *
  * An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
  * and empty if the account was deleted. `table_name` is present for table guests, and `edits` if
- * staff changed the order.
+ * staff changed the order. `is_left_over` is present if the order is still open from an earlier
+ * business day and over two hours old: it has left the queue until staff close it.
  */
 export type OrderAnswer = {
     /**
@@ -4442,6 +4443,10 @@ export type OrderAnswer = {
      * Id
      */
     id: string;
+    /**
+     * Is Left Over
+     */
+    is_left_over?: boolean;
     /**
      * Lines
      */
@@ -14552,6 +14557,12 @@ export type ListBarOrdersData = {
          * Sort
          */
         sort?: 'newest' | 'oldest';
+        /**
+         * Open
+         *
+         * Lists only open orders: those in the queue or ready for pickup, or those left over from an earlier business day.
+         */
+        open?: 'queued' | 'left_over' | null;
         /**
          * Consistency
          *
@@ -26393,6 +26404,94 @@ export type EditOrderResponses = {
 };
 
 export type EditOrderResponse = EditOrderResponses[keyof EditOrderResponses];
+
+export type MarkOrderMadeData = {
+    body?: never;
+    headers: {
+        /**
+         * If-Match
+         *
+         * Required. The order's ETag, or `*` to match any version.
+         */
+        'If-Match': string;
+    };
+    path: {
+        /**
+         * Order Id
+         *
+         * Id of the order.
+         */
+        order_id: string;
+    };
+    query?: never;
+    url: '/api/v1/orders/{order_id}/made';
+};
+
+export type MarkOrderMadeErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The version is stale
+     */
+    412: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * If-Match is missing
+     */
+    428: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type MarkOrderMadeError = MarkOrderMadeErrors[keyof MarkOrderMadeErrors];
+
+export type MarkOrderMadeResponses = {
+    /**
+     * The order, completed; its stock is consumed
+     */
+    200: OrderAnswer;
+};
+
+export type MarkOrderMadeResponse = MarkOrderMadeResponses[keyof MarkOrderMadeResponses];
 
 export type GetPlaceInQueueData = {
     body?: never;

@@ -25,6 +25,18 @@ export function textsOf(status: OrderStatus): StatusText {
   return ALL_TEXTS[status]();
 }
 
+/** The words for an order. One that is left from an earlier business day is no longer on its way. */
+export function textsOfOrder({ status, is_left_over: isLeftOver }: OrderAnswer): StatusText {
+  if (!isLeftOver) return textsOf(status);
+  return {
+    ...textsOf(status),
+    headline: t`This order is from an earlier day`,
+    detail: t`It is no longer in the queue. If you still want it, order again.`,
+    short: t`Earlier day`,
+    tone: "plain",
+  };
+}
+
 const ALL_TEXTS: Record<OrderStatus, () => StatusText> = {
   placed: () => ({
     headline: t`Your order is in`,

@@ -17,8 +17,7 @@ from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.view import require
 from bitebyte.domain.orders.order import OptionalUse, Order
-from bitebyte.domain.orders.order_stock import record_movement
-from bitebyte.domain.orders.status import OrderStatus
+from bitebyte.domain.orders.order_stock import made_at_ms, record_movement
 
 
 class OptionalStock:
@@ -58,7 +57,7 @@ class OptionalStock:
     ) -> list[Ingredient]:
         """Writes the movements and levels. Returns `changed` with these ingredients merged in."""
         changes, after = self._changes, {one.id: one for one in changed}
-        ready_at_ms = order.reached_at_ms(OrderStatus.READY)
+        ready_at_ms = made_at_ms(order)
         for key in dict.fromkeys((*self._consumed, *self._wasted)):
             consumed, wasted = self._consumed[key], self._wasted[key]
             for kind, quantity in ((MovementKind.CONSUME, consumed), (MovementKind.WASTE, wasted)):

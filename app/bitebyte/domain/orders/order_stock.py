@@ -2,6 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
+from itertools import pairwise
 from typing import Any
 
 from msgspec.structs import replace
@@ -66,7 +67,17 @@ def first_poured_at_ms(order: Order) -> int:
         for step in order.history
         if step.edit and any(one.kind == LineChangeKind.SERVED for one in step.edit.changes)
     ]
-    return min([*served_ms, order.reached_at_ms(OrderStatus.READY) or order.updated_at_ms])
+    return min([*served_ms, made_at_ms(order) or order.updated_at_ms])
+
+
+def made_at_ms(order: Order) -> int | None:
+    """Returns when the order last became ready, or None if it never did. `MarkOrderMade` skips that
+    status, and dates the drinks at the status change before it."""
+    steps = [step for step in order.history if step.edit is None]
+    for before, step in pairwise(steps):
+        if step.status == OrderStatus.COMPLETED and before.status != OrderStatus.READY:
+            return before.at_ms
+    return order.reached_at_ms(OrderStatus.READY)
 
 
 def insufficient_stock(shortages: Sequence[Shortage]) -> Refused:

@@ -118,7 +118,8 @@ TRANSITIONS: Final[dict[tuple[str, str], Transition]] = {
     )
 }
 """Every transition that a user can request; any other is refused. In addition, the leader can
-expire a placed order (`expiry.py`), and staff can restore it (`expired_restore.py`)."""
+expire a placed order (`expiry.py`), and staff can restore it (`expired_restore.py`) or complete a
+left-over order in one step (`made_earlier.py`)."""
 
 
 RECALLS: Final[dict[str, str]] = {

@@ -367,15 +367,16 @@ def _reads_transition_order(view: View, command: TransitionOrder) -> ReadSet:
     if command.to in _LOST_STATUSES:
         yield from reads_amendment(view, order, command.actor_id)
     else:
-        yield from _reads_step(view, order, command.actor_id)
+        yield from reads_step(view, order, command.actor_id)
 
 
 def reads_amendment(view: View, order: Order, actor_id: str) -> ReadSet:
     """Yields the keys of the rows needed to amend the order or call it off."""
-    return merge_reads(_reads_step(view, order, actor_id), _reads_charges(view, order))
+    return merge_reads(reads_step(view, order, actor_id), _reads_charges(view, order))
 
 
-def _reads_step(view: View, order: Order, actor_id: str) -> ReadSet:
+def reads_step(view: View, order: Order, actor_id: str) -> ReadSet:
+    """Yields the keys of the rows needed for a status change that leaves the tabs alone."""
     ingredient_ids = list({one.ingredient_id for one in (*order.reservation, *order.optional_uses)})
     yield [
         BarMember.at(order.bar_id, actor_id),

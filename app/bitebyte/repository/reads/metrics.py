@@ -1,13 +1,16 @@
 """Cheap queries for metrics on PostgreSQL and the flushed state, over a dedicated connection."""
 
 import time
+from collections.abc import Mapping
 from typing import Any, Final, TypeVar
 
 import asyncpg
 import msgspec
 
+from bitebyte.domain.bars.business_days import BusinessDays
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import DatabaseUnavailable
+from bitebyte.repository.tables import TABLES
 
 _SETTINGS: Final[dict[str, str]] = {
     "default_transaction_read_only": "on",
@@ -57,6 +60,20 @@ FROM order_counts
 """
 """Goes through the bars, because the index of open orders starts with `bar_id`."""
 
+_BARS_WITH_OLD_ORDERS: Final = f"""
+SELECT bars.id::text, timezone, days.* FROM bars LEFT JOIN LATERAL (
+    SELECT {TABLES[BusinessDays.KIND].select_list} FROM business_days WHERE bar_id = bars.id
+) AS days ON true
+WHERE EXISTS (SELECT FROM orders WHERE bar_id = bars.id AND status = ANY ($1) AND placed_at_ms < $2)
+"""
+_QUEUED_ORDERS: Final = """
+SELECT wanted AS status, sum(queued.count)::bigint AS count, min(oldest_at_ms) AS oldest_at_ms
+FROM bars LEFT JOIN unnest($2::uuid[], $3::bigint[]) AS starts (id, from_ms) USING (id)
+CROSS JOIN unnest($1::text[]) AS wanted CROSS JOIN LATERAL (
+    SELECT count(*), min(placed_at_ms) AS oldest_at_ms FROM orders
+    WHERE bar_id = bars.id AND status = wanted AND placed_at_ms >= coalesce(from_ms, 0)
+) AS queued GROUP BY wanted
+"""
 _BARS: Final = "SELECT count(*) FROM bars"
 _STOCK: Final = """
 SELECT count(*) FILTER (WHERE reserved > on_hand OR reserved < 0) AS oversold,
@@ -201,6 +218,26 @@ class DatabaseStatistics:
             stored=sum(one.count for one in found.values()),
             bar_count=(await self._fetch(_BARS))[0][0],
         )
+
+    async def bars_with_old_orders(
+        self, open_statuses: tuple[str, ...], before_ms: int
+    ) -> list[tuple[str, BusinessDays]]:
+        """Returns the time zone and days of each bar with an open order placed before that time."""
+        rows = await self._fetch(_BARS_WITH_OLD_ORDERS, list(open_statuses), before_ms)
+        bars = list[tuple[str, BusinessDays]]()
+        for bar_id, timezone, *columns in rows:
+            days = columns[0] and TABLES[BusinessDays.KIND].to_entity(columns)
+            bars.append(
+                (timezone, days if isinstance(days, BusinessDays) else BusinessDays(bar_id))
+            )
+        return bars
+
+    async def look_at_queues(
+        self, open_statuses: tuple[str, ...], from_ms: Mapping[str, int]
+    ) -> dict[str, Open]:
+        """Counts open orders by status, omitting those placed before their bar's `from_ms`."""
+        starts = (list(from_ms), list(from_ms.values()))
+        return await self._open(_QUEUED_ORDERS, list(open_statuses), *starts)
 
     async def look_at_stock(self, *, ingredients_max: int) -> StockStatistics:
         """Returns stock levels and alerts across all bars. Scans every ingredient."""

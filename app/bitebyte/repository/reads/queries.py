@@ -101,7 +101,12 @@ def _by_time(table: Table, time_column: str, where: str, *, oldest_first: bool =
 
 
 def _by_state_and_time(
-    table: Table, state_column: str, time_column: str, *, oldest_first: bool = False
+    table: Table,
+    state_column: str,
+    time_column: str,
+    *,
+    oldest_first: bool = False,
+    where: str = "true",
 ) -> str:
     """Builds a query like `_by_time` for the states in $5. It reads one page per state in index
     order and merges them, because a single scan over all states would have to sort every row."""
@@ -109,7 +114,7 @@ def _by_state_and_time(
     of_state = _by_time(
         table,
         time_column,
-        f"bar_id = $1 AND {state_column} = wanted_state",
+        f"bar_id = $1 AND {state_column} = wanted_state AND {where}",
         oldest_first=oldest_first,
     ).replace(f"SELECT {table.select_list}", "SELECT *")
     return (
@@ -222,9 +227,10 @@ SELECT name FROM ingredients WHERE id = ANY ($1::uuid[]) AND EXISTS (
 _STOCKTAKES: Final = _by_time(STOCKTAKES, "started_at_ms", "bar_id = $1")
 _DELIVERIES: Final = _by_time(DELIVERIES, "received_at_ms", "bar_id = $1")
 _ORDERS_OF_CUSTOMER: Final = _by_time(ORDERS, "placed_at_ms", "customer_id = $1")
-_ORDERS_OF_BAR: Final = _by_state_and_time(ORDERS, "status", "placed_at_ms")
+_PLACED_WITHIN: Final = "placed_at_ms >= $6 AND placed_at_ms < $7"
+_ORDERS_OF_BAR: Final = _by_state_and_time(ORDERS, "status", "placed_at_ms", where=_PLACED_WITHIN)
 _ORDERS_OF_BAR_OLDEST_FIRST: Final = _by_state_and_time(
-    ORDERS, "status", "placed_at_ms", oldest_first=True
+    ORDERS, "status", "placed_at_ms", oldest_first=True, where=_PLACED_WITHIN
 )
 _LATEST_ORDERS: Final = f"""
 SELECT {ORDERS.select_list} FROM unnest($2::text[]) AS wanted_state CROSS JOIN LATERAL (
@@ -465,15 +471,17 @@ class Queries:
         cursor: str | None = None,
         *,
         oldest_first: bool = False,
+        from_ms: int = _FIRST_AT_MS,
+        before_ms: int = _LAST_AT_MS,
     ) -> Page[Order]:
         """Returns the bar's orders in `statuses` (all if empty), newest first by default. A cursor
-        is valid only for the direction that produced it."""
+        is valid only for the direction that produced it. The times limit when they were placed."""
         name = "orders_oldest_first" if oldest_first else "orders"
         after = _decode_time_cursor(cursor, name, oldest_first=oldest_first)
         query = _ORDERS_OF_BAR_OLDEST_FIRST if oldest_first else _ORDERS_OF_BAR
         mark = _by_time_of(name, lambda order: order.placed_at_ms)
-        wanted = sorted(set(statuses)) or _ALL_STATUSES
-        return await self._page(ORDERS, mark, limit, query, *after, ids=(bar_id,), more=(wanted,))
+        more = (sorted(set(statuses)) or _ALL_STATUSES, from_ms, before_ms)
+        return await self._page(ORDERS, mark, limit, query, *after, ids=(bar_id,), more=more)
 
     async def order_ids_overdue(self, at_ms: int, limit: int) -> tuple[str, ...]:
         """Returns the ids of orders at any bar that were not accepted in time, oldest first."""

@@ -13,6 +13,7 @@ from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.orders.deadlines import open_orders
+from bitebyte.service.orders.left_over import read_queue_start_ms
 
 ORDERS_MADE_MAX: Final = 30
 """The sample size for wait estimates. Older orders would reflect another evening's pace."""
@@ -50,6 +51,16 @@ class ActiveOrders(msgspec.Struct, frozen=True):
             lists.append(tuple(one for one in orders if one.status in statuses)[:limit])
         return ActiveOrders(*lists)
 
+    def placed_since(self, from_ms: int) -> "ActiveOrders | None":
+        """Returns the lists without left-over orders, or None if one has left a full list."""
+        lists = list[tuple[Order, ...]]()
+        for before in (self.open, self.ready):
+            after = tuple(one for one in before if one.placed_at_ms >= from_ms)
+            if len(after) < len(before) == PAGE_ITEMS_MAX:
+                return None
+            lists.append(after)
+        return ActiveOrders(lists[0], lists[1], self.made)
+
 
 class ActiveOrderCache:
     """Queries the database once, and then reloads only the orders that events mention."""
@@ -77,14 +88,15 @@ class ActiveOrderCache:
             if known is not None and ids:
                 rows = await self._backend.rows([Order.at(one) for one in ids])
                 known = known.after(row for row in rows.values() if isinstance(row, Order))
-            self._known = known or await self._query()
+            from_ms = await read_queue_start_ms(self._backend, self._bar_id)
+            self._known = (known and known.placed_since(from_ms)) or await self._query(from_ms)
             return self._known
 
-    async def _query(self) -> ActiveOrders:
+    async def _query(self, from_ms: int) -> ActiveOrders:
         backend, bar_id = self._backend, self._bar_id
         await backend.settle_flushed(ReadIntent())
         waiting = await open_orders(backend, bar_id)
         ready = await backend.queries.orders_of_bar(
-            bar_id, _READY, PAGE_ITEMS_MAX, oldest_first=True
+            bar_id, _READY, PAGE_ITEMS_MAX, oldest_first=True, from_ms=from_ms
         )
         return ActiveOrders(waiting, ready.items, await made_orders(backend, bar_id))

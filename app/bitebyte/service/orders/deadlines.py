@@ -18,6 +18,7 @@ from bitebyte.domain.orders.transitions import due_at_ms
 from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.reads import ReadIntent
+from bitebyte.service.orders.left_over import read_queue_start_ms
 
 LATEST_ORDERS_MAX: Final = 20
 """The number of orders read per status. Staff work from the front of the queue, so their latest
@@ -25,9 +26,11 @@ action is among the newest orders in some status."""
 
 
 async def open_orders(backend: Backend, bar_id: str) -> tuple[Order, ...]:
-    """Returns the oldest `PAGE_ITEMS_MAX` orders that the bar has yet to make."""
+    """Returns the oldest `PAGE_ITEMS_MAX` orders that the bar has yet to make, without those
+    left over from an earlier business day."""
+    from_ms = await read_queue_start_ms(backend, bar_id)
     page = await backend.queries.orders_of_bar(
-        bar_id, statuses_in(HOLDING), PAGE_ITEMS_MAX, oldest_first=True
+        bar_id, statuses_in(HOLDING), PAGE_ITEMS_MAX, oldest_first=True, from_ms=from_ms
     )
     return page.items
 

@@ -49,11 +49,14 @@ class OrderMeter:
             ids.append(self._confirmed.popleft()[1])
         return ids
 
-    def note_moved(self, order: Order) -> None:
-        """Records a status change, and the time spent in the previous status."""
+    def note_moved(self, order: Order, *, was_left_over: bool = False) -> None:
+        """Records a status change, and the time spent in the previous status. Nobody was waiting
+        for a left-over order, so its time is left out."""
         before, after = _status_changes(order)[-2:]
         self._metrics.transitions.at(after.status).inc()
-        self._metrics.status_duration.at(before.status).observe((after.at_ms - before.at_ms) / 1000)
+        if not was_left_over:
+            waited_s = (after.at_ms - before.at_ms) / 1000
+            self._metrics.status_duration.at(before.status).observe(waited_s)
 
     def note_restored(self, order: Order) -> None:
         """Records the restoring of an expired order. The time since expiry is not queue time."""

@@ -3,16 +3,17 @@
 from collections.abc import Awaitable, Callable, Iterable
 from dataclasses import dataclass
 from functools import partial
-from typing import Final
+from typing import Final, Literal
 
 import msgspec
 
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.inventory.ingredient import SHORTFALL_LEVEL
 from bitebyte.domain.orders.expired_restore import RestoreOrder
+from bitebyte.domain.orders.made_earlier import MarkOrderMade
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.recalls import RecallOrder
-from bitebyte.domain.orders.status import RECALLS, StockEffect, recall_effect
+from bitebyte.domain.orders.status import OPEN, RECALLS, StockEffect, recall_effect, statuses_in
 from bitebyte.domain.orders.transitions import TransitionOrder
 from bitebyte.read_models.drink_labels import Label
 from bitebyte.repository.types import Page
@@ -22,11 +23,14 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Busy, Denied
 from bitebyte.service.kernel.reads import At, Consistency, ReadIntent
+from bitebyte.service.orders.left_over import left_over_ids, predates_queue, read_queue_start_ms
 from bitebyte.service.orders.order_labels import labels_of_orders
 from bitebyte.service.orders.order_meter import OrderMeter
 
 TRANSITION_ATTEMPTS_MAX: Final = 5
 """Attempts at a change without an expected version, which can conflict with concurrent ones."""
+
+OpenKind = Literal["queued", "left_over"]
 
 
 class SeenOrder(msgspec.Struct, frozen=True):
@@ -37,6 +41,7 @@ class SeenOrder(msgspec.Struct, frozen=True):
     customer_name: str = ""
     labels: tuple[Label, ...] = ()
     """One label per order line."""
+    is_left_over: bool = False
 
 
 @dataclass(frozen=True)
@@ -67,16 +72,26 @@ class Ordering:
         rows = await self._backend.rows({Account.at(order.customer_id) for order in orders})
         names = {row.id: row.display_name for row in rows.values() if isinstance(row, Account)}
         labels = await labels_of_orders(self._backend, orders)
+        left_over = await self.left_over_ids(orders)
         return tuple(
             SeenOrder(
-                order, is_staff=True, customer_name=names.get(order.customer_id, ""), labels=its
+                order,
+                is_staff=True,
+                customer_name=names.get(order.customer_id, ""),
+                labels=its,
+                is_left_over=order.id in left_over,
             )
             for order, its in zip(orders, labels, strict=True)
         )
 
+    async def left_over_ids(self, orders: Iterable[Order]) -> set[str]:
+        """Returns the ids of the orders that are left over from an earlier business day."""
+        return await left_over_ids(self._backend, orders)
+
     async def _seen_by_customer(self, order: Order) -> SeenOrder:
         (labels,) = await labels_of_orders(self._backend, (order,))
-        return SeenOrder(order, is_staff=False, labels=labels)
+        is_left_over = bool(await self.left_over_ids((order,)))
+        return SeenOrder(order, is_staff=False, labels=labels, is_left_over=is_left_over)
 
     async def _seen_by_staff(self, order: Order) -> SeenOrder:
         (seen,) = await self.named((order,))
@@ -101,13 +116,21 @@ class Ordering:
         limit: int,
         cursor: str | None,
         oldest_first: bool,
+        only_open: OpenKind | None = None,
     ) -> At[Page[SeenOrder]]:
         """Lists a bar's orders for its staff. Empty `statuses` selects all. Raises Denied
         `bar_not_found`, or InvalidCursor."""
         bar = await self._bars.find_as_staff(caller, bar_ref, intent)
         index = await self._backend.settle_flushed(intent)
+        placed = dict[str, int]()
+        if only_open is not None:
+            statuses = tuple(one for one in statuses_in(OPEN) if not statuses or one in statuses)
+            if not statuses:
+                return At(Page[SeenOrder]((), None), index)
+            start_ms = await read_queue_start_ms(self._backend, bar.value.id)
+            placed["from_ms" if only_open == "queued" else "before_ms"] = start_ms
         page = await self._backend.queries.orders_of_bar(
-            bar.value.id, statuses, limit, cursor, oldest_first=oldest_first
+            bar.value.id, statuses, limit, cursor, oldest_first=oldest_first, **placed
         )
         return At(Page(await self.named(page.items), page.next_cursor), index)
 
@@ -164,6 +187,20 @@ class Ordering:
 
         return await self._at_version(caller, order_id, expected_version, move)
 
+    async def mark_made(
+        self, caller: Caller, order_id: str, *, expected_version: int | None
+    ) -> At[SeenOrder]:
+        """Completes an unmade order in one step. If `expected_version` is None, any version is
+        accepted. Raises any refusal of `MarkOrderMade`, or NotYetSupported."""
+
+        async def move(version: int) -> At[SeenOrder]:
+            command = MarkOrderMade(order_id=order_id, expected_version=version)
+            made = await self._backend.propose(caller, command)
+            await self._note_moved(made.value)
+            return await self._seen_by_mover(caller, made)
+
+        return await self._at_version(caller, order_id, expected_version, move)
+
     async def _at_version(
         self,
         caller: Caller,
@@ -203,8 +240,11 @@ class Ordering:
                 disposition=disposition,
             ),
         )
-        self._meter.note_moved(moved.value)
+        await self._note_moved(moved.value)
         return await self._seen_by_mover(caller, moved)
+
+    async def _note_moved(self, order: Order) -> None:
+        self._meter.note_moved(order, was_left_over=await predates_queue(self._backend, order))
 
     async def _recall(
         self, caller: Caller, order_id: str, expected_version: int, *, to: str, reason: str

@@ -20,6 +20,7 @@ from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.reads import At, ReadIntent
 from bitebyte.service.orders.active_orders import ActiveOrderCache, made_orders
 from bitebyte.service.orders.deadlines import near_deadlines, open_orders
+from bitebyte.service.orders.left_over import read_queue_start_ms
 from bitebyte.service.orders.orders import Ordering, SeenOrder
 
 PICKUP_NUMBERS_MAX: Final = 50
@@ -106,10 +107,11 @@ class Queueing:
             seen_index = max(intent.min_index, self._backend.node.applied_index)
             intent = msgspec.structs.replace(intent, min_index=seen_index)
         index = await self._backend.settle_flushed(intent)
+        from_ms = await read_queue_start_ms(self._backend, bar_id)
         making, ready = [
             (
                 await self._backend.queries.orders_of_bar(
-                    bar_id, statuses_in(frozenset({phase})), PICKUP_NUMBERS_MAX
+                    bar_id, statuses_in(frozenset({phase})), PICKUP_NUMBERS_MAX, from_ms=from_ms
                 )
             ).items
             for phase in (Phase.MAKING, Phase.READY)

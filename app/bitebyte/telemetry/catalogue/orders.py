@@ -64,13 +64,14 @@ class OrderMetrics:
         )
         self.open_orders = registry.gauge(
             "bitebyte_open_orders",
-            "Open orders.",
+            "Open orders, without those left over from an earlier business day.",
             Label("status", OPEN_STATUSES),
             scope=Scope.REPLICATED,
         )
         self.oldest_order_age = registry.gauge(
             "bitebyte_oldest_open_order_age_seconds",
-            "Age of the oldest order in each status, since it was placed; 0 if there is none.",
+            "Age of the oldest order in each status, since it was placed; 0 if there is none. "
+            "Orders left over from an earlier business day do not count.",
             Label("status", OPEN_STATUSES),
             scope=Scope.REPLICATED,
         )

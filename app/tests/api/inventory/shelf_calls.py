@@ -266,6 +266,12 @@ def restore(turn: Turn) -> Call:
     return Call(partial(model.restore, name=name), None, name)
 
 
+@move("mark_order_made")
+def made_earlier(turn: Turn) -> Call:
+    name = turn.ticket(*UNMADE).name
+    return Call(partial(model.mark_made, name=name), None, name)
+
+
 @move("edit_order")
 def serve(turn: Turn) -> Call:
     name = turn.ticket(*UNMADE).name

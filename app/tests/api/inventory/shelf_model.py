@@ -47,6 +47,8 @@ class Ticket:
     garnished: int = 0
     recounted: Recounted = "no"
     cherries_recounted: Recounted = "no"
+    is_voided: bool = False
+    """Its made drinks were taken off the tab, so a recall may leave nothing to void."""
 
     @property
     def is_poured(self) -> bool:
@@ -332,6 +334,30 @@ def restore(shelf: Shelf, name: str) -> After:
     )
 
 
+def mark_made(shelf: Shelf, name: str) -> After:
+    """The drinks were made at an unknown time, so a count may already have found them gone."""
+    ticket = shelf.ticket(name)
+    if not ticket.unmade:
+        return [REFUSED]
+    done = replace(ticket, status="completed")
+    if done.is_poured:
+        done = replace(done, recounted="maybe", cherries_recounted="maybe")
+    poured = _made(shelf, done, ticket.unmade)
+    counted = replace(shelf, cherries=poured.cherries).with_ticket(
+        replace(poured.ticket(name), recounted="yes")
+    )
+    return [
+        after
+        for one in (poured, counted)
+        for after in (
+            one,
+            replace(one, cherries=shelf.cherries).with_ticket(
+                replace(one.ticket(name), garnished=ticket.garnished)
+            ),
+        )
+    ]
+
+
 def serve_one(shelf: Shelf, name: str) -> After:
     ticket = shelf.ticket(name)
     if ticket.status not in FORWARD[:4] or ticket.served == ticket.drinks:
@@ -355,7 +381,10 @@ def raise_to(shelf: Shelf, name: str, drinks: int) -> After:
 
 def void_on_tab(shelf: Shelf, name: str) -> After:
     """Takes an order off its tab. Drinks that are not made yet are then called off."""
-    return call_off(shelf, name) if shelf.ticket(name).unmade else [shelf, REFUSED]
+    ticket = shelf.ticket(name)
+    if not ticket.unmade:
+        return [shelf.with_ticket(replace(ticket, is_voided=True)), REFUSED]
+    return [*call_off(shelf, name), *([REFUSED] if ticket.is_voided else [])]
 
 
 def recall_ready(shelf: Shelf, name: str) -> After:
@@ -398,7 +427,8 @@ def _poured(shelf: Shelf, drinks: int) -> Shelf:
 
 def _put_back(shelf: Shelf, ticket: Ticket) -> After:
     """Returns what an order took, unless a recount has found that already."""
-    shelf = shelf.with_ticket(Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served))
+    unmade = Ticket(ticket.name, ticket.status, ticket.drinks, ticket.served)
+    shelf = shelf.with_ticket(replace(unmade, is_voided=ticket.is_voided))
     return [
         replace(shelf, held=shelf.held + poured, cherries=shelf.cherries + garnished)
         for poured in _unless_recounted(ticket.recounted, ticket.poured, 0)

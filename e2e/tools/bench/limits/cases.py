@@ -114,6 +114,7 @@ from bitebyte.domain.orders import (
     customer_rule_commands,
     edits,
     expired_restore,
+    made_earlier,
     placement,
     recalls,
     stocktake_commands,
@@ -163,6 +164,7 @@ def _orders(bar: FullBar, shape: str, *, is_short: bool = False) -> Steps:
     yield bar.say(legacy.ExpireOrder, order_id=waiting.id)
     yield bar.say(transitions.ExpireUnclaimedOrder, order_id=unclaimed.id)
     yield bar.say(expired_restore.RestoreOrder, order_id=unclaimed.id, expected_version=2)
+    yield bar.say(made_earlier.MarkOrderMade, order_id=order.id, expected_version=5)
 
 
 def _wrong_clock(bar: FullBar) -> Steps:

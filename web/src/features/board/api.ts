@@ -32,7 +32,7 @@ function readOrders(bar: string): Promise<Order[]> {
             listBarOrders({
               path: { bar },
               headers,
-              query: { status: "ready", sort: "oldest", limit: PAGE_SIZE, cursor },
+              query: { status: "ready", open: "queued", sort: "oldest", limit: PAGE_SIZE, cursor },
             }),
           ),
         PAGES_MAX,

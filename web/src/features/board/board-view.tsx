@@ -17,6 +17,7 @@ import { densityFor, isWaitingWide, type Density } from "./density";
 import { useDeviceSettings } from "./device-settings";
 import { ExpiredOrders, ExpiryWarning } from "./expiry";
 import { KeysDialog } from "./keys-dialog";
+import { LeftOverOrders } from "./left-over";
 import type { OnBoard } from "./order-card";
 import { PausedNotice, useOrderingSwitch } from "./ordering-switch";
 import { OptionsDialog } from "./options-dialog";
@@ -126,7 +127,8 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
         {orders.isError && orders.data === undefined && (
           <ErrorState error={orders.error} onRetry={() => void orders.refetch()} />
         )}
-        <ExpiryWarning orders={orders.data ?? NOTHING} />
+        <LeftOverOrders bar={bar} names={names} />
+        <ExpiryWarning orders={orders.data ?? NOTHING} now={now} />
         <ExpiredOrders bar={bar} names={names} working={orders.data ?? NOTHING} />
         {orders.data !== undefined && !isStale && !isHome && (
           <ColumnLinks orders={orders.data} board={cards}>

@@ -10,7 +10,7 @@ import { useRestorableOrders, useRestoreOrder, type Order } from "./api";
 import styles from "./expiry.module.css";
 
 /** Says that orders are about to expire, and what keeps them. */
-export function ExpiryWarning({ orders }: { orders: readonly Order[] }) {
+export function ExpiryWarning({ orders, now }: { orders: readonly Order[]; now: number }) {
   const times = orders.flatMap(({ expires_at: at }) => at ?? []).toSorted();
   const [first] = times;
   if (first === undefined) return null;
@@ -18,10 +18,12 @@ export function ExpiryWarning({ orders }: { orders: readonly Order[] }) {
   return (
     <div className={styles.warning} data-testid="expiry-warning">
       <Notice tone="warn">
-        {plural(times.length, {
-          one: `# order expires at ${time}. Accept or start it to keep it.`,
-          other: `# orders expire soon, the first at ${time}. Accept or start any order to keep them all.`,
-        })}
+        {Date.parse(first) <= now
+          ? t`Orders are about to expire. Accept or start any order to keep them all.`
+          : plural(times.length, {
+              one: `# order expires at ${time}. Accept or start it to keep it.`,
+              other: `# orders expire soon, the first at ${time}. Accept or start any order to keep them all.`,
+            })}
       </Notice>
     </div>
   );

@@ -77,7 +77,7 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
           <Wait urgency={urgency} time={formatWait(order, now)} />
         </div>
       </header>
-      {order.expires_at !== undefined && <Expiry at={order.expires_at} />}
+      {order.expires_at !== undefined && <Expiry at={order.expires_at} now={now} />}
       <Round order={order} heldBack={board.heldBack} />
       <Drinks order={order} board={board} />
       <Shortfall order={order} names={board.names} onCancel={() => setDialog("cancel")} />
@@ -138,9 +138,10 @@ function Who({ order: { customer_name: name, table_name: table, status }, isHome
   );
 }
 
-function Expiry({ at }: { at: string }) {
+/** An order can outlive its deadline, because nothing expires for five minutes after a restart. */
+function Expiry({ at, now }: { at: string; now: number }) {
   const time = formatClock(at);
-  return <p className={styles.expiry}>{t`Expires at ${time}`}</p>;
+  return <p className={styles.expiry}>{Date.parse(at) <= now ? t`About to expire` : t`Expires at ${time}`}</p>;
 }
 
 /** Names a held-back order on the earlier ticket too, because its own may be far down the column. */

@@ -7,7 +7,7 @@ import { withChoices } from "~/lib/choices";
 import { joinNames } from "~/lib/lists";
 import { formatPrice } from "~/lib/money";
 import { formatRelative, useNow } from "~/lib/time";
-import { hasEnded, textsOf } from "~/lib/order-status";
+import { hasEnded, textsOfOrder } from "~/lib/order-status";
 import { useOrderAgain } from "./again";
 import { useMenuNames } from "./menu-names";
 import { useMyOrders, type Order } from "./orders-api";
@@ -52,7 +52,7 @@ export function HistoryView({ TabLink }: { TabLink: ComponentType<{ barId: strin
 }
 
 function HistoryRow({ order, now }: { order: Order; now: number }) {
-  const text = textsOf(order.status);
+  const text = textsOfOrder(order);
   const again = useOrderAgain();
   const { number } = order;
   const names = useMenuNames(order.bar_id);
@@ -79,7 +79,7 @@ function HistoryRow({ order, now }: { order: Order; now: number }) {
           <span className="number">{formatPrice(order.total_minor, order.currency)}</span>
         </span>
       </Link>
-      {hasEnded(order.status) && (
+      {(hasEnded(order.status) || order.is_left_over) && (
         <span className={styles.again}>
           <Button
             aria-label={t`Reorder: order ${number}`}

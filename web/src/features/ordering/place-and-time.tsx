@@ -41,7 +41,7 @@ export function PlaceAndTime({ order }: { order: Order }) {
   const place = usePlace(order);
   const told = useTold(order.id, place);
   const now = useNow(10_000);
-  if (hasEnded(order.status) || order.status === "ready") return null;
+  if (hasEnded(order.status) || order.status === "ready" || order.is_left_over) return null;
 
   const position = isCancellable(order.status) ? (place.data?.position ?? null) : null;
   const expiresAt = order.status === "placed" ? place.data?.expires_at : undefined;
@@ -67,13 +67,17 @@ export function PlaceAndTime({ order }: { order: Order }) {
       {expiresAt === undefined ? (
         told !== null && isLate(told, now) && <Late told={told} hasNewTime={ready !== null} />
       ) : (
-        <Expiring at={expiresAt} />
+        <Expiring at={expiresAt} now={now} />
       )}
     </>
   );
 }
 
-function Expiring({ at }: { at: string }) {
+function Expiring({ at, now }: { at: string; now: number }) {
+  if (Date.parse(at) <= now)
+    return (
+      <Notice tone="warn">{t`The bar hasn’t accepted your order, and it is about to expire. Ask at the bar.`}</Notice>
+    );
   const time = formatClock(at);
   return (
     <Notice tone="warn">{t`The bar hasn’t accepted your order yet. It expires at ${time} unless they do. Ask at the bar.`}</Notice>

@@ -13,7 +13,7 @@ import { formatRelative, useNow } from "~/lib/time";
 import { GUEST_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
 import { useOrderAgain } from "./again";
 import { OrderLines } from "./order-lines";
-import { hasEnded, isCancellable, textsOf } from "~/lib/order-status";
+import { hasEnded, isCancellable, textsOfOrder } from "~/lib/order-status";
 import { OrderSteps } from "./order-steps";
 import { useCancelOrder, useOrder, type Order } from "./orders-api";
 import { PlaceAndTime } from "./place-and-time";
@@ -78,10 +78,11 @@ function Tracking({
   const cancel = useCancelOrder();
   const again = useOrderAgain();
   const text = {
-    ...textsOf(order.status),
+    ...textsOfOrder(order),
     ...(isFinishedAtOnce(order) && { headline: t`Your order is ready`, detail: t`Enjoy!` }),
   };
   const { number } = order;
+  const isOver = hasEnded(order.status) || order.is_left_over === true;
   const reason = order.history.at(-1)?.reason ?? "";
   const placedAt = formatRelative(order.placed_at, now);
   const portrait = order.lines[0];
@@ -113,13 +114,13 @@ function Tracking({
         {reason !== "" && <p className={styles.reason}>{t`“${reason}”`}</p>}
       </div>
       {!isStale && <PlaceAndTime order={order} />}
-      {(!hasEnded(order.status) || order.status === "completed") && <OrderSteps order={order} />}
+      {(!isOver || order.status === "completed") && <OrderSteps order={order} />}
       <OrderLines order={order} />
       <p className={styles.placed}>{t`Placed ${placedAt}`}</p>
       <TabLink barId={order.bar_id} />
       {cancel.isError && <Notice tone="bad">{describeError(cancel.error)}</Notice>}
       <div className={styles.actions}>
-        {hasEnded(order.status) && (
+        {isOver && (
           <Button look="primary" disabled={again.isPending} onClick={() => again.mutate(order)}>
             {t`Order again`}
           </Button>

@@ -16,7 +16,7 @@ from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX
 from bitebyte.domain.kernel.results import Event
 from bitebyte.domain.menu.variants import places_of
 from bitebyte.domain.orders.order import Order
-from bitebyte.domain.orders.status import OrderStatus, Phase
+from bitebyte.domain.orders.status import OPEN, OrderStatus, Phase
 from bitebyte.service.billing.tabs import BarRequestContext
 from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.reads import ReadIntent
@@ -227,6 +227,8 @@ class OrderView(View):
     @override
     async def read(self) -> dict[str, Any]:
         ordering = self._services.ordering
+        if self._shown is not None and "is_left_over" not in self._shown[1]:
+            self._is_outdated |= bool(await ordering.left_over_ids(self._shown[:1]))
         if self._shown is None or self._is_outdated or not ordering.is_current(self._shown[0]):
             self._is_outdated = False
             found = await ordering.one(self._caller, self._order_id, ReadIntent())
@@ -235,9 +237,10 @@ class OrderView(View):
             self._is_outdated |= found.value.is_staff
         order, answer = self._shown
         items: dict[str, Any] = {"order": answer}
-        self._is_waiting = OrderStatus(order.status).phase is Phase.WAITING
-        # The estimate and the deadline depend on the time.
-        self.refresh_s = 30.0 if self._is_waiting or self._is_outdated else None
+        phase = None if "is_left_over" in answer else OrderStatus(order.status).phase
+        self._is_waiting = phase is Phase.WAITING
+        # The estimate, the deadline and becoming left over depend on the time.
+        self.refresh_s = 30.0 if phase in OPEN or self._is_outdated else None
         if self._is_waiting:
             working = await self._orders.read()
             queueing = self._services.queueing

@@ -36,7 +36,7 @@ from bitebyte.domain.orders.order import (
 from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.reads import At
-from bitebyte.service.orders.orders import SeenOrder
+from bitebyte.service.orders.orders import OpenKind, SeenOrder
 from bitebyte.service.orders.placement import WantedOrder
 
 router = Routes("orders")
@@ -159,7 +159,8 @@ class LineChangeAnswer(TypedDict):
 class OrderAnswer(TypedDict):
     """An order. `number` is sequential per bar and day. `customer_name` is visible to staff only,
     and empty if the account was deleted. `table_name` is present for table guests, and `edits` if
-    staff changed the order."""
+    staff changed the order. `is_left_over` is present if the order is still open from an earlier
+    business day and over two hours old: it has left the queue until staff close it."""
 
     id: str
     number: int
@@ -177,6 +178,7 @@ class OrderAnswer(TypedDict):
     customer_name: NotRequired[str]
     table_name: NotRequired[str]
     edits: NotRequired[list[LineChangeAnswer]]
+    is_left_over: NotRequired[bool]
 
 
 class OrderPage(TypedDict):
@@ -260,6 +262,14 @@ async def list_bar_orders(
         AfterValidator(lambda text: text if text is None else _check_statuses(text)),
     ] = None,
     sort: Annotated[Literal["newest", "oldest"], Query()] = "newest",
+    only_open: Annotated[
+        OpenKind | None,
+        Query(
+            alias="open",
+            description="Lists only open orders: those in the queue or ready for pickup, or those "
+            "left over from an earlier business day.",
+        ),
+    ] = None,
 ) -> At[OrderPage]:
     """Staff only."""
     found = await services.ordering.queue(
@@ -270,6 +280,7 @@ async def list_bar_orders(
         limit=page.limit,
         cursor=page.cursor,
         oldest_first=sort == "oldest",
+        only_open=only_open,
     )
     return At(
         OrderPage(
@@ -286,9 +297,13 @@ async def list_my_orders(
 ) -> At[OrderPage]:
     """Includes orders at all bars."""
     found = await services.ordering.history(caller, intent, limit=page.limit, cursor=page.cursor)
+    left_over = await services.ordering.left_over_ids(found.value.items)
     return At(
         OrderPage(
-            items=[order_answer(order, is_staff=False) for order in found.value.items],
+            items=[
+                seen_order_answer(SeenOrder(one, is_staff=False, is_left_over=one.id in left_over))
+                for one in found.value.items
+            ],
             next_cursor=found.value.next_cursor,
         ),
         found.index,
@@ -390,6 +405,28 @@ async def restore_order(
     return restored.to(seen_order_answer)
 
 
+@router.on(
+    "POST /orders/{order_id}/made",
+    "Mark an order as made earlier",
+    "The order, completed; its stock is consumed",
+    403,
+    409,
+    412,
+    428,
+    has_etag=True,
+)
+async def mark_order_made(
+    order_id: OrderId, caller: SignedIn, services: WithServices, if_match: OrderTag = None
+) -> At[OrderAnswer]:
+    """Staff only. Completes an order that was made but never marked ready, such as one that
+    `is_left_over`. Its guest is not notified, its tab is unchanged, and stock that was counted
+    after its last status change stays as counted. 409 `invalid_transition`."""
+    made = await services.ordering.mark_made(
+        caller, order_id, expected_version=version_in(if_match)
+    )
+    return made.to(seen_order_answer)
+
+
 def version_in(if_match: str | None) -> int | None:
     if if_match is None:
         raise Denied("if_match_required", "Send If-Match with the order's ETag.")
@@ -468,6 +505,8 @@ def seen_order_answer(seen: SeenOrder) -> OrderAnswer:
             answer["lines"][number]["label"] = label_answer(label)
     if seen.is_staff:
         answer["customer_name"] = seen.customer_name
+    if seen.is_left_over:
+        answer["is_left_over"] = True
     return answer
 
 

@@ -74,7 +74,8 @@ async def get_queue(
     bar: BarRef, caller: SignedIn, intent: OwnRead, services: WithServices
 ) -> At[QueueAnswer]:
     """Staff only. Orders in preparation come first, then each customer's first order before
-    anyone's second, oldest first."""
+    anyone's second, oldest first. Orders left over from an earlier business day are not in the
+    queue; list them with `GET /bars/{bar}/orders?open=left_over`."""
     found = await services.queueing.queue(caller, bar, intent)
     answer: QueueAnswer = {
         "items": [seen_order_answer(seen) for seen in found.value.orders],

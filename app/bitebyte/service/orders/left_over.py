@@ -1,0 +1,52 @@
+"""Decides which open orders are left over from an earlier business day, and so not in the queue.
+
+Nothing is stored: a left-over order keeps its status, its stock and its tab lines until staff say
+whether it was made.
+"""
+
+from collections.abc import Iterable
+from typing import Final
+
+from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.bars.business_days import BusinessDays
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.status import OPEN, OrderStatus
+from bitebyte.service.bars.business_days import business_day, day_begins_at_ms
+from bitebyte.service.kernel.backend import Backend
+
+QUEUED_MS_MIN: Final = 2 * 60 * 60 * 1000
+"""An order stays in the queue at least this long, so that a bar which is open when its business day
+turns loses no ticket. No guest waits longer for a drink."""
+
+
+def queue_start_ms(now_ms: int, timezone: str, days: BusinessDays) -> int:
+    """Returns the time before which an open order must have been placed to be left over."""
+    began_ms = day_begins_at_ms(business_day(now_ms, timezone, days), timezone, days)
+    return min(began_ms, now_ms - QUEUED_MS_MIN)
+
+
+async def read_queue_start_ms(backend: Backend, bar_id: str) -> int:
+    """Returns the bar's current `queue_start_ms`, or 0 if the bar has been deleted."""
+    bar_key, days_key = Bar.at(bar_id), BusinessDays.at(bar_id)
+    rows = await backend.rows((bar_key, days_key))
+    bar, days = rows.get(bar_key), rows.get(days_key)
+    if not isinstance(bar, Bar):
+        return 0
+    days = days if isinstance(days, BusinessDays) else BusinessDays(bar_id)
+    return queue_start_ms(backend.now_ms(), bar.timezone, days)
+
+
+async def predates_queue(backend: Backend, order: Order) -> bool:
+    """Returns whether the order is old enough to be left over, whatever its status."""
+    if order.placed_at_ms >= backend.now_ms() - QUEUED_MS_MIN:
+        return False  # Nearly every order ends here, without reading a row.
+    return order.placed_at_ms < await read_queue_start_ms(backend, order.bar_id)
+
+
+async def left_over_ids(backend: Backend, orders: Iterable[Order]) -> set[str]:
+    """Returns the ids of the left-over orders among these, which may be of several bars."""
+    return {
+        order.id
+        for order in orders
+        if OrderStatus(order.status).phase in OPEN and await predates_queue(backend, order)
+    }

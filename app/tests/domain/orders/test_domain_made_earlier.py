@@ -1,0 +1,47 @@
+"""What marking an old order as made does to stock and to its guest."""
+
+import pytest
+from bar_scene import BarScene, kinds, takes
+
+from bitebyte.domain.orders.made_earlier import MarkOrderMade
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.order_stock import first_poured_at_ms
+
+
+def marking(scene: BarScene, order: Order) -> MarkOrderMade:
+    version = scene.the_order(order.id).version
+    return scene.say(MarkOrderMade, order_id=order.id, expected_version=version)
+
+
+@pytest.mark.parametrize(
+    ("counted", "left"), [("", (900, 80)), ("before", (800, 60)), ("after", (900, 80))]
+)
+def test_made_drinks_leave_the_stock_once_even_if_it_was_counted_since(
+    counted: str, left: tuple[int, int]
+) -> None:
+    scene = BarScene()
+    scene.upgrade()
+    gin, syrup = scene.ingredient("Gin", "1000"), scene.ingredient("Syrup", "100")
+    drink = scene.product(takes(gin, "50"), takes(syrup, "10", is_optional=True))
+
+    def count() -> None:
+        scene.accepted(scene.movement(gin, "count", "900"))
+        scene.accepted(scene.movement(syrup, "count", "80"))
+
+    if counted == "before":
+        count()
+    order = scene.order((drink, 2))
+    if counted == "after":
+        count()
+    applied = scene.do(marking(scene, order))
+    assert (scene.stock(gin), scene.stock(syrup)) == ((left[0], 0), (left[1], 0))
+    assert [one for one in kinds(applied) if one.startswith("order.")] == ["order.completed"]
+    assert first_poured_at_ms(scene.the_order(order.id)) == order.placed_at_ms
+
+
+def test_an_order_cannot_be_made_twice() -> None:
+    scene = BarScene()
+    scene.upgrade()
+    order = scene.order((scene.product(), 1))
+    scene.move(order.id, "accepted", "preparing", "ready")
+    assert scene.refused(marking(scene, order)).code == "invalid_transition"

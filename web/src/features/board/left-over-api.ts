@@ -1,0 +1,63 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { listBarOrders, markOrderMade, moveOrder } from "~/client/sdk.gen";
+import type { OrderAnswer as Order } from "~/client/types.gen";
+import { unwrap } from "~/lib/api";
+import { noteNews, readNotOlder } from "~/lib/bar-news";
+import { exitOf } from "~/lib/order-status";
+import { isProblem } from "~/lib/problem";
+import { useRefreshOn } from "~/lib/refresh-on";
+
+const PAGE_SIZE = 200;
+const POLL_MS = 60_000; // An order becomes left over without an event.
+
+/** The oldest orders that are still open from an earlier business day. */
+export function useLeftOverOrders(bar: string) {
+  const queryKey = ["left-over", bar];
+  const query = useQuery({
+    queryKey,
+    queryFn: () =>
+      readNotOlder(bar, (headers) =>
+        unwrap(
+          listBarOrders({ path: { bar }, headers, query: { open: "left_over", sort: "oldest", limit: PAGE_SIZE } }),
+        ),
+      ),
+    refetchInterval: POLL_MS,
+  });
+  useRefreshOn(bar, /^order\./, queryKey, query.data?.items.length ? {} : { topic: null });
+  return query;
+}
+
+/** For a ready order, which is known to be made, `isYes` means that it was picked up. */
+export interface Answer {
+  orders: readonly Order[];
+  isYes: boolean;
+}
+
+function close({ id, status, version }: Order, isYes: boolean): ReturnType<typeof moveOrder> {
+  const request = { path: { order_id: id }, headers: { "If-Match": `"${version}"` } };
+  if (status === "ready") return moveOrder({ ...request, body: { to: isYes ? "completed" : "abandoned" } });
+  if (isYes) return markOrderMade(request);
+  return moveOrder({ ...request, body: { to: exitOf(status), disposition: "release" } });
+}
+
+async function closeAll(bar: string, { orders, isYes }: Answer): Promise<void> {
+  const outcomes = await Promise.allSettled(
+    orders.map(async (order) => {
+      const call = close(order, isYes);
+      await unwrap(call);
+      noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+    }),
+  );
+  // A stale version means that a colleague or an earlier tap has answered. The refreshed list shows what is left.
+  for (const outcome of outcomes)
+    if (outcome.status === "rejected" && !isProblem(outcome.reason, "stale_version")) throw outcome.reason;
+}
+
+/** Closes left-over orders. Those that fail stay in the list. */
+export function useCloseLeftOver(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: (answer: Answer) => closeAll(bar, answer),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: ["left-over", bar] }),
+  });
+}

@@ -1,0 +1,107 @@
+import { plural, t } from "@lingui/core/macro";
+import { useState } from "react";
+import type { OrderAnswer as Order } from "~/client/types.gen";
+import { Button } from "~/components/button";
+import { ConfirmButton } from "~/components/confirm-button";
+import { Notice } from "~/components/states";
+import type { OrderNames } from "~/lib/order-names";
+import { describeError } from "~/lib/problem";
+import { guardTaps } from "~/lib/tap-guard";
+import { formatDayAndClock } from "~/lib/time";
+import { useCloseLeftOver, useLeftOverOrders, type Answer } from "./left-over-api";
+import styles from "./left-over.module.css";
+
+/** Asks whether the orders that are still open from an earlier business day were made. */
+export function LeftOverOrders({ bar, names }: { bar: string; names: OrderNames }) {
+  const page = useLeftOverOrders(bar).data;
+  const close = useCloseLeftOver(bar);
+  const [isListed, setIsListed] = useState(false);
+  if (page === undefined || page.items.length === 0) return null;
+  const orders = page.items;
+  const unmade = orders.filter(({ status }) => status !== "ready");
+  const count = orders.length;
+  return (
+    <section className={styles.leftOver} data-testid="left-over-orders">
+      <p className={styles.question}>
+        {plural(count, {
+          one: "# order is left from an earlier day. Was it made?",
+          other: "# orders are left from earlier days. Were they made?",
+        })}{" "}
+        {page.next_cursor !== null && t`More will follow.`}
+      </p>
+      {count > 1 && (
+        <div className={styles.answers}>
+          <ConfirmButton
+            look="quiet"
+            label={t`All made`}
+            disabled={close.isPending}
+            question={t`Were all of them made?`}
+            answer={t`Yes, all were made`}
+            onConfirm={() => close.mutate({ orders, isYes: true })}
+          >
+            {t`Their ingredients come off the stock, unless you have counted it since. Unpaid drinks stay on their tabs.`}
+          </ConfirmButton>
+          {unmade.length > 0 && (
+            <ConfirmButton
+              look="quiet"
+              label={t`None made`}
+              disabled={close.isPending}
+              question={t`Cancel the orders that were never marked ready?`}
+              answer={t`Yes, none were made`}
+              onConfirm={() => close.mutate({ orders: unmade, isYes: false })}
+            >
+              {t`Their ingredients become available again, and nobody is charged for them.`}
+            </ConfirmButton>
+          )}
+          <Button look="quiet" aria-expanded={isListed} onClick={() => setIsListed(!isListed)}>
+            {t`One by one`}
+          </Button>
+        </div>
+      )}
+      {close.isError && <Notice tone="bad">{describeError(close.error)}</Notice>}
+      {(isListed || count === 1) && (
+        <ul ref={guardTaps}>
+          {orders.map((order) => (
+            <Row key={order.id} order={order} names={names} isBusy={close.isPending} onAnswer={close.mutate} />
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+interface RowProps {
+  order: Order;
+  names: OrderNames;
+  isBusy: boolean;
+  onAnswer(answer: Answer): void;
+}
+
+function Row({ order, names, isBusy, onAnswer }: RowProps) {
+  const { number } = order;
+  const [yes, no] = order.status === "ready" ? [t`Picked up`, t`Not picked up`] : [t`Made`, t`Not made`];
+  const title = t`Order ${number}`;
+  return (
+    <li>
+      <span className={styles.words}>
+        <strong>{[title, order.table_name, order.customer_name].filter(Boolean).join(" · ")}</strong>
+        <span>
+          {order.lines.map((line) => `${line.quantity} × ${names.drink(line.product_id, line.name).text}`).join(", ")}
+        </span>
+        <small>{formatDayAndClock(order.placed_at)}</small>
+      </span>
+      <span className={styles.answers}>
+        {[yes, no].map((label) => (
+          <Button
+            key={label}
+            aria-label={`${label}: ${title}`}
+            disabled={isBusy}
+            onClick={() => onAnswer({ orders: [order], isYes: label === yes })}
+          >
+            {label}
+          </Button>
+        ))}
+      </span>
+    </li>
+  );
+}
