@@ -88,6 +88,7 @@ nav:
       - Diagnosis:
           - Troubleshooting: docs/operating/troubleshooting.md
           - BarCluster status: docs/operating/conditions.md
+          - Several clusters and operators: docs/operating/collisions.md
           - Monitoring and alerting: docs/operating/monitoring.md
           - Dashboards: dashboards/README.md
           - Logs: docs/operating/logs.md

@@ -42,7 +42,7 @@ def test_diagnosis_starts_with_a_kubernetes_command(page: Path) -> None:
 @by_page
 def test_mitigation_starts_with_kubernetes_if_it_has_commands(page: Path) -> None:
     mitigation = [command.text for command in commands(page) if command.section == "Mitigation"]
-    assert all(first.startswith("kubectl ") for first in mitigation[:1])
+    assert all(first.startswith(("kubectl ", "helm ")) for first in mitigation[:1])
 
 
 @by_page

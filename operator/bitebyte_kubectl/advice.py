@@ -51,6 +51,10 @@ _BACKUPS_FAIL: Final = Advice(
     "Fix the cause, which the members log as backup.not_made:",
     "logs",
 )
+_TWO_OPERATORS: Final = Advice(
+    "The second operator takes over within about two minutes if the first stops responding.",
+    "Let only one operator watch this namespace, as described above.",
+)
 
 ADVICE: Final[dict[str, Advice]] = {
     "NotYetObserved": Advice("The operator will update the status within seconds."),
@@ -75,6 +79,9 @@ ADVICE: Final[dict[str, Advice]] = {
         "Check the network of the operator's node, and that the operator may reach the members on "
         "port 9080. To check the members' logs:",
         "logs",
+    ),
+    "Reconnecting": Advice(
+        "The operator reconnects within a few minutes. It changes no member until then."
     ),
     "QuorumLost": Advice(
         "The cluster resumes automatically once a majority of the voters are back with their "
@@ -125,7 +132,7 @@ ADVICE: Final[dict[str, Advice]] = {
     "MemberUnhealthy": Advice(
         "A member that comes back catches up automatically. If the message above gives a "
         "timeout, the member is replaced once its node has been unavailable for that long.",
-        "If it does not recover, replace it as described above. To see why it is unavailable:",
+        "If it does not recover, follow the message above. To see why it is unavailable:",
         "describe",
     ),
     "MemberLost": Advice("A new member replicates the data and replaces the lost one."),
@@ -174,8 +181,7 @@ ADVICE: Final[dict[str, Advice]] = {
     ),
     "VolumeCannotGrow": Advice(
         "The operator retries the expansion periodically.",
-        "Enable allowVolumeExpansion on the StorageClass, or move to a larger volume as "
-        "described above.",
+        "Enable allowVolumeExpansion on the StorageClass, or follow the message above.",
     ),
     "ForeignClaim": Advice(
         "Nothing: the operator never overwrites another cluster's data.",
@@ -206,7 +212,7 @@ ADVICE: Final[dict[str, Advice]] = {
     ),
     "PodCannotStart": Advice(
         "The operator recreates the pod as soon as the spec changes.",
-        "Fix the image or setting named above. To see why the pod is failing:",
+        "Fix the cause above. To see why the pod is failing:",
         "describe",
     ),
     "EncryptionKeyMissing": Advice(
@@ -225,6 +231,12 @@ ADVICE: Final[dict[str, Advice]] = {
     "BackupDamaged": _BACKUPS_FAIL,
     "BackupOverdue": _BACKUPS_FAIL,
     "BackupLogBehind": _BACKUPS_FAIL,
+    "RouteConflict": Advice(
+        "The operator notices within a minute when the name is free. The members are unaffected.",
+        "Give each cluster its own host and certificate, as described above.",
+    ),
+    "AwaitingOwner": _TWO_OPERATORS,
+    "SecondOperator": _TWO_OPERATORS,
     "ObjectsInTheWay": Advice(
         "The operator retries within minutes, or immediately if the spec changes.",
         "Resolve the conflict or API server error described above.",

@@ -1,6 +1,7 @@
 """Checks the operator's Lease for liveness. An idle status is never rewritten, so its age is no
 guide."""
 
+import contextlib
 import time
 from typing import Final
 
@@ -8,7 +9,10 @@ import msgspec
 
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.kubectl import CallFailed, Kubectl
+from bitebyte_operator.crashes import read_crash
+from bitebyte_operator.decide.crashes import describe_crash
 from bitebyte_operator.resources.naming import OPERATOR_APP
+from bitebyte_operator.resources.network_policy import admitted_operator_namespace
 from bitebyte_operator.timestamps import to_seconds
 
 OPERATORS: Final = f"app.kubernetes.io/name={OPERATOR_APP}"
@@ -45,18 +49,24 @@ def find_operator(bar: ClusterState) -> OperatorLiveness:
             namespace, None, f"unknown: cannot read Leases in namespace {namespace}"
         )
     state = "running" if is_alive else "NOT RUNNING"
-    return OperatorLiveness(namespace, is_alive, f"{state} in namespace {namespace}")
+    crash = "" if is_alive else _crash_in(bar.kubectl.within(namespace))
+    return OperatorLiveness(namespace, is_alive, f"{state} in namespace {namespace}{crash}")
 
 
 def _admitted_namespace(bar: ClusterState) -> str | None:
     """Returns the operator's namespace, as recorded in the cluster's NetworkPolicy."""
     policy = bar.kubectl.get("networkpolicies.networking.k8s.io", bar.name) or {}
-    for rule in policy.get("spec", {}).get("ingress", ()):
-        for peer in rule.get("from", ()):
-            if OPERATOR_APP in peer.get("podSelector", {}).get("matchLabels", {}).values():
-                labels = peer.get("namespaceSelector", {}).get("matchLabels", {})
-                return labels.get("kubernetes.io/metadata.name")
-    return None
+    return admitted_operator_namespace(policy)
+
+
+def _crash_in(kubectl: Kubectl) -> str:
+    """Returns a clause about an operator pod's crash, or "" if there is none or it is hidden."""
+    with contextlib.suppress(CallFailed):
+        for pod in kubectl.list("pods"):
+            is_operator = OPERATOR_APP in pod["metadata"].get("labels", {}).values()
+            if is_operator and (crash := read_crash(pod, away_since_s=0.0)):
+                return f": {describe_crash(crash)}"
+    return ""
 
 
 def _renewals(kubectl: Kubectl) -> set[float]:

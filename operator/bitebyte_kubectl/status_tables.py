@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.operator_liveness import OperatorLiveness
 from bitebyte_operator.model import MemberRecord, RecoveryOffer
-from bitebyte_operator.model.status import AVAILABLE, BACKED_UP, READY
+from bitebyte_operator.model.status import AVAILABLE, BACKED_UP, OPERATOR_CONFLICT, READY
 from bitebyte_operator.timestamps import to_text
 
 
@@ -45,6 +45,8 @@ def status_screen(bar: ClusterState, operator: OperatorLiveness) -> str:
     parts = [table(rows), members_screen(bar)]
     if status.placement_warning and leader is not None:
         parts.append(f"Warning: {status.placement_warning}")
+    if (conflict := status.condition(OPERATOR_CONFLICT)) is not None:
+        parts.append(f"Warning: {conflict.message}")
     if status.unchecked_references:
         unchecked = ", ".join(status.unchecked_references)
         parts.append(f"Not checked, because the operator may not read them: {unchecked}")

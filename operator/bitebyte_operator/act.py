@@ -67,6 +67,8 @@ class StepExecutor:
         self._observer = observer
         self._surroundings = surroundings
         self._utc_now = utc_now
+        self.written: Final[set[ObjectRef]] = set()
+        """The objects that were written since the caller last cleared this set."""
 
     async def take(
         self, step: Step, cluster: BarCluster, look: Observation, cluster_id: str
@@ -80,7 +82,7 @@ class StepExecutor:
                 await self._set_finalizer(cluster, is_held=isinstance(step, AddFinalizer))
             case ApplyObjects():
                 await self._keep_generated_key(step, cluster, look, cluster_id)
-                await self._apply(step, cluster, cluster_id)
+                await self._apply(step, cluster, look, cluster_id)
             case SetReplicas() if look.observed.is_stateful_set_held:
                 await self._set_only_replicas(step, cluster)
             case SetReplicas():
@@ -138,7 +140,9 @@ class StepExecutor:
             if is_new:
                 raise StepDropped(str(error)) from error
 
-    async def _apply(self, step: ApplyObjects, cluster: BarCluster, cluster_id: str) -> None:
+    async def _apply(
+        self, step: ApplyObjects, cluster: BarCluster, look: Observation, cluster_id: str
+    ) -> None:
         """Applies the objects one at a time, in dependency order."""
         self._observer.expect_changes()
         refs = set(step.objects)
@@ -157,7 +161,7 @@ class StepExecutor:
         )
         for manifest in wanted:
             ref = ObjectRef(manifest["kind"], manifest["metadata"]["name"])
-            if ref in refs:
+            if ref in refs and not (ref.kind == "Ingress" and look.observed.is_ingress_withheld):
                 refs.discard(ref)
                 with self._noting_refusal(ref):
                     await self._kube.apply(stamped(manifest))
@@ -174,6 +178,7 @@ class StepExecutor:
         except KubeRefused as error:
             self._observer.note_refusal(ref, str(error))
             raise
+        self.written.add(ref)
 
     async def _make_secret(self, cluster: BarCluster, name: str) -> None:
         try:
@@ -204,16 +209,20 @@ class StepExecutor:
         (manifest,) = (stamped(one) for one in wanted if one["kind"] == "StatefulSet")
         same_one = {"uid": step.uid, "resourceVersion": step.resource_version}
         await self._kube.apply(manifest | {"metadata": manifest["metadata"] | same_one})
+        self.written.add(ObjectRef("StatefulSet", cluster.name))
 
     async def _set_only_replicas(self, step: SetReplicas, cluster: BarCluster) -> None:
         same_one = {"uid": step.uid, "resourceVersion": step.resource_version}
         change = {"metadata": same_one, "spec": {"replicas": step.replicas}}
         await self._kube.merge("StatefulSet", cluster.namespace, cluster.name, change)
+        self.written.add(ObjectRef("StatefulSet", cluster.name))
 
     async def _delete(self, step: _Deletion, cluster: BarCluster, look: Observation) -> None:
         if isinstance(step, DeletePod) and step.unless_leader:
             await self._drop_if_leader(step, look)
         kind, name = _target(step, cluster)
+        if kind == "StatefulSet":
+            self._observer.drift.expect_absence(ObjectRef(kind, name))
         await self._kube.delete(
             kind,
             cluster.namespace,

@@ -18,15 +18,18 @@ from bitebyte_operator.act import StepDropped, StepExecutor, is_race
 from bitebyte_operator.admin_client import AdminError
 from bitebyte_operator.decide import AT_REST_S, decide
 from bitebyte_operator.decide.backup_health import FAILURE_REASONS
+from bitebyte_operator.decide.corrections import correction_event
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube, KubeError
 from bitebyte_operator.metrics import Metrics, Outcome
 from bitebyte_operator.model import ApplyObjects, BarCluster, Decision, StatusRecord, Step, Wait
 from bitebyte_operator.model.status import DEGRADED
 from bitebyte_operator.observe import Observation, Observer
+from bitebyte_operator.ownership import Ownership
 from bitebyte_operator.parsing import UnreadableBarCluster, read_cluster
 from bitebyte_operator.resources import OperatorEnvironment
 from bitebyte_operator.rotation.rotator import Rotator
+from bitebyte_operator.routes import RouteRegistry
 from bitebyte_operator.scheduling import Lane, LaneLimiter, ReconcileScheduler
 from bitebyte_operator.status import UnreadableStatus, is_same_status, read_status, status_patch
 from bitebyte_operator.tracing import ReconcileTrace, Tracer
@@ -47,7 +50,7 @@ EXPECTED_ERRORS: Final = (
 )
 """The expected errors of a reconciliation. Any other exception is a bug."""
 
-EXTERNAL_REASONS: Final = FAILURE_REASONS | {"ReferenceMissing"}
+EXTERNAL_REASONS: Final = FAILURE_REASONS | {"ReferenceMissing", "RouteConflict"}
 """Problems that can affect all clusters at once and need no repair. They stay in the routine lane,
 so that they neither flood the API server nor delay the clusters that do need one."""
 
@@ -91,6 +94,8 @@ class Controller:
         context.kube.before_write = context.demand_lease
         self._daemons: dict[Key, Reconciler] = {}
         self._lanes = LaneLimiter()
+        namespaces = context.surroundings.watched_namespaces
+        self._routes = RouteRegistry(context.kube, namespaces, context.monotonic)
 
     def wake(
         self,
@@ -106,7 +111,7 @@ class Controller:
         key = (namespace, name)
         daemon = self._daemons.get(key)
         if daemon is None:
-            daemon = Reconciler(self._context, key, self._lanes, on_end=self._forget)
+            daemon = Reconciler(self._context, key, self._lanes, self._routes, on_end=self._forget)
             self._daemons[key] = daemon
         daemon.wake(lane, generation, have_objects_changed=have_objects_changed)
 
@@ -122,6 +127,7 @@ class Controller:
 
     def _forget(self, key: Key) -> None:
         self._daemons.pop(key, None)
+        self._routes.forget(key)
 
 
 class Reconciler:
@@ -132,6 +138,7 @@ class Reconciler:
         context: Context,
         key: Key,
         lanes: LaneLimiter,
+        routes: RouteRegistry,
         *,
         on_end: Callable[[Key], None],
     ) -> None:
@@ -139,6 +146,15 @@ class Reconciler:
         self._key = key
         self._pacer = ReconcileScheduler(lanes)
         self._on_end = on_end
+        self._routes = routes
+        self._ownership = Ownership(
+            context.kube,
+            context.events,
+            context.surroundings,
+            now_s=context.now_s,
+            monotonic=context.monotonic,
+        )
+        self._is_standing_back = False
         self._is_at_rest = False
         self._pass_began_s: float | None = None
         self._last_told: tuple[int, int] | None = None
@@ -150,6 +166,7 @@ class Reconciler:
             context.surroundings,
             monotonic=context.monotonic,
             utc_now=context.utc_now,
+            routes=routes,
         )
         self._actor = StepExecutor(
             context.kube, self._observer, context.surroundings, utc_now=context.utc_now
@@ -191,6 +208,8 @@ class Reconciler:
                 structlog.contextvars.bind_contextvars(reconcile=passes)
                 async with self._pacer.turn(delay_s, lane) as seated:
                     delay_s, failures = await self._traced_pass(failures)
+                    if self._is_standing_back:  # Alerts must use only the owner's series.
+                        self._context.metrics.forget(self._key)
                     if self._observer.admin is not None:
                         await self._observer.admin.close()
                 # A change reported by a watch may reach the nodes a moment later, so check again.
@@ -258,9 +277,18 @@ class Reconciler:
         manifest = await self._context.kube.get("BarCluster", *self._key)
         if manifest is None:
             return None
+        manifest = await self._ownership.claim(manifest)
+        if manifest is None:
+            self._routes.forget(self._key)
+            self._observer.expect_changes()
+            self._is_standing_back = self._is_at_rest = True
+            return AT_REST_S
+        metrics = self._context.metrics
+        if self._is_standing_back:
+            self._is_standing_back = False
+            metrics.begin(self._key)
         cluster = read_cluster(manifest)
         before = read_status(manifest)
-        metrics = self._context.metrics
         metrics.tell_read(cluster, before, watch_lag_s=self._watch_lag_s(cluster.generation))
         look = await self._observer.look(cluster, before.cluster_id)
         fresh_id = str(self._context.chance.randrange(1, 2**63))
@@ -292,12 +320,15 @@ class Reconciler:
         the next reconciliation would see no change to report."""
         step = decision.step
         kind = type(step).__name__
+        self._actor.written.clear()
         try:
             if not isinstance(step, Wait):
                 log.info("step.begun", step=kind, rule=decision.rule, **_told_of(step))
                 await self._actor.take(step, cluster, look, _cluster_id(decision.status))
                 self._context.metrics.count_step(kind)
         finally:
+            if undone := [one for one in decision.drift if one.ref in self._actor.written]:
+                await self._context.events.post(cluster, correction_event(undone))
             for event in decision.events:
                 await self._context.events.post(cluster, event)
 

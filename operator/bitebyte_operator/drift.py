@@ -7,6 +7,7 @@ The operator writes only objects that have drifted. An object has drifted if:
 
 from typing import Any, Final
 
+from bitebyte_operator.model.observed import Drift, ObjectRef
 from bitebyte_operator.model.quantities import to_thousandths
 from bitebyte_operator.resources.metadata import digest_of
 from bitebyte_operator.resources.naming import APPLIED, Manifest
@@ -29,6 +30,34 @@ def is_as_wanted(wanted: Manifest, found: Manifest) -> bool:
     if wanted["kind"] == "StatefulSet":
         wanted = wanted | {"spec": {k: v for k, v in wanted["spec"].items() if k != "replicas"}}
     return _contains(found, wanted)
+
+
+class DriftTracker:
+    """Tells outside changes to one cluster's objects from the differences that the operator or a
+    new spec has caused."""
+
+    def __init__(self) -> None:
+        self._absent_on_purpose: set[ObjectRef] = set()
+
+    def expect_absence(self, ref: ObjectRef) -> None:
+        """Records that the object's next creation corrects nothing."""
+        self._absent_on_purpose.add(ref)
+
+    def classify(
+        self, ref: ObjectRef, wanted: Manifest | None, found: Manifest | None
+    ) -> Drift | None:
+        """Returns the outside change, if any. `wanted` must be `stamped`."""
+        if wanted is None:
+            self.expect_absence(ref)
+            return None
+        if found is None:
+            return None if ref in self._absent_on_purpose else Drift(ref, "deleted")
+        if "deletionTimestamp" in found["metadata"]:
+            return None
+        self._absent_on_purpose.discard(ref)
+        digest = wanted["metadata"]["annotations"][APPLIED]
+        is_same_spec = found["metadata"].get("annotations", {}).get(APPLIED, digest) == digest
+        return Drift(ref, "edited") if is_same_spec and not is_as_wanted(wanted, found) else None
 
 
 def _contains(found: Any, wanted: Any, *, is_quantity: bool = False) -> bool:

@@ -44,6 +44,7 @@ _KINDS: Final[dict[str, tuple[str, str, str]]] = {
     "ConfigMap": ("", "v1", "configmaps"),
     "EndpointSlice": ("discovery.k8s.io", "v1", "endpointslices"),
     "Event": ("events.k8s.io", "v1", "events"),
+    "HTTPRoute": ("gateway.networking.k8s.io", "v1", "httproutes"),
     "Ingress": ("networking.k8s.io", "v1", "ingresses"),
     "IngressClass": ("networking.k8s.io", "v1", "ingressclasses"),
     "Lease": ("coordination.k8s.io", "v1", "leases"),

@@ -17,6 +17,7 @@ from bitebyte_operator import __version__
 from bitebyte_operator.backups.runner import BackupRunner
 from bitebyte_operator.connection import ConnectionLoader, Login, NoConnection
 from bitebyte_operator.controller import Context, Controller
+from bitebyte_operator.crd_check import CrdCheck
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.health import Health, serving_health
 from bitebyte_operator.kube import Kube
@@ -108,17 +109,18 @@ async def serve(settings: Settings, tracer: Tracer) -> int:
     )
     context = _context(settings, kube, metrics, tracer, may_act=lambda: lease.is_held)
     controller = Controller(context)
-    backups = BackupRunner(kube, context.events, context.utc_now)
+    backups = BackupRunner(kube, context.events, context.utc_now, context.surroundings)
+    crd = CrdCheck(kube, settings.watch_namespaces)
     health = Health(
         why_not_alive=lambda: controller.why_not_alive,
-        why_not_ready=lambda: _why_not_ready(lease),
+        why_not_ready=lambda: crd.problem or _why_not_ready(lease),
     )
     try:
         async with serving_health(
             health, metrics, host=settings.http_host, port=settings.http_port
         ):
             log.info("operator.started", holder=settings.holder)
-            return await _lead(settings, login, controller, backups, lease, metrics, stop)
+            return await _lead(settings, login, controller, backups, crd, lease, metrics, stop)
     finally:
         await lease_kube.close()
         await kube.close()
@@ -130,12 +132,13 @@ async def _lead(
     login: Login,
     controller: Controller,
     backups: BackupRunner,
+    crd: CrdCheck,
     lease: Lease,
     metrics: Metrics,
     stop: asyncio.Event,
 ) -> int:
     stopping = asyncio.create_task(stop.wait())
-    acquiring = asyncio.create_task(lease.acquire())
+    acquiring = asyncio.create_task(_acquire(lease, crd))
     await asyncio.wait((stopping, acquiring), return_when=asyncio.FIRST_COMPLETED)
     if not acquiring.done():
         await _cancel(acquiring)
@@ -145,7 +148,7 @@ async def _lead(
     keeping = asyncio.create_task(lease.keep())
     backing_up = asyncio.create_task(backups.run(settings.watch_namespaces))
     watching = asyncio.create_task(
-        watch(login, controller, metrics, settings.watch_namespaces, stop)
+        watch(login, controller, metrics, crd, settings.watch_namespaces, stop)
     )
     await asyncio.wait((stopping, keeping, watching), return_when=asyncio.FIRST_COMPLETED)
     metrics.lead(is_leader=False)
@@ -166,6 +169,12 @@ async def _lead(
     return 0 if is_asked_to else FAILED
 
 
+async def _acquire(lease: Lease, crd: CrdCheck) -> None:
+    """Waits for the CRD first, so that an operator that cannot work does not hold the Lease."""
+    await crd.wait_until_served()
+    await lease.acquire()
+
+
 def _context(
     settings: Settings,
     kube: Kube,
@@ -181,6 +190,8 @@ def _context(
         tracer=tracer,
         surroundings=OperatorEnvironment(
             operator_namespace=settings.namespace,
+            operator_name=settings.lease_name,
+            watched_namespaces=settings.watch_namespaces,
             api_server_ports=settings.api_server_ports,
             is_ipv6=settings.is_ipv6,
             may_read_nodes=settings.read_nodes,

@@ -17,8 +17,8 @@ from bitebyte_operator.admin_client import (
     PodAddress,
 )
 from bitebyte_operator.certificates import CertificateUnusable
-from bitebyte_operator.drift import is_as_wanted, stamped
-from bitebyte_operator.kube import Kube
+from bitebyte_operator.drift import DriftTracker, is_as_wanted, stamped
+from bitebyte_operator.kube import Kube, KubeError
 from bitebyte_operator.model import (
     BarCluster,
     Claim,
@@ -29,6 +29,7 @@ from bitebyte_operator.model import (
     Observed,
     Pod,
 )
+from bitebyte_operator.model.observed import Collision, Drift
 from bitebyte_operator.pod_rejections import PodRejections
 from bitebyte_operator.reference_checks import ReferenceChecker
 from bitebyte_operator.resources import (
@@ -40,6 +41,7 @@ from bitebyte_operator.resources import (
     owned_objects,
     why_in_the_way,
 )
+from bitebyte_operator.routes import RouteRegistry
 from bitebyte_operator.volumes import Volumes
 from bitebyte_operator.zones import Zones
 
@@ -72,6 +74,7 @@ class _Objects(msgspec.Struct, frozen=True):
     in_the_way: tuple[str, ...]
     looked_s: float
     is_tried_again: bool = False
+    drift: tuple[Drift, ...] = ()
     stateful_set_version: str = ""
     """The resourceVersion at which the StatefulSet last matched the spec."""
 
@@ -86,6 +89,7 @@ class Observer:
         *,
         monotonic: Callable[[], float],
         utc_now: Callable[[], datetime.datetime],
+        routes: RouteRegistry | None = None,
     ) -> None:
         self._kube = kube
         self._surroundings = surroundings
@@ -107,6 +111,11 @@ class Observer:
         self._rejections = PodRejections(kube, monotonic)
         self._held: frozenset[str] = frozenset()
         """The kinds that are not updated, because an object that they would refer to is missing."""
+        self._routes = routes or RouteRegistry(kube, surroundings.watched_namespaces, monotonic)
+        self._collision: Collision | None = None
+        self._are_routes_known = False
+        self._admin_ca_created_s: float | None = None
+        self.drift: Final = DriftTracker()
 
     async def close(self) -> None:
         if self._admin is not None:
@@ -142,9 +151,14 @@ class Observer:
         own_claims = _claims(cluster, claims)
         references = await self._references.check(cluster, own_claims)
         self._held = frozenset(filter(None, (one.reference.holds for one in references.missing)))
+        await self._check_routes(cluster)
         objects = await self._compare(cluster, cluster_id, stateful_set)
         if self._is_secret_due or self._admin is None:
+            had_certificate = self._admin is not None
             await self._connect(cluster)
+            if had_certificate and self._admin is None:  # No watch reports a deleted Secret.
+                self.expect_changes()
+                objects = await self._compare(cluster, cluster_id, stateful_set)
         # Before the members are asked, so that a slow lookup cannot age their responses.
         zones = await self._zones.of_pods(pods) if self._surroundings.may_read_nodes else {}
         addresses = _addresses(cluster, pods)
@@ -161,6 +175,10 @@ class Observer:
             claims=own_claims,
             members=members,
             objects_that_differ=objects.differ,
+            drift=objects.drift,
+            collision=self._collision,
+            is_ingress_withheld=self._is_ingress_withheld,
+            admin_ca_created_s=self._admin_ca_created_s,
             is_tried_again=objects.is_tried_again,
             objects_in_the_way=objects.in_the_way,
             missing_references=references.missing,
@@ -172,6 +190,21 @@ class Observer:
         return Observation(observed=observed, addresses=addresses, leader=leader)
 
     # Objects ------------------------------------------------------------------------------------
+
+    async def _check_routes(self, cluster: BarCluster) -> None:
+        """A failed listing must not block repairs, so it only postpones changes to the Ingress."""
+        before = (self._collision, self._are_routes_known)
+        try:
+            self._collision, self._are_routes_known = await self._routes.check(cluster), True
+        except KubeError:
+            self._are_routes_known = False
+        if before != (self._collision, self._are_routes_known):
+            self.expect_changes()
+
+    @property
+    def _is_ingress_withheld(self) -> bool:
+        found = self._collision
+        return not self._are_routes_known or (found is not None and found.is_withheld)
 
     async def _compare(
         self, cluster: BarCluster, cluster_id: str | None, stateful_set: Manifest | None
@@ -224,18 +257,38 @@ class Observer:
         differ: list[ObjectRef] = []
         in_the_way: list[str] = []
         await self._compare_secrets(naming, differ, in_the_way)
+        drift = [await tls_secrets.find_drift(self._kube, naming, ref.name) for ref in differ]
         if await generated_key.is_missing(self._kube, cluster):
             differ.append(ObjectRef("Secret", cluster.key_secret_name))
+            drift.append(Drift(differ[-1], "deleted"))
         if secret := await administrator.find_secret_without_password(self._kube, cluster):
             differ.append(ObjectRef("Secret", secret["metadata"]["name"]))
+        foreign_claims = await self.volumes.find_foreign_claims(cluster)
+        in_the_way += (why_in_the_way("PVC", one) for one in foreign_claims)
         for (kind, name), there in zip(refs, found, strict=True):
-            ours = wanted.get((kind, name))
+            ref, ours = ObjectRef(kind, name), wanted.get((kind, name))
             if there is not None and not naming.owns(there):
+                self.drift.expect_absence(ref)
                 if ours is not None:
                     in_the_way.append(why_in_the_way(kind, there))
-            elif _differs(ours, there) and (there is None or kind not in self._held):
-                differ.append(ObjectRef(kind, name))
-        return self._without_refused(differ, in_the_way)
+            elif kind == "StatefulSet" and there is None and foreign_claims:
+                continue  # Its pods would mount those PVCs.
+            elif kind == "Ingress" and ours is not None and self._is_ingress_withheld:
+                self.drift.expect_absence(ref)
+                # An Ingress that still has the cluster's previous host keeps serving it.
+                if there is not None and self._must_withdraw_ingress:
+                    differ.append(ref)
+            else:
+                drift.append(self.drift.classify(ref, ours, there))
+                if _differs(ours, there) and (there is None or kind not in self._held):
+                    differ.append(ref)
+        objects = self._without_refused(differ, in_the_way)
+        undone = (one for one in drift if one is not None and one.ref in objects.differ)
+        return msgspec.structs.replace(objects, drift=tuple(undone))
+
+    @property
+    def _must_withdraw_ingress(self) -> bool:
+        return self._are_routes_known and self._collision is not None and self._collision.is_in_use
 
     def _without_refused(self, differ: list[ObjectRef], in_the_way: list[str]) -> _Objects:
         """Excludes recently rejected objects from those to apply. A rejection is still reported
@@ -278,6 +331,7 @@ class Observer:
             context = tls_secrets.operator_context(secret)
             # The Lease guards membership changes as well as API server writes.
             self._admin = AdminClient(context, self._kube.before_write)
+            self._admin_ca_created_s = tls_secrets.authority_created_at(secret).timestamp()
         except CertificateUnusable:
             self.expect_changes()  # The drift check will reissue the certificate.
 

@@ -4,12 +4,15 @@ from typing import Any, Final
 
 import msgspec
 
+from bitebyte_operator.crashes import read_crash
 from bitebyte_operator.model import BarCluster, BarClusterSpec, Claim, Pod, StatefulSet
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.model.quantities import to_bytes
 from bitebyte_operator.resources.naming import (
     BARCLUSTER_UID,
     CLUSTER_ID,
+    FIELD_MANAGER,
+    HELM_RELEASE,
     KEY_SECRET,
     RETIRED_MEMBER,
     ZONE,
@@ -54,6 +57,7 @@ def read_cluster(manifest: Manifest) -> BarCluster:
         recovery=status.recovery,
         has_generated_key=bool(status.key_secret_name),
         is_initialized=status.is_initialized,
+        helm_release=_annotations(manifest).get(HELM_RELEASE, ""),
     )
 
 
@@ -72,6 +76,16 @@ def read_stateful_set(manifest: Manifest) -> StatefulSet:
         is_deleting="deletionTimestamp" in metadata,
         claim_template=next((_asked_for(one) for one in templates), None),
         has_generated_key=any(KEY_SECRET in _annotations(one) for one in templates),
+        is_scaled_by_others=_has_lost_replicas(metadata.get("managedFields", ())),
+    )
+
+
+def _has_lost_replicas(managers: list[Manifest]) -> bool:
+    """Returns whether the operator no longer owns `spec.replicas`. Scaling to zero leaves the field
+    without any owner."""
+    own = [one for one in managers if one.get("manager") == FIELD_MANAGER]
+    return bool(own) and not any(
+        "f:replicas" in one.get("fieldsV1", {}).get("f:spec", {}) for one in own
     )
 
 
@@ -89,6 +103,7 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
     ready = _condition(status, "Ready")
     is_ready = ready.get("status") == "True"
     changed = ready.get("lastTransitionTime") or metadata.get("creationTimestamp")
+    away_since_s = to_seconds(changed) if changed and not is_ready else None
     reason, message, waiting_image = _waiting(status)
     containers = manifest.get("spec", {}).get("containers", ())
     return Pod(
@@ -100,10 +115,11 @@ def read_pod(manifest: Manifest, cluster: BarCluster) -> Pod | None:
         phase=status.get("phase", "Unknown"),
         is_ready=is_ready,
         ready_since_s=to_seconds(ready["lastTransitionTime"]) if is_ready else None,
-        away_since_s=to_seconds(changed) if changed and not is_ready else None,
+        away_since_s=away_since_s,
         waiting_reason=reason,
         waiting_message=message,
         waiting_image=waiting_image,
+        crash=read_crash(manifest, away_since_s),
         node=manifest.get("spec", {}).get("nodeName", ""),
         zone=metadata.get("labels", {}).get(ZONE, ""),
         is_deleting="deletionTimestamp" in metadata,

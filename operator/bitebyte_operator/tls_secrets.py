@@ -32,6 +32,7 @@ from bitebyte_operator.certificates import (
     peer_names,
 )
 from bitebyte_operator.kube import Kube, KubeAlreadyExists
+from bitebyte_operator.model.observed import Drift, ObjectRef
 from bitebyte_operator.resources import (
     ADMIN_CA,
     ADMIN_TLS,
@@ -91,6 +92,24 @@ async def find_missing(kube: Kube, naming: Naming, now: datetime.datetime) -> tu
         if authority is None or leaf is None or not _is_good(leaf, authority, naming, purpose, now):
             missing.append(purpose)
     return tuple(f"{naming.name}-{one}" for one in missing)
+
+
+async def find_drift(kube: Kube, naming: Naming, name: str) -> Drift | None:
+    """Returns the outside change to a Secret that `find_missing` named. A renewal, rotation or
+    adoption has none. Raises KubeError."""
+    ref, secret = ObjectRef("Secret", name), await kube.get("Secret", naming.namespace, name)
+    if secret is None:
+        return Drift(ref, "deleted")
+    try:
+        is_intact = name.endswith(AUTHORITIES) or is_readable(_leaf_in(secret)[1])
+    except CertificateUnusable:
+        is_intact = False
+    return None if is_intact else Drift(ref, "edited")
+
+
+def authority_created_at(secret: Manifest) -> datetime.datetime:
+    """Returns when the CA of a leaf Secret was created. `operator_context` must accept it."""
+    return made_at(Credential(_file(secret, "ca.crt"), b""))
 
 
 async def make_secret(kube: Kube, naming: Naming, name: str, now: datetime.datetime) -> None:

@@ -19,7 +19,7 @@ from bitebyte_operator.model import (
     ReleaseClaim,
     Volume,
 )
-from bitebyte_operator.resources.naming import KEPT_FOR, RETIRED_MEMBER
+from bitebyte_operator.resources.naming import APP, KEPT_FOR, RETIRED_MEMBER, Manifest
 
 ASK_AGAIN_S: Final = 120.0
 """The retry delay after a rejected expansion. The quota or StorageClass may have changed by
@@ -53,6 +53,16 @@ class Volumes:
         return msgspec.structs.replace(
             observed, claims=tuple(claims), is_storage_class_missing=is_missing
         )
+
+    async def find_foreign_claims(self, cluster: BarCluster) -> list[Manifest]:
+        """Returns other applications' PVCs that have the names of this cluster's. A StatefulSet
+        mounts a PVC by its name alone. One without labels counts as made for this cluster."""
+        label = "app.kubernetes.io/name"
+        names = {cluster.claim_name(ordinal) for ordinal in range(cluster.spec.replicas)}
+        found = await self._kube.list(
+            "PersistentVolumeClaim", cluster.namespace, selector=f"{label},{label}!={APP}"
+        )
+        return [one for one in found if one["metadata"]["name"] in names]
 
     async def release(self, step: ReleaseClaim, cluster: BarCluster) -> None:
         """Deletes the PVC, but only after the API server has confirmed that its volume is

@@ -14,6 +14,7 @@ import kopf
 
 from bitebyte_operator.connection import Connection, Login, NoConnection
 from bitebyte_operator.controller import Controller
+from bitebyte_operator.crd_check import CrdCheck
 from bitebyte_operator.metrics import Metrics
 from bitebyte_operator.model.status import READY
 from bitebyte_operator.resources.naming import APP, FIELD_MANAGER
@@ -52,6 +53,7 @@ async def watch(
     login: Login,
     controller: Controller,
     metrics: Metrics,
+    crd: CrdCheck,
     namespaces: tuple[str, ...],
     stop: asyncio.Event,
 ) -> None:
@@ -61,15 +63,17 @@ async def watch(
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", FutureWarning)
         tasks = await kopf.spawn_tasks(
-            registry=_registry(login, controller, metrics),
+            registry=_registry(login, controller, metrics, crd),
             settings=_settings(),
             standalone=True,
             clusterwide=not namespaces,
             namespaces=namespaces,
             stop_flag=stop,
         )
+        guard = asyncio.create_task(crd.guard())
         # After a failure, kopf would wait for ever for the other watches while we hold the Lease.
-        ended, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+        ended, _ = await asyncio.wait([*tasks, guard], return_when=asyncio.FIRST_COMPLETED)
+        guard.cancel()
         for task in ended:
             task.result()
         # Otherwise kopf treats the controller's tasks as its own and waits 5 s for them.
@@ -95,7 +99,9 @@ def _settings() -> kopf.OperatorSettings:
     return settings
 
 
-def _registry(login: Login, controller: Controller, metrics: Metrics) -> kopf.OperatorRegistry:
+def _registry(
+    login: Login, controller: Controller, metrics: Metrics, crd: CrdCheck
+) -> kopf.OperatorRegistry:
     registry = kopf.OperatorRegistry()
     _log_in_with(login, registry)
 
@@ -109,6 +115,7 @@ def _registry(login: Login, controller: Controller, metrics: Metrics) -> kopf.Op
         **_: object,
     ) -> None:
         metrics.count_event("barcluster", time.time())
+        crd.note_watch_event()
         if namespace and name:
             generation = meta.get("generation", 0)
             wish = hash((generation, frozenset(meta.annotations.items())))

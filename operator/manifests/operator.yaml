@@ -159,7 +159,7 @@ metadata:
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
 rules:
-  # The bars themselves. Writing is for the finalizer; what they should be is the user's.
+  # The bars themselves. Writing is for the finalizer and annotations; what they should be is the user's.
   - apiGroups: [bitebyte.io]
     resources: [barclusters]
     verbs: [get, list, watch, patch]
@@ -215,6 +215,10 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [ingresses]
     verbs: [get, list, watch, create, patch, delete]
+  # To report two clusters with the same host name.
+  - apiGroups: [gateway.networking.k8s.io]
+    resources: [httproutes]
+    verbs: [list]
   - apiGroups: [rbac.authorization.k8s.io]
     resources: [roles, rolebindings]
     verbs: [get, list, watch, create, patch]

@@ -6,6 +6,7 @@ import contextlib
 import copy
 import itertools
 import json
+import re
 from collections.abc import AsyncGenerator, Callable
 from typing import Any
 
@@ -107,13 +108,14 @@ class SmallApiServer:
     def _list(self, path: str, selector: str) -> Manifest:
         if not selector:
             raise Refused(404, "NotFound")
-        wanted = dict(one.split("=") for one in selector.split(","))
+        everywhere = "/namespaces/" not in path
         return {
             "items": [
                 found
                 for at, found in self.objects.items()
-                if at.rpartition("/")[0] == path
-                and wanted.items() <= found["metadata"].get("labels", {}).items()
+                if re.sub("namespaces/[^/]+/" if everywhere else "^", "", at).rpartition("/")[0]
+                == path
+                and _is_selected(found["metadata"].get("labels", {}), selector)
             ]
         }
 
@@ -180,6 +182,14 @@ async def kube_of(server: SmallApiServer) -> AsyncGenerator[Kube]:
         yield kube
     finally:
         await kube.close()
+
+
+def _is_selected(labels: dict[str, str], selector: str) -> bool:
+    def holds(term: str) -> bool:
+        key, sign, value = re.split("(!=|=|$)", term, maxsplit=1)
+        return (labels.get(key) == value) == (sign == "=") if sign else key in labels
+
+    return all(map(holds, selector.split(",")))
 
 
 def _check(found: Manifest, expected: Manifest) -> None:

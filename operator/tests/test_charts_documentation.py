@@ -76,6 +76,7 @@ def test_the_page_has_every_condition() -> None:
     assert {condition for condition, _, _ in rows_of_the_page()} == {
         *CONDITION_TYPES,
         "BackedUp",
+        "OperatorConflict",
         "Stalled",
         "all",
     }

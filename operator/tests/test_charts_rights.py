@@ -116,6 +116,7 @@ def test_there_is_no_right_beside_these() -> None:
         ("bitebyte.io", "barbackups/status"),
         ("bitebyte.io", "barbackupschedules"),
         ("bitebyte.io", "barbackupschedules/status"),
+        ("gateway.networking.k8s.io", "httproutes"),
         ("", "pods"),
         ("", "persistentvolumeclaims"),
         ("", "secrets"),

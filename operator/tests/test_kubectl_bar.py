@@ -26,6 +26,7 @@ ALIVE = OperatorLiveness("operators", is_alive=True, text="running")
 NO_REASONS = {
     *("True", "False", "Unknown", "Leader", "Voter", "Learner", "Leaving"),
     *("ForeignDatabase", "Retain", "StatefulSet", "Unreachable"),
+    *("DriftCorrected", "Ingress", "NetworkPolicy", "Secret", "Warning"),
     *REASON_OF_OPERATION,
     *NOT_RUNNING_REASONS,
 }

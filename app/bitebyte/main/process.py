@@ -55,6 +55,7 @@ from bitebyte.main.passive_listener import wait_for_any
 from bitebyte.main.repair import Repair
 from bitebyte.main.runtime_watch import watching_runtime
 from bitebyte.main.scrape_collectors import ScrapeCollector
+from bitebyte.main.termination_message import write_termination_message
 from bitebyte.main.tracing import Tracing, open_tracing
 from bitebyte.main.volume_watch import VolumeWatch
 from bitebyte.repository.availability import is_server_lost
@@ -496,9 +497,11 @@ async def serve(
         return await process.run()
     except NotOnKubernetes as error:
         log.error("node.refused", reason=str(error), kind=type(error).__name__)
+        write_termination_message(str(error))
         return EXIT_BAD_CONFIG
     except (RepositoryError, TlsConfigError) as error:
         log.error("node.refused", reason=str(error), kind=type(error).__name__)
+        write_termination_message(str(error))
         notify(f"This machine cannot run the bar: {error}.")
         return EXIT_DATABASE_REFUSES
     except OSError as error:

@@ -116,6 +116,15 @@ spec:
                 bootstrapped only once
               fieldPath: .status.bootstrap
               reason: FieldValueForbidden
+            - rule: >-
+                !quantity(self.spec.storage.size).isLessThan(quantity(oldSelf.spec.storage.size)) ||
+                (has(oldSelf.status) && has(oldSelf.status.volumeSize) &&
+                !quantity(self.spec.storage.size).isLessThan(quantity(oldSelf.status.volumeSize)))
+              message: >-
+                spec.storage.size can only be increased, or set back to the volumes' real size in
+                status.volumeSize, because volumes cannot shrink
+              fieldPath: .spec.storage.size
+              reason: FieldValueForbidden
           properties:
             apiVersion:
               type: string
@@ -222,12 +231,6 @@ spec:
                     Persistent volume for each member. It outlives the pod, the node and, unless
                     deletionPolicy is Delete, the BarCluster.
                   required: [size]
-                  x-kubernetes-validations:
-                    - rule: '!quantity(self.size).isLessThan(quantity(oldSelf.size))'
-                      message: >-
-                        spec.storage.size can only be increased, because volumes cannot shrink
-                      fieldPath: .size
-                      reason: FieldValueForbidden
                   properties:
                     size:
                       type: string
@@ -236,7 +239,7 @@ spec:
                       description: >-
                         Volume size, such as 10Gi. An order takes about 6 KiB, including the log and
                         indexes. Increasing it expands the volumes online if their StorageClass
-                        allows expansion.
+                        allows expansion. It can be lowered only as far as status.volumeSize.
                     growUpTo:
                       type: string
                       maxLength: 32
@@ -1012,6 +1015,7 @@ spec:
                     progress. Degraded: something needs attention. Paused: spec.paused is set.
                     Stalled (present only when true): the operator cannot continue without help.
                     BackedUp (present only with spec.backup): backups are verified and current.
+                    OperatorConflict (present only when true): a second operator watches it.
                   items:
                     type: object
                     description: One condition.
@@ -1137,6 +1141,10 @@ spec:
                   type: string
                   format: date-time
                   description: When the newest verified backup was made. Absent if none is known.
+                volumeSize:
+                  type: string
+                  maxLength: 32
+                  description: Real size of the smallest volume. Absent until one is bound.
                 uncheckedReferences:
                   type: array
                   maxItems: 128

@@ -14,7 +14,7 @@ test holds both together. There is no wildcard, no exec, no escalate and no bind
 bar's pods only what it holds itself, and what they get is one EndpointSlice by name.
 */}}
 {{- define "bitebyte-operator.rules" -}}
-# The bars themselves. Writing is for the finalizer; what they should be is the user's.
+# The bars themselves. Writing is for the finalizer and annotations; what they should be is the user's.
 - apiGroups: [bitebyte.io]
   resources: [barclusters]
   verbs: [get, list, watch, patch]
@@ -70,6 +70,10 @@ bar's pods only what it holds itself, and what they get is one EndpointSlice by 
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]
   verbs: [get, list, watch, create, patch, delete]
+# To report two clusters with the same host name.
+- apiGroups: [gateway.networking.k8s.io]
+  resources: [httproutes]
+  verbs: [list]
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles, rolebindings]
   verbs: [get, list, watch, create, patch]

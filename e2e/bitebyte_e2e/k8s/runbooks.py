@@ -66,12 +66,17 @@ EXPAND: Final = (
     'kubectl patch barcluster "$CLUSTER" -n "$NAMESPACE" --type merge'
     """ --patch '{"spec":{"storage":{"size":"20Gi"}}}'"""
 )
+EXPAND_WITH_HELM: Final = (
+    'helm upgrade "$CLUSTER" charts/bitebyte -n "$NAMESPACE" --reset-then-reuse-values'
+    " --set storage.size=20Gi"
+)
+"""Run by `e2e/suites/charts/test_charts_installed.py`."""
 RESTART_OPERATOR: Final = (
     'kubectl rollout restart deployment/bitebyte-operator -n "$OPERATOR_NAMESPACE"'
 )
 REPAIRS: Final = frozenset(
     {REPORT, DUMP, VACUUM, END_TRANSACTIONS, VOID, TRANSFER, RESTART, REPLACE, FENCE, UNFENCE}
-    | {BACK_UP, RECOVER, EXPAND, RESTART_OPERATOR}
+    | {BACK_UP, RECOVER, EXPAND, EXPAND_WITH_HELM, RESTART_OPERATOR}
 )
 """The commands under "Mitigation"."""
 

@@ -304,6 +304,23 @@ def test_what_somebody_deletes_or_changes_comes_back(
 
         poll_until(is_mended, what="everything is as it was")
         wait_until_ready(api_server, machines, "mends", voters=1)
+
+        def corrections() -> str:
+            about = "involvedObject.name=mends,reason=DriftCorrected"
+            events = api_server.call("GET", f"{CORE}/events", fieldSelector=about)["items"]
+            return " ".join(one["message"] for one in events)
+
+        api_server.call(
+            "PATCH",
+            "/apis/apps/v1/namespaces/default/statefulsets/mends/scale",
+            {"spec": {"replicas": 0}},
+            content_type="application/merge-patch+json",
+        )
+        poll_until(lambda: "Reverted the scaling" in corrections(), what="an event")
+        told = corrections()
+        for name in ("Service mends-leader", "Secret mends-peer-tls", "ConfigMap mends-config"):
+            assert told.count(name) == 1, told
+        assert "Ingress" not in told
         delete(api_server, "mends")
 
 

@@ -4,6 +4,7 @@ uninstalled, and what the operator may do afterwards."""
 import base64
 import contextlib
 import json
+import shlex
 import shutil
 from collections.abc import Generator, Iterator
 from pathlib import Path
@@ -17,6 +18,7 @@ from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only
 from bitebyte_e2e.charts.operands import operands
 from bitebyte_e2e.k8s.recommended import REPLACE_TRIAL_CERTIFICATE
+from bitebyte_e2e.k8s.runbooks import EXPAND_WITH_HELM
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator.parsing import FINALIZER
@@ -281,6 +283,23 @@ def test_an_upgrade_that_would_lose_data_is_refused_with_the_reason(operator: Cl
     operator.install("night-owl", BAR)
     words = ("night-owl", BAR, "--namespace", "bar", "--set", "storage.size=1Gi")
     with pytest.raises(HelmRefused, match=r"spec\.storage\.size can only be increased"):
+        operator.run("upgrade", *words)
+
+    # The runbook's expansion can be rolled back for as long as the volumes have not grown.
+    size = operator.spec_of("night-owl")["storage"]["size"]
+    names = {"$CLUSTER": "night-owl", "$NAMESPACE": "bar", "charts/bitebyte": str(BAR)}
+    _, verb, *expand = (names.get(word, word) for word in shlex.split(EXPAND_WITH_HELM))
+    operator.run(verb, *expand)
+    assert operator.spec_of("night-owl")["storage"]["size"] == "20Gi"
+    operator.server.call(
+        "PATCH",
+        f"{BARS}/night-owl/status",
+        {"status": {"volumeSize": size}},
+        content_type="application/merge-patch+json",
+    )
+    operator.run("rollback", "night-owl", "1", "--namespace", "bar")
+    assert operator.spec_of("night-owl")["storage"]["size"] == size
+    with pytest.raises(HelmRefused, match=r"status\.volumeSize"):
         operator.run("upgrade", *words)
 
 

@@ -36,7 +36,8 @@ from bitebyte_operator.model.backups import (
     ScheduleStatus,
 )
 from bitebyte_operator.model.status import READY
-from bitebyte_operator.resources import OPERATOR_TLS, Manifest, Naming
+from bitebyte_operator.ownership import find_owner
+from bitebyte_operator.resources import OPERATOR_TLS, Manifest, Naming, OperatorEnvironment
 from bitebyte_operator.status import read_status
 
 API_VERSION: Final = "bitebyte.io/v1alpha1"
@@ -57,7 +58,15 @@ log = structlog.get_logger()
 class BackupRunner:
     """A stateless reconciler. `kube.before_write` also guards its requests to members."""
 
-    def __init__(self, kube: Kube, events: EventPoster, utc_now: Callable[[], datetime]) -> None:
+    def __init__(
+        self,
+        kube: Kube,
+        events: EventPoster,
+        utc_now: Callable[[], datetime],
+        surroundings: OperatorEnvironment | None = None,
+    ) -> None:
+        """With `surroundings`, the clusters of other operators are left to them."""
+        self._surroundings = surroundings
         self._kube = kube
         self._events = events
         self._utc_now = utc_now
@@ -114,6 +123,8 @@ class BackupRunner:
         backup = msgspec.convert(manifest, BarBackup)
         who, now = backup.metadata, self._utc_now().replace(microsecond=0)
         found = await self._kube.get("BarCluster", who.namespace, backup.spec.cluster)
+        if await self._has_another_operator(found):
+            return
         bar, answer = _bar_in(found), None
         if found and bar and (member := progress.whom_to_ask(backup, bar, now)):
             answer = await self._ask(parsing.read_cluster(found), member, backup, bar.store)
@@ -136,7 +147,10 @@ class BackupRunner:
         who, now = schedule.metadata, self._utc_now().replace(microsecond=0)
         if who.deletion_timestamp is not None or schedules.is_at_rest(schedule, now):
             return
-        bar = _bar_in(await self._kube.get("BarCluster", who.namespace, schedule.spec.cluster))
+        found = await self._kube.get("BarCluster", who.namespace, schedule.spec.cluster)
+        if await self._has_another_operator(found):
+            return
+        bar = _bar_in(found)
         listed = await self._kube.list(
             "BarBackup", who.namespace, selector=f"{SCHEDULE}={who.name}"
         )
@@ -157,6 +171,12 @@ class BackupRunner:
                 resource_version=old.resource_version,
             )
         await self._write(schedule, plan.status)
+
+    async def _has_another_operator(self, cluster: Manifest | None) -> bool:
+        own = self._surroundings
+        if cluster is None or own is None:
+            return False
+        return await find_owner(self._kube, cluster, own) != own.operator_id
 
     async def _ask(
         self, cluster: BarCluster, member: str, backup: BarBackup, store: str

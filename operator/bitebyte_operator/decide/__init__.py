@@ -7,6 +7,7 @@ rule reads a `Situation`. `diagnosis` finds what is wrong, and `conditions` repo
 from typing import Final
 
 from bitebyte_operator.decide import rules
+from bitebyte_operator.decide.corrections import drift_undone_by
 from bitebyte_operator.decide.diagnosis import is_expired
 from bitebyte_operator.decide.events import events_between
 from bitebyte_operator.decide.operations import operation_after
@@ -50,6 +51,7 @@ def decide(
         requeue_after_s=_requeue_after_s(situation, verdict, operation, refusal),
         rule=rule,
         events=events_between(status, after),
+        drift=drift_undone_by(verdict.step, situation),
     )
 
 

@@ -1,5 +1,7 @@
 """Computes the Available condition: whether the cluster accepts orders, and the remedy if not."""
 
+from typing import Final
+
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS, is_expired, why_not_running
 from bitebyte_operator.decide.halted_members import halt_degradations, is_halted
@@ -7,7 +9,10 @@ from bitebyte_operator.decide.recovery import recovery_offer
 from bitebyte_operator.decide.situation import Situation, quorum_of
 from bitebyte_operator.decide.verdict import ConditionState, Degradation
 from bitebyte_operator.model import MembershipUnknown, Operation
-from bitebyte_operator.model.status import AVAILABLE, PROGRESSING
+from bitebyte_operator.model.status import AVAILABLE, INITIALIZED, PROGRESSING
+
+CERTIFICATES_LOAD_S_MAX: Final = 300.0
+"""A kubelet takes up to two minutes to update a mounted Secret, and the node then reloads it."""
 
 
 def availability(
@@ -62,6 +67,9 @@ def availability(
         )
         way_out = _offered(situation) or _without_their_volumes(situation)
         return ConditionState("False", "QuorumLost", text + way_out)
+    if is_cut_off and (repair := _repair_of_access(situation)):
+        text = f"The operator cannot see the members, which may still be accepting orders. {repair}"
+        return ConditionState("Unknown", "Reconnecting", text)
     if is_cut_off:
         return ConditionState(
             "Unknown",
@@ -79,11 +87,28 @@ def _is_operator_cut_off(situation: Situation) -> bool:
     answer, voters = situation.observed.members, situation.recorded_voters
     if not isinstance(answer, MembershipUnknown):
         return False
-    silent = sum(
-        pod.name in voters and pod.is_ready and pod.identity is None
-        for pod in situation.observed.pods
-    )
+    pods = [pod for pod in situation.observed.pods if pod.name in voters]
+    staying = [pod for pod in pods if not pod.is_deleting and (pod.is_ready or pod.identity)]
+    silent = sum(pod.identity is None for pod in staying)
+    # A pod that is stopping is silent whatever the state of the network.
+    is_stopping = any(pod.is_deleting and pod.identity is None for pod in pods)
+    if is_stopping and (not silent or len(staying) < quorum_of(len(voters))):
+        return False
     return answer.reason == "Unreachable" or silent >= quorum_of(len(voters))
+
+
+def _repair_of_access(situation: Situation) -> str:
+    """Returns a sentence about the operator's own repair that keeps it from the members, or ""."""
+    observed, name = situation.observed, situation.desired.name
+    needed = {("NetworkPolicy", name), ("Secret", f"{name}-operator-tls")}
+    for ref in observed.objects_that_differ:
+        if (ref.kind, ref.name) in needed and not observed.is_tried_again:
+            return f"It is restoring {ref.kind} {ref.name}."
+    created_s, formed = observed.admin_ca_created_s, situation.status.condition(INITIALIZED)
+    if created_s is None or formed is None or created_s <= formed.last_transition_s:
+        return ""
+    is_new = situation.now_s < created_s + CERTIFICATES_LOAD_S_MAX
+    return f"They have not loaded the new CA {name}-admin-ca yet." if is_new else ""
 
 
 def _is_most_full(situation: Situation) -> bool:

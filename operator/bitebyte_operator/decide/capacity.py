@@ -31,6 +31,14 @@ def wanted_size_bytes(claim: Claim, situation: Situation) -> int:
     return max(wanted, min(needed, to_bytes(storage.grow_up_to)))
 
 
+def real_volume_size(situation: Situation) -> str:
+    """Returns the size of the smallest bound volume, which is known to hold all the data. A volume
+    that is larger than its PVC asked for counts with the requested size."""
+    sizes = (min(one.requested_bytes, one.capacity_bytes) for one in situation.claims_in_use)
+    smallest = min(filter(None, sizes), default=0)
+    return to_quantity(smallest) if smallest else ""
+
+
 def volume_degradations(situation: Situation) -> Iterator[Degradation]:
     """Reports only the worst volume, because the others have similar usage and the same remedy."""
     found = [_of(claim, situation) for claim in situation.claims_in_use]
@@ -62,7 +70,7 @@ def _remedy(name: str, claim: Claim, situation: Situation) -> str:
     bar, member = situation.desired, situation.member_named(name)
     wanted_bytes = wanted_size_bytes(claim, situation)
     is_refused = _is_refused(claim, situation)
-    if not is_refused and wanted_bytes > claim.capacity_bytes:
+    if not claim.growth_refusal and wanted_bytes > claim.capacity_bytes:
         return f"It is being expanded to {to_quantity(wanted_bytes)}."
     why = f"It cannot be expanded: {claim.growth_refusal}. " if is_refused else ""
     if to_bytes(bar.spec.storage.size) <= claim.requested_bytes:
@@ -71,11 +79,16 @@ def _remedy(name: str, claim: Claim, situation: Situation) -> str:
     if member is None:
         return f"{why}Free up space on its disk, or restore a backup into a larger cluster."
     return (
-        f"{why}Move the member to a new, larger volume: {remedies.replace_member(bar, member.id)}"
+        f"{why}Either set spec.storage.size back to {real_volume_size(situation)}, or move the "
+        "member to a new, larger volume: "
+        f"{remedies.replace_member(bar, member.id)}"
     )
 
 
 def _is_refused(claim: Claim, situation: Situation) -> bool:
+    storage = situation.desired.spec.storage
+    if max(to_bytes(storage.size), to_bytes(storage.grow_up_to)) <= claim.capacity_bytes:
+        return False  # The spec is back at the real size, although a PVC's request cannot follow.
     return bool(claim.growth_refusal) and wanted_size_bytes(claim, situation) > claim.capacity_bytes
 
 

@@ -8,7 +8,7 @@ from typing import Final
 
 import msgspec
 
-from bitebyte_operator.decide import remedies
+from bitebyte_operator.decide import operator_conflict, remedies
 from bitebyte_operator.decide.availability import availability
 from bitebyte_operator.decide.backup_health import backed_up
 from bitebyte_operator.decide.creation import interruption
@@ -61,6 +61,7 @@ NEED_A_PERSON: Final = frozenset(
         "ProgressDeadlineExceeded",
         "QuorumLost",
         "RolloutFailed",
+        "RouteConflict",
         "SettingsRejected",
         "SetupFailed",
         "UnknownMember",
@@ -77,7 +78,7 @@ def conditions_after(
     situation: Situation, operation: Operation | None, refusal: Refusal | None
 ) -> tuple[Condition, ...]:
     """Returns all conditions in a fixed order, given the `operation` in progress."""
-    if not situation.status.conditions:
+    if situation.status.condition(INITIALIZED) is None:
         unknown = ConditionState(
             "Unknown", "NotYetObserved", "Waiting for the first reconciliation."
         )
@@ -113,7 +114,8 @@ def conditions_after(
     # The operation in progress may be the fix, which a GitOps tool must not fail and roll back.
     if cause is not None and progressing.status != "True":
         findings[STALLED] = ConditionState("True", cause.reason, cause.message)
-    return tuple(_dated(one, finding, situation) for one, finding in findings.items())
+    conditions = [_dated(one, finding, situation) for one, finding in findings.items()]
+    return tuple(filter(None, (*conditions, operator_conflict.answer(situation))))
 
 
 def _dated(condition_type: str, finding: ConditionState, situation: Situation) -> Condition:

@@ -6,6 +6,8 @@ from typing import Final
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.backup_health import backup_degradations
 from bitebyte_operator.decide.capacity import volume_degradations
+from bitebyte_operator.decide.collisions import collision_degradations
+from bitebyte_operator.decide.crashes import describe_crash
 from bitebyte_operator.decide.encryption import encryption_degradations
 from bitebyte_operator.decide.halted_members import halt_degradations
 from bitebyte_operator.decide.managed_settings import settings_degradations
@@ -69,6 +71,7 @@ def degradations(
         *_of_health(situation, excused),
         *_of_stranded_newcomers(situation),
         *volume_degradations(situation),
+        *collision_degradations(situation),
         *_of_references(situation),
         *_of_new_pods(situation),
         *encryption_degradations(situation),
@@ -95,6 +98,8 @@ def why_not_running(pod: Pod | None) -> str:
             f"its container is waiting ({pod.waiting_reason}: "
             f"{pod.waiting_message[:WAITING_TEXT_MAX]})"
         )
+    if pod.crash is not None:
+        return describe_crash(pod.crash)
     return f"its container is waiting ({pod.waiting_reason})" if pod.waiting_reason else ""
 
 
@@ -170,7 +175,11 @@ def _of_new_pods(situation: Situation) -> Iterator[Degradation]:
         subject = f"{pod.name} cannot start"
         # A crash-looping pod runs briefly between crashes, so keep reporting an earlier failure.
         message = _reported_line(subject, situation)
-        if pod.waiting_reason in FAILING_REASONS or _stays_unschedulable(pod, situation):
+        if (
+            pod.crash
+            or pod.waiting_reason in FAILING_REASONS
+            or _stays_unschedulable(pod, situation)
+        ):
             see = remedies.describe_pod(situation.desired, pod.name)
             message = f"{with_reason(subject, why_not_running(pod))} See: {see}"
         if message:
@@ -297,7 +306,13 @@ def _of_the_rollout(situation: Situation, operation: Operation | None) -> Iterat
         is_late = is_its_turn and is_expired(operation, situation)
         # A crash-looping pod runs briefly between crashes, so keep reporting an earlier failure.
         earlier = _reported_of(pod, situation) if is_its_turn else ""
-        if earlier or is_late or pod.waiting_reason in FAILING_REASONS:
+        if pod.crash is not None and pod.crash.is_out_of_memory:
+            message = (
+                f"{pod.name} was updated but is not becoming ready: {describe_crash(pod.crash)}. "
+                f"The rollout has stopped. Change the spec, and {pod.name}{FOLLOWS}"
+            )
+            yield Degradation(reason="RolloutFailed", message=message, member=pod.name)
+        elif earlier or is_late or pod.waiting_reason in FAILING_REASONS:
             message = (
                 with_reason(
                     f"{pod.name} was updated but is not becoming ready",
@@ -391,6 +406,8 @@ def _how_to_help(member: Member | None, pod: Pod | None, situation: Situation) -
     claim, see = situation.claim_of(name), f" See: {remedies.describe_pod(bar, name)}"
     is_kept = claim is not None and claim.volume is not None
     order = ""
+    if pod is not None and pod.crash is not None and pod.crash.is_out_of_memory:
+        return ""  # The message already has the remedy, and a new volume would not help.
     if is_kept and member is not None and not situation.has_left_its_volume(member):
         order = remedies.replace_member(bar, member.id)
     if pod is None or not situation.is_stranded(pod):

@@ -41,7 +41,9 @@ def _of_the_placement(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
 def _of_conditions(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
     for condition_type in (INITIALIZED, AVAILABLE, DEGRADED, PROGRESSING):
         before, after = old.condition(condition_type), new.condition(condition_type)
-        if before is None or after is None or before.status == "Unknown" == after.status:
+        if before is None or after is None:
+            continue
+        if before.status == "Unknown" == after.status and before.reason != "Reconnecting":
             continue
         if (before.status, before.reason) == (after.status, after.reason):
             continue
@@ -53,7 +55,7 @@ def _of_conditions(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
         elif condition_type == INITIALIZED:
             if after.status == "True" or after.reason == "BootstrapInterrupted":
                 yield Event("Warning" if is_bad else "Normal", after.reason, after.message)
-        elif (condition_type == AVAILABLE and new.are_members_unreachable) or (
+        elif (condition_type, after.reason) == (AVAILABLE, "NodesUnreachable") or (
             is_bad and after.reason not in TOLD_ELSEWHERE[condition_type]
         ):
             yield Event("Warning", after.reason, after.message)

@@ -41,7 +41,7 @@ def copy_to_more_members(bar: BarCluster) -> str:
 
 def begin_anew(bar: BarCluster) -> str:
     """Deletes the BarCluster and its PVCs. Recommended only for starting over without the data."""
-    selector = f"app.kubernetes.io/instance={bar.name}"
+    selector = f"app.kubernetes.io/name=bitebyte,app.kubernetes.io/instance={bar.name}"
     return (
         f"{_kubectl(bar)} delete barcluster {bar.name}"
         f" && {_kubectl(bar)} delete pvc --selector {selector}"
@@ -64,7 +64,10 @@ def withdraw(bar: BarCluster, order: str) -> str:
 
 
 def ask_for_size(bar: BarCluster, size: str) -> str:
-    """Sets the size of existing and future volumes."""
+    """Sets the size of existing and future volumes. Helm 4 refuses to upgrade after a patch, and a
+    Helm command would need the chart's location, so a Helm release gets a sentence instead."""
+    if release := bar.helm_release:
+        return f"set storage.size={size} in the values of Helm release {release}, and upgrade it."
     return _patch_spec(bar, f'{{"storage":{{"size":"{size}"}}}}')
 
 

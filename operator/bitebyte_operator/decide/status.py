@@ -5,6 +5,7 @@ from typing import Final
 import msgspec
 
 from bitebyte_operator.decide.backup_health import last_verified_backup_s
+from bitebyte_operator.decide.capacity import real_volume_size
 from bitebyte_operator.decide.conditions import conditions_after
 from bitebyte_operator.decide.placement import domain_tolerance, fault_tolerance, placement_warning
 from bitebyte_operator.decide.recovery import recovery_offer
@@ -59,6 +60,7 @@ def status_after(
         zone_fault_tolerance=domain_tolerance(situation, lambda pod: pod.zone),
         placement_warning=placement_warning(situation),
         last_verified_backup_s=last_verified_backup_s(situation),
+        volume_size=real_volume_size(situation),
         unchecked_references=tuple(map(str, situation.observed.unchecked_references)),
         members=members,
         operation=operation,

@@ -213,6 +213,8 @@ class BarCluster(msgspec.Struct, frozen=True, kw_only=True):
     """Copied from the status, because some referenced objects are needed only for bootstrap."""
     has_generated_key: bool = False
     """Whether the status names a key Secret."""
+    helm_release: str = ""
+    """The Helm release that manages the BarCluster, if one does."""
 
     @property
     def key_secret_name(self) -> str:

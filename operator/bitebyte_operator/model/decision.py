@@ -4,6 +4,7 @@ from typing import Literal
 
 import msgspec
 
+from bitebyte_operator.model.observed import Drift
 from bitebyte_operator.model.status import StatusRecord
 from bitebyte_operator.model.steps import Step
 
@@ -26,3 +27,5 @@ class Decision(msgspec.Struct, frozen=True, kw_only=True):
     rule: str
     """The name of the deciding rule, for logs and traces."""
     events: tuple[Event, ...] = ()
+    drift: tuple[Drift, ...] = ()
+    """The outside changes that the step undoes. They are reported once it has done so."""

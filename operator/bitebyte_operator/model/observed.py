@@ -1,5 +1,6 @@
 """The actual state of a cluster, as read from Kubernetes and the nodes without a cache."""
 
+import math
 from typing import Final, Literal
 
 import msgspec
@@ -13,6 +14,36 @@ class ObjectRef(msgspec.Struct, frozen=True, order=True):
 
     kind: str
     name: str
+
+
+class Drift(msgspec.Struct, frozen=True):
+    """A change to an owned object that the operator did not make."""
+
+    ref: ObjectRef
+    change: Literal["deleted", "edited", "scaled"]
+
+
+class Route(msgspec.Struct, frozen=True, kw_only=True):
+    """An Ingress or HTTPRoute that leads to a BarCluster."""
+
+    kind: str
+    cluster: tuple[str, str]
+    """The namespace and name of the BarCluster."""
+    names: tuple[str, ...]
+    """The names that only one cluster can use, such as `host bar.example.com`."""
+    created_s: float = math.inf
+    """Infinite for a route that does not exist yet."""
+
+
+class Collision(msgspec.Struct, frozen=True, kw_only=True):
+    """A name that this cluster wants and another cluster's route uses."""
+
+    name: str
+    other: Route
+    is_withheld: bool
+    """Whether this cluster's Ingress must not have the name."""
+    is_in_use: bool
+    """Whether this cluster's route already has the name."""
 
 
 HeldKind = Literal["StatefulSet", "Ingress"]
@@ -57,6 +88,8 @@ class StatefulSet(msgspec.Struct, frozen=True, kw_only=True):
     """The size in bytes and the StorageClass that a new PVC requests."""
     has_generated_key: bool = False
     """Whether the PVC template has the `bitebyte.io/key-secret` annotation."""
+    is_scaled_by_others: bool = False
+    """Whether another writer, such as `kubectl scale`, set the replica count."""
 
 
 class VolumeUsage(msgspec.Struct, frozen=True, kw_only=True):
@@ -123,6 +156,16 @@ class Identity(msgspec.Struct, frozen=True, kw_only=True):
     encryption: EncryptionHealth | None = None
 
 
+class Crash(msgspec.Struct, frozen=True, kw_only=True):
+    """The last failure of a container."""
+
+    container: str
+    is_out_of_memory: bool = False
+    memory_limit: str = ""
+    message: str = ""
+    """The process's own explanation, as one line."""
+
+
 class Pod(msgspec.Struct, frozen=True, kw_only=True):
     name: str
     uid: str
@@ -141,6 +184,8 @@ class Pod(msgspec.Struct, frozen=True, kw_only=True):
     waiting_message: str = ""
     waiting_image: str = ""
     """The image of the waiting container, which may be PostgreSQL's."""
+    crash: Crash | None = None
+    """Set while the pod is not ready after a crash whose cause is known."""
     node: str = ""
     zone: str = ""
     is_deleting: bool = False
@@ -271,10 +316,17 @@ class Observed(msgspec.Struct, frozen=True, kw_only=True):
     objects_that_differ: tuple[ObjectRef, ...] = ()
     """The owned objects that are missing or have drifted, ignoring the StatefulSet's replica count.
     It is empty until the cluster has an id."""
+    drift: tuple[Drift, ...] = ()
+    """Those of them that differ because of an outside change, rather than a new spec."""
     is_tried_again: bool = False
     """Whether one of those objects was rejected before. `objects_in_the_way` still reports it."""
     objects_in_the_way: tuple[str, ...] = ()
     """Messages about name conflicts with foreign objects, and changes the API server rejected."""
+    collision: Collision | None = None
+    is_ingress_withheld: bool = False
+    """Whether the Ingress must not be written, because its names are or may be taken."""
+    admin_ca_created_s: float | None = None
+    """When the CA of the operator's client certificate was created."""
     is_storage_class_missing: bool = False
     """Whether the target of a StorageClass migration does not exist."""
     missing_references: tuple[MissingReference, ...] = ()

@@ -21,6 +21,8 @@ STALLED: Final = "Stalled"
 """This condition is present only while it is true. kstatus reports it as Failed."""
 BACKED_UP: Final = "BackedUp"
 """This condition is present only if the spec has a backup store."""
+OPERATOR_CONFLICT: Final = "OperatorConflict"
+"""This condition is present only while a second operator watches the cluster."""
 
 
 class Condition(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
@@ -161,6 +163,8 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     last_verified_backup_s: float | None = msgspec.field(
         name="lastVerifiedBackupTime", default=None
     )
+    volume_size: str = ""
+    """The real size of the smallest volume, down to which `spec.storage.size` may be lowered."""
     unchecked_references: tuple[str, ...] = ()
     """The objects in the spec that the operator has no permission to read."""
     members: tuple[MemberRecord, ...] = ()
@@ -187,4 +191,4 @@ class StatusRecord(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
         """Whether the operator cannot see the members, so that the leader and the fault tolerance
         are unknown."""
         condition = self.condition(AVAILABLE)
-        return condition is not None and condition.reason == "NodesUnreachable"
+        return condition is not None and condition.reason in ("NodesUnreachable", "Reconnecting")

@@ -31,6 +31,8 @@ APPLIED: Final = "bitebyte.io/applied"
 """The annotation with the last applied manifest's digest. It reveals that a field was dropped from
 the manifest, which would otherwise look like a field set by another writer."""
 
+HELM_RELEASE: Final = "meta.helm.sh/release-name"
+
 ZONE: Final = "topology.kubernetes.io/zone"
 """A Node label. Since 1.35, Kubernetes copies it to the pods that it schedules there."""
 

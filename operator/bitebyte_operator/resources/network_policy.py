@@ -80,6 +80,16 @@ def build_network_policy(
     }
 
 
+def admitted_operator_namespace(policy: Manifest) -> str | None:
+    """Returns the namespace of the operator that wrote the policy."""
+    for rule in policy.get("spec", {}).get("ingress", ()):
+        for peer in rule.get("from", ()):
+            if OPERATOR_APP in peer.get("podSelector", {}).get("matchLabels", {}).values():
+                labels = peer.get("namespaceSelector", {}).get("matchLabels", {})
+                return labels.get("kubernetes.io/metadata.name")
+    return None
+
+
 def _port_of(endpoint: str) -> int:
     """Returns the URL's port. The CRD guarantees that an explicit port is valid."""
     url = urlsplit(endpoint)

@@ -10,7 +10,7 @@ from bitebyte_operator.resources.disruption_budget import build_pod_disruption_b
 from bitebyte_operator.resources.endpoint_slice import build_leader_endpoint_slice
 from bitebyte_operator.resources.ingress import build_ingress
 from bitebyte_operator.resources.metadata import with_metadata
-from bitebyte_operator.resources.naming import Manifest, Naming
+from bitebyte_operator.resources.naming import HELM_RELEASE, OPERATOR_APP, Manifest, Naming
 from bitebyte_operator.resources.network_policy import build_network_policy
 from bitebyte_operator.resources.rbac import build_role, build_role_binding, build_service_account
 from bitebyte_operator.resources.services import (
@@ -30,6 +30,12 @@ class OperatorEnvironment(msgspec.Struct, frozen=True, kw_only=True):
 
     operator_namespace: str
 
+    operator_name: str = OPERATOR_APP
+    """The name of the Lease, which all replicas and versions of one installation share."""
+
+    watched_namespaces: tuple[str, ...] = ()
+    """Empty means all namespaces."""
+
     api_server_ports: tuple[int, ...] = (443, 6443)
     """The API server's ports before and after Service translation. A NetworkPolicy may see
     either."""
@@ -39,6 +45,10 @@ class OperatorEnvironment(msgspec.Struct, frozen=True, kw_only=True):
     IPv6."""
 
     may_read_nodes: bool = False
+
+    @property
+    def operator_id(self) -> str:
+        return f"{self.operator_namespace}/{self.operator_name}"
 
 
 def owned_objects(
@@ -80,8 +90,18 @@ def why_in_the_way(kind: str, there: Manifest) -> str:
         return f"An earlier {kind} {name} is still being deleted."
     return (
         f"{kind} {name} already exists and is not owned by this BarCluster, so the operator will "
-        "not modify it. Rename or delete it, or give the BarCluster another name."
+        f"not modify it.{_whose(there)} Rename or delete it, or give the BarCluster another name."
     )
+
+
+def _whose(there: Manifest) -> str:
+    metadata = there["metadata"]
+    owners = [f"{one['kind']} {one['name']}" for one in metadata.get("ownerReferences", ())]
+    if release := metadata.get("annotations", {}).get(HELM_RELEASE):
+        owners.append(f"Helm release {release}")
+    if application := metadata.get("labels", {}).get("app.kubernetes.io/name"):
+        owners.append(f"the application {application}")
+    return f" It belongs to {owners[0]}." if owners else ""
 
 
 def owned_kinds(cluster: BarCluster) -> tuple[tuple[str, str], ...]:

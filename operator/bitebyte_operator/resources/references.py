@@ -14,7 +14,7 @@ from bitebyte_operator.model.observed import HeldKind, Reference
 from bitebyte_operator.resources.pod import BACKUP_PASSWORD, SEALING_KEYS
 
 _TLS_KEYS: Final = ("tls.crt", "tls.key")
-_ISSUER_ANNOTATIONS: Final = ("cert-manager.io/", "kubernetes.io/tls-acme")
+ISSUER_ANNOTATIONS: Final = ("cert-manager.io/", "kubernetes.io/tls-acme")
 
 
 class ReferenceField(msgspec.Struct, frozen=True):
@@ -91,4 +91,4 @@ def _is_issued_on_demand(field: ReferenceField, cluster: BarCluster) -> bool:
     ingress = cluster.spec.ingress
     if ingress is None or field.path != "ingress.tlsSecretName":
         return False
-    return any(key.startswith(_ISSUER_ANNOTATIONS) for key in ingress.annotations)
+    return any(key.startswith(ISSUER_ANNOTATIONS) for key in ingress.annotations)

@@ -1,0 +1,157 @@
+"""Conditions and events name the real cause of a crash or a correction."""
+
+import json
+from pathlib import Path
+from typing import Any
+
+import pytest
+import yaml
+from decide_looks import (
+    NOW_S,
+    UNREACHABLE,
+    bar,
+    claim,
+    decided,
+    look,
+    message,
+    pod,
+    pods,
+    reasons,
+    remembered,
+    settled,
+    stateful_set,
+    voter,
+)
+from msgspec.structs import replace
+from small_bar import Scene, play
+from test_operator_observe import settle
+
+from bitebyte_operator.crashes import read_crash
+from bitebyte_operator.decide import remedies
+from bitebyte_operator.decide.availability import CERTIFICATES_LOAD_S_MAX
+from bitebyte_operator.decide.corrections import correction_event
+from bitebyte_operator.decide.crashes import MEMORY_LIMITS
+from bitebyte_operator.kube import path_of
+from bitebyte_operator.model import OrphanPods, Pod
+from bitebyte_operator.model.quantities import GIB
+from bitebyte_operator.observe import FULL_LOOK_S
+from bitebyte_operator.resources.pod import NODE_RESOURCES, POSTGRES_RESOURCES
+from bitebyte_operator.timestamps import to_text
+
+REFUSAL = "s3://b/f holds 2 lineages:\n  one\n  two\nChoose one with spec.backup.restoreLineage"
+LOG_TAIL = "\n".join(
+    [
+        'cut off"}',
+        json.dumps({"level": "error", "event": "node.refused", "reason": REFUSAL}),
+        json.dumps({"level": "info", "event": "node.stopped"}),
+    ]
+)
+
+
+def crashed(ordinal: int, container: str, limit: str = "64Mi", **ended: Any) -> Pod:
+    key = "initContainer" if container == "postgres" else "container"
+    last = {"terminated": {"exitCode": 1, "finishedAt": to_text(NOW_S), **ended}}
+    manifest = {
+        "spec": {f"{key}s": [{"name": container, "resources": {"limits": {"memory": limit}}}]},
+        "status": {f"{key}Statuses": [{"name": container, "lastState": last}]},
+    }
+    waiting = pod(ordinal, ready=False, waiting="CrashLoopBackOff")
+    return replace(waiting, crash=read_crash(manifest, away_since_s=NOW_S))
+
+
+@pytest.mark.parametrize("is_rollout", [True, False])
+@pytest.mark.parametrize(
+    ("container", "limit", "advice"),
+    [
+        ("node", "64Mi", "Raise spec.resources.limits.memory from 64Mi to 512Mi"),
+        ("node", "1Gi", "Raise spec.resources.limits.memory from 1Gi to 2Gi"),
+        ("postgres", "64Mi", "Raise spec.postgres.resources.limits.memory from 64Mi to 1Gi"),
+    ],
+)
+def test_an_oom_kill_names_the_limit_to_raise(
+    container: str, limit: str, advice: str, is_rollout: bool
+) -> None:
+    seen = [*pods(2, new=not is_rollout), crashed(2, container, limit, reason="OOMKilled")]
+    found = settled(observed=look(seen, [voter(0), voter(1), voter(2, healthy=False)]))
+    told = message(found, "Ready")
+    assert f"its {container} container ran out of memory (OOMKilled). {advice}" in told
+    assert "migrated" not in told
+
+
+def test_the_recommended_limits_are_the_defaults() -> None:
+    values = Path(__file__).parents[2] / "charts/bitebyte-operator/values.yaml"
+    defaults = (NODE_RESOURCES, POSTGRES_RESOURCES, yaml.safe_load(values.read_text())["resources"])
+    assert [limit for _, limit in MEMORY_LIMITS.values()] == [
+        one["limits"]["memory"] for one in defaults
+    ]
+
+
+def test_a_crash_from_before_the_outage_is_not_blamed() -> None:
+    assert crashed(0, "node", reason="OOMKilled", finishedAt=to_text(NOW_S - 3600)).crash is None
+
+
+@pytest.mark.parametrize("text", [REFUSAL, LOG_TAIL], ids=["termination message", "log"])
+def test_a_refused_restore_is_quoted(text: str) -> None:
+    seen = look([crashed(0, "node", message=text)], UNREACHABLE)
+    found = settled(observed=seen, status=remembered(initialized=False))
+    assert f"its node container exited: {' '.join(REFUSAL.split())}." in message(found, "Ready")
+
+
+def test_deleted_and_edited_objects_are_drift_but_the_operators_own_changes_are_not() -> None:
+    async def scene(scene: Scene) -> None:
+        await settle(scene)
+        del scene.server.objects[path_of("Secret", "bars", "night-owl-admin-ca")]
+        scene.server.objects[path_of("Secret", "bars", "night-owl-peer-tls")]["data"] = {}
+        scene.server.objects[path_of("ConfigMap", "bars", "night-owl-config")]["data"] = {}
+        found = (await scene.look()).observed.stateful_set
+        assert found is not None
+        await scene.take(OrphanPods(found.uid, found.resource_version))
+        scene.want(ingress={"host": "bar.example.com"}, networkPolicy={"egressPorts": [25]})
+        scene.clock_s += FULL_LOOK_S
+
+        drift = decided(observed=(await scene.look()).observed).drift
+        assert correction_event(drift).message == (
+            "Recreated what was deleted: Secret night-owl-admin-ca. The CA is new. Members load "
+            "its certificates within a few minutes. Reverted changes to Secret night-owl-peer-tls, "
+            "ConfigMap night-owl-config. Make changes in the BarCluster instead."
+        )
+
+    play(scene)
+
+
+@pytest.mark.parametrize("replicas", [0, 1, 5])
+@pytest.mark.parametrize("is_by_others", [True, False])
+def test_undoing_outside_scaling_is_reported(replicas: int, is_by_others: bool) -> None:
+    scaled = stateful_set(replicas, is_scaled_by_others=is_by_others)
+    found = decided(observed=look(found=scaled))
+    assert [one.change for one in found.drift] == ["scaled"] * is_by_others
+
+
+def test_stopping_pods_are_not_blamed_on_the_network() -> None:
+    stopping = [pod(n, answers=False, deleting=True) for n in range(3)]
+    assert reasons(decided(observed=look(stopping, UNREACHABLE)))["Available"][1] == "NoLeader"
+
+
+def test_a_recreated_ca_is_not_blamed_on_the_network_until_it_is_overdue() -> None:
+    silent = [pod(n, answers=False) for n in range(3)]
+    seen = replace(look(silent, UNREACHABLE), admin_ca_created_s=NOW_S)
+    found = decided(observed=seen, status=settled().status)
+    assert (reasons(found)["Available"], found.events) == (("Unknown", "Reconnecting"), ())
+    late = decided(observed=seen, status=found.status, now_s=NOW_S + CERTIFICATES_LOAD_S_MAX)
+    assert [one.reason for one in late.events] == ["NodesUnreachable"]
+
+
+@pytest.mark.parametrize("requested_bytes", [GIB, 20 * GIB])
+def test_going_back_to_the_real_size_ends_a_failed_expansion(requested_bytes: int) -> None:
+    sizes = {"requested_bytes": requested_bytes, "capacity_bytes": GIB}
+    stuck = [claim(n, growth_refusal="no", may_ask_to_grow=False, **sizes) for n in range(3)]
+    found = settled(bar(storage={"size": "20Gi"}), look(claims=stuck))
+    assert (reasons(found)["Ready"][1], found.status.volume_size) == ("VolumeCannotGrow", "1Gi")
+    assert reasons(settled(observed=look(claims=stuck)))["Ready"][1] == "AllReady"
+
+
+def test_a_cluster_from_helm_is_not_told_to_patch_its_size() -> None:
+    from_helm = replace(bar(), helm_release="owl")
+    assert remedies.ask_for_size(from_helm, "2Gi") == (
+        "set storage.size=2Gi in the values of Helm release owl, and upgrade it."
+    )

@@ -1,0 +1,157 @@
+"""Of two clusters that want the same name, one keeps it and the other reports the owner."""
+
+from typing import Any
+
+import pytest
+from decide_looks import bar, look, message, pods, reasons, settled, voters
+from msgspec.structs import replace
+from small_api_server import Refused
+from small_bar import Scene, play
+from test_operator_observe import names, settle
+
+from bitebyte_operator.decide.collisions import find_collision
+from bitebyte_operator.kube import path_of
+from bitebyte_operator.model import ApplyObjects, BarCluster, SetReplicas
+from bitebyte_operator.model.admin_requests import AdminRequests
+from bitebyte_operator.model.observed import Route
+from bitebyte_operator.resources import Naming
+from bitebyte_operator.resources.ingress import build_ingress
+from bitebyte_operator.routes import LISTING_AGE_S_MAX, RouteRegistry
+
+HOST = "bar.example.com"
+NEVER = float("inf")
+
+
+def route(name: str, created_s: float = NEVER, kind: str = "Ingress", host: str = HOST) -> Route:
+    return Route(kind=kind, cluster=(name, "bar"), names=(f"host {host}",), created_s=created_s)
+
+
+def cluster_in(namespace: str, **ingress: Any) -> BarCluster:
+    return replace(bar(ingress={"host": HOST, **ingress}), namespace=namespace)
+
+
+def put_ingress(scene: Scene, cluster: BarCluster, year: int = 2025) -> None:
+    assert cluster.spec.ingress is not None
+    ingress = build_ingress(Naming(cluster), cluster.spec.ingress)
+    ingress["metadata"]["creationTimestamp"] = f"{year}-01-01T00:00:00Z"
+    scene.server.put(ingress)
+
+
+@pytest.mark.parametrize(
+    ("wanted", "existing", "is_withheld"),
+    [
+        (route("own"), [route("other", 1)], True),
+        (route("own"), [route("other", 1, "HTTPRoute")], True),
+        (route("own"), [route("own", 1, host="old.example.com"), route("other", 2)], True),
+        (route("own"), [route("own", 2), route("other", 1)], True),
+        (route("own"), [route("own", 1), route("other", 2)], None),
+        (route("own"), [route("own", 2), route("other", 1, "HTTPRoute")], False),
+        (route("own"), [route("own", 1, "HTTPRoute")], None),
+        (
+            route("own", 2, "HTTPRoute"),
+            [route(name, at, "HTTPRoute") for name, at in (("own", 2), ("other", 1))],
+            False,
+        ),
+    ],
+    ids=[
+        "new cluster",
+        "host of a gateway route",
+        "older cluster edited",
+        "newer duplicate",
+        "older duplicate",
+        "gateway route edited to take the host",
+        "own gateway route",
+        "two gateway routes",
+    ],
+)
+def test_the_route_that_has_a_host_keeps_it(
+    wanted: Route, existing: list[Route], is_withheld: bool | None
+) -> None:
+    found = find_collision(wanted, existing)
+    assert (found and found.is_withheld) == is_withheld
+
+
+def test_a_collision_names_the_owner_and_does_not_block_scaling() -> None:
+    collision = find_collision(route("own"), [route("production", 1)])
+    found = settled(observed=replace(look(), collision=collision))
+    assert reasons(found)["Ready"] == ("False", "RouteConflict")
+    assert f"host {HOST} belongs to BarCluster production/bar" in message(found, "Ready")
+    small = replace(look(pods(1), voters(1)), collision=collision)
+    assert isinstance(settled(observed=small).step, SetReplicas)
+
+
+def test_a_host_is_reserved_before_its_ingress_exists_and_until_its_cluster_is_gone() -> None:
+    async def scene(scene: Scene) -> None:
+        routes = RouteRegistry(scene.kube, (), lambda: 0.0)
+        assert await routes.check(cluster_in("first")) is None
+        assert await routes.check(cluster_in("second", host="BAR.example.com"))
+        routes.forget(("first", "night-owl"))
+        assert await routes.check(cluster_in("second")) is None
+
+    play(scene)
+
+
+def test_only_a_certificate_that_cert_manager_issues_cannot_be_shared() -> None:
+    async def scene(scene: Scene) -> None:
+        for annotations, is_taken in (({}, False), ({"cert-manager.io/issuer": "ca"}, True)):
+            routes = RouteRegistry(scene.kube, (), lambda: 0.0)
+            tls = {"tlsSecretName": "tls", "annotations": annotations}
+            await routes.check(cluster_in("bars", **tls))
+            second = replace(cluster_in("bars", host="other.example.com", **tls), name="second")
+            assert bool(await routes.check(second)) is is_taken
+
+    play(scene)
+
+
+def test_the_newer_of_two_existing_ingresses_is_deleted_until_the_host_is_free() -> None:
+    async def scene(scene: Scene) -> None:
+        put_ingress(scene, cluster_in("production"))
+        scene.want(ingress={"host": HOST})
+        shared = AdminRequests(skip_reference_checks="spec.ingress.host")
+        scene.cluster = replace(scene.cluster, orders=shared)
+        await settle(scene)
+
+        scene.cluster = replace(scene.cluster, orders=AdminRequests())
+        found = await scene.look()
+        await scene.take(ApplyObjects(found.observed.objects_that_differ, 3), found)
+        assert scene.server.get("Ingress", "bars", "night-owl") is None
+        assert (await scene.look()).observed.objects_that_differ == ()
+
+        del scene.server.objects[path_of("Ingress", "production", "night-owl")]
+        scene.clock_s += LISTING_AGE_S_MAX
+        freed = (await scene.look()).observed
+        assert (names(freed.objects_that_differ), freed.drift) == ({"Ingress night-owl"}, ())
+
+    play(scene)
+
+
+def test_a_failed_listing_postpones_only_the_ingress() -> None:
+    def fail(_: str, path: str) -> None:
+        if path.endswith("/ingresses"):
+            raise Refused(503, "ServiceUnavailable")
+
+    async def scene(scene: Scene) -> None:
+        scene.want(ingress={"host": HOST})
+        scene.server.before = fail
+        missing = names((await scene.look()).observed.objects_that_differ)
+        assert "StatefulSet night-owl" in missing
+        assert "Ingress night-owl" not in missing
+        scene.server.before = lambda method, path: None
+        scene.clock_s += LISTING_AGE_S_MAX
+        assert "Ingress night-owl" in names((await scene.look()).observed.objects_that_differ)
+
+    play(scene)
+
+
+def test_no_pod_is_started_on_the_volume_of_another_application() -> None:
+    async def scene(scene: Scene) -> None:
+        labels = {"app.kubernetes.io/name": "wiki"}
+        metadata = {"namespace": "bars", "name": "data-night-owl-0", "labels": labels}
+        scene.server.put({"kind": "PersistentVolumeClaim", "metadata": metadata})
+        found = (await scene.look()).observed
+        assert "StatefulSet night-owl" not in names(found.objects_that_differ)
+        [told] = found.objects_in_the_way
+        assert "PVC data-night-owl-0" in told
+        assert "belongs to the application wiki" in told
+
+    play(scene)
