@@ -352,6 +352,7 @@ MATRIX: Final[dict[str, Access]] = {
         STAFF, {"method": "cash", "amount_minor": 1, "payments_seen": 0}, NEW_KEY, status=409
     ),
     "ring_up": Access(STAFF, {"lines": [{"product_id": "{product_id}", "quantity": 1}]}, NEW_KEY),
+    "get_undo_refunds": Access(OWNER, refusals=BARTENDER_REFUSED),
     "undo_sale": Access(
         OWNER, {"reason": "R"}, {"Idempotency-Key": "the-one-undoing"}, refusals=BARTENDER_REFUSED
     ),

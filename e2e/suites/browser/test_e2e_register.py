@@ -69,6 +69,32 @@ def look(person: Person, name: str) -> None:
     assert person.page.locator(CONTROLS).evaluate_all(OFF_SCREEN) == []
 
 
+def sell_by_keyboard(bartender: Person) -> None:
+    """Sells two Negronis for cash, one of them with a note."""
+    page = bartender.page
+    keys, lines = page.keyboard, page.get_by_test_id("ticket-line")
+    search, cash = page.get_by_label("Search drinks"), button(page, "Cash")
+    keys.type("ne\nne")
+    look(bartender, "best-match")
+    keys.press("Enter")
+    lines.get_by_role("button").first.press("Enter")
+    button(page, "Decrease drinks to change").press("Enter")
+    expect(page.get_by_role("dialog")).to_be_focused()
+    fill(page, "Note", "No ice")
+    look(bartender, "one-of-two")
+    button(page, "Done").press("Enter")
+    expect(lines).to_contain_text(["€11.50", "€11.50 · No ice"])
+    expect(search).to_be_focused()
+    keys.press("Enter")
+    expect(cash).to_be_focused()
+    tile(page, "Mojito").press("Control+Enter")
+    expect(cash).to_be_focused()
+    expect(cash).to_be_enabled()
+    keys.press("Enter")
+    expect_words(page.get_by_test_id("last-sale"), "€23.00")
+    expect(search).to_be_focused()
+
+
 def test_a_drink_or_another_round_takes_at_most_three_taps(evening: Evening) -> None:
     bartender = evening.device(BARTENDER, f"{evening.work}/register", TABLET)
     page = bartender.page
@@ -89,6 +115,16 @@ def test_a_drink_or_another_round_takes_at_most_three_taps(evening: Evening) -> 
         ["Long", "Current sale"]
     )
     assert (bartender.complaints, bartender.small_targets()) == ([], [])
+    sell_by_keyboard(bartender)
+    assert evening.receipts()[-1] == ("cash", 2300)
+
+    page.context.set_offline(True)
+    tile(page, "Mojito").tap()
+    expect_words(page.get_by_role("main"), "Selling needs a connection")
+    expect(page.get_by_test_id("ticket-total")).to_be_hidden()
+    look(bartender, "offline")
+    page.context.set_offline(False)
+    expect(button(page, "Cash")).to_be_enabled()
 
 
 def test_a_bartender_takes_over_by_pin_and_closes_the_till(evening: Evening) -> None:
@@ -238,7 +274,7 @@ def test_an_owner_undoes_the_last_sale_and_an_earlier_one(evening: Evening) -> N
     for number in (1, 2):
         taps_for(page, number, tile(page, "Negroni"), button(page, "Cash"))
     tap(page, "Undo sale")
-    expect_words(sheet, "cash drawer")
+    expect_words(sheet, "cash drawer", "Hand back · Cash €11.50")
     look(owner, "undo")
     tap(sheet, "Undo sale")
     expect_words(page.get_by_test_id("last-sale"), "Order 2 undone", "Refunded", "€11.50")

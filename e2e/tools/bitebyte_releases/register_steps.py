@@ -31,6 +31,7 @@ async def work_the_register(
 
     mistake = await ask("POST", f"{bar}/sales", sale, headers={"Idempotency-Key": "sale-2"})
     undo, reason = f"{bar}/sales/{mistake['order_id']}/undo", {"reason": "Rung up twice"}
+    await ask("GET", f"{undo}?in_cash=true")
     await ask("POST", undo, reason, headers={"Idempotency-Key": "undo-1"})
 
     # The owner pours a drink from the party menu.

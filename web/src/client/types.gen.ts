@@ -7797,6 +7797,22 @@ export type SoldOutAnswer = {
 };
 
 /**
+ * SplitPartAnswer
+ *
+ * A tab's place among the `count` parts of a split, from 1. A new name or a merge ends it.
+ */
+export type SplitPartAnswer = {
+    /**
+     * Count
+     */
+    count: number;
+    /**
+     * Number
+     */
+    number: number;
+};
+
+/**
  * StaffPermissions
  *
  * What a bartender may do beyond their role.
@@ -8377,6 +8393,7 @@ export type TabAnswer = {
      * Payments
      */
     payments: Array<TabPaymentAnswer>;
+    split_part: SplitPartAnswer | null;
     status: TabStatus;
     /**
      * Table Id
@@ -9828,6 +9845,35 @@ export type TranslationsRequest = {
      * Items
      */
     items: Array<TranslatedTextRequest>;
+};
+
+/**
+ * UndoRefundAnswer
+ *
+ * The money to return by one method. `total_minor` includes tips and cash rounding.
+ */
+export type UndoRefundAnswer = {
+    /**
+     * Currency
+     */
+    currency: string;
+    method: PaymentMethod;
+    /**
+     * Total Minor
+     */
+    total_minor: number;
+};
+
+/**
+ * UndoRefundsAnswer
+ *
+ * `items` is empty if nothing that was paid for the order is left to refund.
+ */
+export type UndoRefundsAnswer = {
+    /**
+     * Items
+     */
+    items: Array<UndoRefundAnswer>;
 };
 
 /**
@@ -17927,6 +17973,91 @@ export type QuoteSaleResponses = {
 };
 
 export type QuoteSaleResponse = QuoteSaleResponses[keyof QuoteSaleResponses];
+
+export type GetUndoRefundsData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Order Id
+         *
+         * Id of the order.
+         */
+        order_id: string;
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * In Cash
+         */
+        in_cash?: boolean;
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/sales/{order_id}/undo';
+};
+
+export type GetUndoRefundsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type GetUndoRefundsError = GetUndoRefundsErrors[keyof GetUndoRefundsErrors];
+
+export type GetUndoRefundsResponses = {
+    /**
+     * The refunds
+     */
+    200: UndoRefundsAnswer;
+};
+
+export type GetUndoRefundsResponse = GetUndoRefundsResponses[keyof GetUndoRefundsResponses];
 
 export type UndoSaleData = {
     body: SaleUndoing;

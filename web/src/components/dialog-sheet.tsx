@@ -8,16 +8,17 @@ import { Icon } from "~/components/icon";
 import styles from "./dialog.module.css";
 
 /**
- * Gives the focus back to the sheet when what had it is gone, such as the button that took a picture away:
+ * Gives the focus back to the sheet when what had it is gone or disabled, such as the button that took a picture away:
  * keys would go to the page below, and Escape to nobody.
  */
 function useFocusKept(sheet: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const observer = new MutationObserver(() => {
-      const isLost = document.activeElement === document.body && sheet.current?.closest("[inert]") === null;
+      const isLost = document.activeElement?.matches("body, :disabled") && sheet.current?.closest("[inert]") === null;
       if (isLost) sheet.current?.focus();
     });
-    if (sheet.current !== null) observer.observe(sheet.current, { childList: true, subtree: true });
+    if (sheet.current !== null)
+      observer.observe(sheet.current, { childList: true, subtree: true, attributeFilter: ["disabled"] });
     return () => observer.disconnect();
   }, [sheet]);
 }

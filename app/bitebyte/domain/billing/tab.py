@@ -22,6 +22,7 @@ TAB_PAYMENTS_MAX: Final = 300
 """Caps payments plus refunds, which could alternate forever. Beyond it, use a new tab."""
 SPLIT_PARTS_MAX: Final = 30
 """The most parts in a split: enough for a long table, and one command writes all their tabs."""
+SPLIT_PART_NUMBERS_LEVEL: Final = 12
 ORDER_TABS_MAX: Final = 100
 """The most tabs that one order can have been on. Cancelling the order reads them all."""
 AMOUNT_MINOR_MAX: Final = 10**13
@@ -123,6 +124,9 @@ class Tab(Entity, frozen=True, array_like=True, gc=False):
     version: int = 0
     bill_requested_at_ms: Annotated[int, Since(10)] = 0
     """When a guest asked for the bill, or 0 if no request is pending."""
+    split_part_number: Annotated[int, Since(12)] = 0
+    """Which of `split_part_count` parts of a split this is, from 1. Both are 0 on other tabs."""
+    split_part_count: Annotated[int, Since(12)] = 0
 
     @property
     def key(self) -> Key:

@@ -11,6 +11,7 @@ from bitebyte.domain.bars.tables import FloorPlan
 from bitebyte.domain.billing.amounts import NOTHING, Amount, total_of
 from bitebyte.domain.billing.tab import (
     ORDER_TABS_MAX,
+    SPLIT_PART_NUMBERS_LEVEL,
     SPLIT_PARTS_MAX,
     TAB_LINES_MAX,
     OrderTabs,
@@ -36,6 +37,7 @@ from bitebyte.domain.billing.till_requests import (
 )
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import find_or, require
 
 
@@ -121,7 +123,7 @@ def _describe(books: TabWriter, tab: Tab, command: OpenTab | ChangeTab) -> Tab:
     said = dict[str, tuple[str, str]]()
     if command.display_name is not None and command.display_name != tab.name:
         # Keep the name out of the audit log, so that it can still be erased.
-        tab, said["name"] = replace(tab, name=command.display_name), ("", "")
+        tab, said["name"] = replace(_unnumbered(tab), name=command.display_name), ("", "")
     if command.table_id is not None and command.table_id != tab.table_id:
         plan = find_or(books.changes, FloorPlan(books.bar_id))
         name = ({"": ""} | {one.id: one.name for one in plan.tables}).get(command.table_id)
@@ -148,7 +150,7 @@ def move_tab_lines(books: TabWriter, command: MoveTabLines) -> Tab:
     to = books.open_tab(command.to_tab_id) if command.to_tab_id else _beside(books, tab)
     amounts = chosen(tab, tab.unpaid(), command.lines)
     if not command.lines:
-        tab = replace(tab, merged_into=to.id)
+        tab, to = replace(tab, merged_into=to.id), _unnumbered(to)
         to = replace(to, bill_requested_at_ms=to.bill_requested_at_ms or tab.bill_requested_at_ms)
         for holder_id in (tab.table_id, *tab.customer_ids):
             books.hand_over(holder_id, tab.id, to.id)
@@ -177,8 +179,9 @@ def _split_evenly(books: TabWriter, tab: Tab, parts: int) -> Tab:
     each_minor, larger = divmod(tab.balance_minor, parts)
     for part in range(1, parts):
         share = tab.share_of(tab.dues(), each_minor + (part < larger))
-        tab = move_amounts(books, tab, _beside(books, tab), share)
-    return tab
+        to = _numbered(books, _beside(books, tab), part + 1, parts)
+        tab = move_amounts(books, tab, to, share)
+    return _numbered(books, tab, 1, parts)
 
 
 def _by_person(books: TabWriter, tab: Tab) -> Tab:
@@ -189,11 +192,25 @@ def _by_person(books: TabWriter, tab: Tab) -> Tab:
     expect(is_possible, "/by", f"needs 2 to {SPLIT_PARTS_MAX} people who owe something")
     # Manual charges belong to no customer, so they stay on the original tab.
     del people["" if "" in people else next(iter(people))]
-    for customer_id, amounts in people.items():
-        to = _beside(books, tab)
+    # The guests' names tell the parts apart, unless the tab has a name of its own.
+    count = len(people) + 1 if tab.name else 0
+    tab = _numbered(books, tab, 1, count)
+    for number, (customer_id, amounts) in enumerate(people.items(), 2):
+        to = _numbered(books, _beside(books, tab), number, count)
         books.hand_over(customer_id, tab.id, to.id)
         tab = move_amounts(books, tab, to, amounts)
     return tab
+
+
+def _numbered(books: TabWriter, tab: Tab, number: int, count: int) -> Tab:
+    """Marks the tab as one of `count` parts, if there are any and every member can store that."""
+    if count == 0 or not has_level(books.changes, SPLIT_PART_NUMBERS_LEVEL):
+        return _unnumbered(tab)
+    return replace(tab, split_part_number=number, split_part_count=count)
+
+
+def _unnumbered(tab: Tab) -> Tab:
+    return replace(tab, split_part_number=0, split_part_count=0)
 
 
 def _beside(books: TabWriter, tab: Tab) -> Tab:

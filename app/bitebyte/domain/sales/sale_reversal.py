@@ -4,7 +4,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from bitebyte.domain.bars.membership import BarMember, is_member
+from bitebyte.domain.bars.membership import BarMember, is_member, refuse_unless_owner
 from bitebyte.domain.billing.payments import find_receipt
 from bitebyte.domain.billing.refunds import RefundPayment, refund_payment
 from bitebyte.domain.billing.tab import OrderTabs, Tab
@@ -21,9 +21,11 @@ from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, open_alert_keys, set_stock
+from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, with_extra_reads
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
+from bitebyte.domain.kernel.results import Refused
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import uncount_order
@@ -63,12 +65,7 @@ class UndoSale(Command[Order], frozen=True, gc=False, tag="undo_sale", kw_only=T
 
 def undo_sale(books: TabWriter, command: UndoSale) -> Order:
     """The sales ledger records this as a negative sale, not as a refund."""
-    changes, order = books.changes, find(books.changes, Order, command.order_id)
-    if order is None or order.bar_id != books.bar_id:
-        raise Refusal.of(order_not_found())
-    expect(command.reason, "/reason", "must say why")
-    if OrderStatus(order.status).phase is Phase.CALLED_OFF:
-        raise Refusal("invalid_transition", f"The order is {order.status} already.")
+    changes, order = books.changes, _undoable_order(books, command)
     _refund(books, command)
     order = with_stock_ids(order, lambda one: _kept_id(changes, one))
     _return_stock(books, command, order)
@@ -85,6 +82,30 @@ def undo_sale(books: TabWriter, command: UndoSale) -> Order:
     said = {"amount_minor": order.total_minor, "reason": command.reason}
     audit(books, command, order, order.number, **said)
     return undone
+
+
+def preview_refunds(view: View, command: UndoSale) -> list[Receipt] | Refused:
+    """Returns the refunds that the command would issue. Reads the same rows as it."""
+    denied = refuse_unless_owner(view, command.request.bar_id, command.actor_id)
+    if denied is not None:
+        assert isinstance(denied.result, Refused)
+        return denied.result
+    books = TabWriter(Changeset(view, command.id), command.request.bar_id, command)
+    try:
+        _undoable_order(books, command)
+        return _refund(books, command)
+    except Refusal as refusal:
+        return refusal.refused
+
+
+def _undoable_order(books: TabWriter, command: UndoSale) -> Order:
+    order = find(books.changes, Order, command.order_id)
+    if order is None or order.bar_id != books.bar_id:
+        raise Refusal.of(order_not_found())
+    expect(command.reason, "/reason", "must say why")
+    if OrderStatus(order.status).phase is Phase.CALLED_OFF:
+        raise Refusal("invalid_transition", f"The order is {order.status} already.")
+    return order
 
 
 def _cancelled(command: UndoSale, order: Order) -> Order:
@@ -108,7 +129,7 @@ def _cancelled(command: UndoSale, order: Order) -> Order:
     )
 
 
-def _refund(books: TabWriter, command: UndoSale) -> None:
+def _refund(books: TabWriter, command: UndoSale) -> list[Receipt]:
     payments = _payments_for(books.changes, command.order_id)
     if len(payments) > UNDONE_PAYMENTS_MAX:
         raise Refusal("tab_full", "The tab has too many payments. Refund these drinks first.")
@@ -118,6 +139,7 @@ def _refund(books: TabWriter, command: UndoSale) -> None:
         numbers = find_receipt(books, receipt_id).amounts()
         return all(tab.line(number).order_id != command.order_id for number in numbers)
 
+    refunds: list[Receipt] = []
     for before, receipt_id in sorted(payments, key=paid_for_others):
         tab = books.tab(before.id)
         refund = RefundPayment(
@@ -136,7 +158,8 @@ def _refund(books: TabWriter, command: UndoSale) -> None:
             amount_minor = min(sum(paid.values()), tab.refundable(receipt_id)[0])
             refund = replace(refund, lines=tuple(paid), amount_minor=amount_minor)
         if refund.amount_minor != 0:
-            refund_payment(books, refund)
+            refunds.append(refund_payment(books, refund))
+    return refunds
 
 
 def _payments_for(view: View, order_id: str) -> list[tuple[Tab, str]]:

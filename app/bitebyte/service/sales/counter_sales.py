@@ -18,7 +18,7 @@ from bitebyte.domain.kernel.view import Rows
 from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.order_stock import consumed_by, first_poured_at_ms
 from bitebyte.domain.sales.counter_sales import RingUp, SaleQuote, quote_sale
-from bitebyte.domain.sales.sale_reversal import UndoSale
+from bitebyte.domain.sales.sale_reversal import UndoSale, preview_refunds
 from bitebyte.domain.sales.till_retries import copy_key
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.business_days import day_and_minute, minute_of_week
@@ -75,14 +75,41 @@ class Sales:
             request=TillRequest(bar.id, day),
             minute_of_week=minute,
         )
-        state = Rows()
-        for keys in HANDLERS[RingUp].reads(state, complete):
-            state.store((await self._backend.rows(set(keys))).values())
+        state = await self._rows_for(complete)
         lines = len(command.lines) * RECIPE_LINES_MAX
         quote = await computed(lambda: quote_sale(state, complete), lines=lines)
         if isinstance(quote, Refused):
             raise Denied.from_refused(quote, found.index)
         return At(quote, found.index)
+
+    async def refunds_of_undoing(
+        self, asking: BarRequestContext, order_id: str, *, in_cash: bool
+    ) -> At[list[Receipt]]:
+        """Returns the refunds that undoing the sale would issue now. Only owners may ask."""
+        found = await self._bars.find_as_staff(asking.caller, asking.bar_ref, asking.intent)
+        bar, at_ms = found.value, self._backend.now_ms()
+        day, _ = day_and_minute(at_ms, bar.timezone, await self._bars.business_days(bar.id))
+        command = UndoSale(
+            id=self._backend.ids.new_id(at_ms),
+            at_ms=at_ms,
+            actor_id=asking.caller.account_id,
+            request=TillRequest(bar.id, day),
+            order_id=order_id,
+            reason="Preview",
+            in_cash=in_cash,
+        )
+        state = await self._rows_for(command)
+        lines = sum(len(row.lines) for row in state.rows.values() if isinstance(row, Tab))
+        refunds = await computed(lambda: preview_refunds(state, command), lines=lines)
+        if isinstance(refunds, Refused):
+            raise Denied.from_refused(refunds, found.index)
+        return At(refunds, found.index)
+
+    async def _rows_for(self, command: RingUp | UndoSale) -> Rows:
+        state = Rows()
+        for keys in HANDLERS[type(command)].reads(state, command):
+            state.store((await self._backend.rows(set(keys))).values())
+        return state
 
     async def _counted_since(self, order_id: str) -> tuple[str, ...]:
         """Returns the order's ingredients that were counted after it first consumed stock. From

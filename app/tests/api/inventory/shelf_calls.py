@@ -300,6 +300,12 @@ def undo(turn: Turn) -> Call:
     return Call(partial(model.undo_sale, name=name), {"reason": "Wrong key"}, name)
 
 
+@move("get_undo_refunds", 0.3)
+def preview_undoing(turn: Turn) -> Call:
+    name = turn.ticket(*FORWARD[1:]).name
+    return Call(partial(model.preview_undoing, name=name), None, name)
+
+
 def paperwork(route: str, subject: str = "goods", body: Any = None) -> None:
     """Adds a route that shares code with one that changes stock, and must leave the shelf alone."""
     MOVES.append(Move(route, lambda _: Call(partial(model.do_paperwork), body, subject), 0.3))

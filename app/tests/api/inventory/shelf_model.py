@@ -402,6 +402,10 @@ def undo_sale(shelf: Shelf, name: str) -> After:
     return _put_back(shelf, replace(ticket, status="called off"))
 
 
+def preview_undoing(shelf: Shelf, name: str) -> After:
+    return [shelf if shelf.ticket(name).status in FORWARD else REFUSED]
+
+
 def _made(shelf: Shelf, ticket: Ticket, drinks: int) -> Shelf:
     poured, garnished = drinks * shelf.goods.pour, min(shelf.cherries, drinks)
     made = replace(ticket, poured=ticket.poured + poured, garnished=ticket.garnished + garnished)

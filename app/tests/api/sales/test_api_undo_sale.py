@@ -42,6 +42,20 @@ async def test_an_undone_sale_leaves_no_trace_in_stock_or_sales(scene: BarScene)
     assert "undo_sale" in [one["action"] for one in (await at.do("GET /audit"))["items"]]
 
 
+async def test_the_preview_says_how_much_undoing_refunds(scene: BarScene) -> None:
+    at = await open_counter(scene)
+    sale = await sell(at, 2, method="card", tip_minor=100)
+    undo = f"/sales/{sale['order_id']}/undo"
+    await at.do(f"POST /receipts/{sale['receipt']['id']}/refunds", {"reason": "Flat", "lines": [1]})
+    for query, method in (("", "card"), ("?in_cash=true", "cash")):
+        (refund,) = (await at.do(f"GET {undo}{query}"))["items"]
+        assert (refund["method"], refund["total_minor"]) == (method, 1200)
+    assert (await at.do(f"POST {undo}", MISTAKE))["receipt"]["total_minor"] == -1200
+    assert await at.refused(f"GET {undo}") == "invalid_transition"
+    unpaid = await at.do("POST /sales", martinis(at))
+    assert (await at.do(f"GET /sales/{unpaid['order_id']}/undo"))["items"] == []
+
+
 async def test_stock_that_was_counted_since_the_sale_stays_as_counted(scene: BarScene) -> None:
     at = await open_counter(scene)
     before = await sell(at)

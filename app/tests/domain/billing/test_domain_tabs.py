@@ -11,7 +11,7 @@ from bitebyte.domain.billing.cash_drawer import CloseTill, OpenTill
 from bitebyte.domain.billing.manual_charges import ChargeTab, CorrectTab
 from bitebyte.domain.billing.settings import Deposit, Terms
 from bitebyte.domain.billing.settings_commands import SetTabTerms
-from bitebyte.domain.billing.tab_commands import ChangeTab, OpenTab
+from bitebyte.domain.billing.tab_commands import ChangeTab, MoveTabLines, OpenTab
 from bitebyte.domain.kernel.limits import IDEMPOTENCY_DELETE_AFTER_MS
 from bitebyte.domain.legacy.commands import ChangeStaff, ExpireOrder, SeatGuest
 from bitebyte.domain.orders.recalls import RecallOrder
@@ -83,6 +83,19 @@ def test_an_order_that_ends_after_split_and_payment_is_owed_to_who_paid(end: str
     assert scene.pay(2) == "refund_required"
     scene.refund(paid.id, amount_minor=300)
     assert (scene.balances, scene.tabs[1].status) == ([200, 0, 200], "settled")
+
+
+@pytest.mark.parametrize(
+    ("level", "parts"), [(11, [(0, 0)] * 3), (12, [(1, 3), (2, 3), (3, 3)])], ids=["11", "12"]
+)
+def test_the_parts_of_a_split_are_numbered(level: int, parts: list[tuple[int, int]]) -> None:
+    scene = TabScene(level=level)
+    scene.drink(900)
+    scene.split(3)
+    assert [(tab.split_part_number, tab.split_part_count) for tab in scene.tabs] == parts
+    scene.on(2, MoveTabLines, to_tab_id=scene.tabs[0].id)
+    scene.on(3, ChangeTab, display_name="Red hat")
+    assert (scene.tabs[0].split_part_count, scene.tabs[2].split_part_count) == (0, 0)
 
 
 def test_what_was_paid_for_a_cancelled_drink_pays_for_the_next() -> None:

@@ -6,8 +6,10 @@ import { Main, useDocumentTitle } from "~/components/page";
 import { Loaded } from "~/components/staff/section";
 import { SwitchStaff } from "~/features/staff/switch-staff";
 import { useCounterMenu } from "~/features/tabs/register/api";
+import { NeedsConnection } from "~/features/tabs/register/needs-connection";
 import { RegisterView } from "~/features/tabs/register/register-view";
 import { useCharges } from "~/lib/charging";
+import { useIsOnline } from "~/lib/connection";
 
 const route = getRouteApi("/work/$bar");
 
@@ -15,16 +17,21 @@ export function RegisterRoute() {
   const { bar } = route.useParams();
   const title = t({ message: "Register", context: "point of sale" });
   const query = useCounterMenu(bar);
+  const isOnline = useIsOnline();
   useDocumentTitle(title);
   if (useCharges(bar) === false) return <NoCharges bar={bar} title={title} />;
   return (
     <Main width="full">
       <h1 className="visually-hidden">{title}</h1>
-      <Loaded query={query} label={t`Loading menu`}>
-        {(menu) => (
-          <RegisterView key={bar} bar={bar} menu={menu} Choices={RegisterChoices} staff={<SwitchStaff bar={bar} />} />
-        )}
-      </Loaded>
+      {query.data === undefined && !isOnline ? (
+        <NeedsConnection />
+      ) : (
+        <Loaded query={query} label={t`Loading menu`}>
+          {(menu) => (
+            <RegisterView key={bar} bar={bar} menu={menu} Choices={RegisterChoices} staff={<SwitchStaff bar={bar} />} />
+          )}
+        </Loaded>
+      )}
     </Main>
   );
 }

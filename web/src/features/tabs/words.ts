@@ -16,9 +16,10 @@ export function numberTab(number: number): string {
   return t`Tab ${number}`;
 }
 
-/** Where and who, as far as that is known. */
+/** Where and who, as far as that is known, and which part of a split: `Window · Sam · 2/3`. */
 export function whoseTab(tab: TabAnswer): string {
-  return joinParts(tab.table_name, tab.name || joinNames(tab.guest_names, 3));
+  const part = !!tab.split_part && `${tab.split_part.number}/${tab.split_part.count}`;
+  return joinParts(tab.table_name, tab.name || joinNames(tab.guest_names, 3), part);
 }
 
 export function nameTab(tab: TabAnswer): string {

@@ -1,5 +1,6 @@
 """Routes for pricing, ringing up and undoing sales at the register."""
 
+from collections import Counter
 from typing import Literal, Self
 
 from pydantic import model_validator
@@ -12,6 +13,7 @@ from bitebyte.api.routes.billing.tabs import AtBar, Minor, Why
 from bitebyte.api.routes.orders.lifecycle import OrderId, OrderRequest
 from bitebyte.api.schemas.billing.tabs import ReceiptAnswer, TabAnswer, receipt_answer, tab_answer
 from bitebyte.api.schemas.fields import Id, Name, RequestModel
+from bitebyte.domain.billing.till import PaymentMethod, Receipt
 from bitebyte.domain.sales.counter_sales import RingUp, Tender
 from bitebyte.domain.sales.sale_reversal import UndoSale
 from bitebyte.service.kernel.offload import computed
@@ -75,6 +77,20 @@ class SaleQuoteAnswer(TypedDict):
     cash_minor: int
 
 
+class UndoRefundAnswer(TypedDict):
+    """The money to return by one method. `total_minor` includes tips and cash rounding."""
+
+    method: PaymentMethod
+    total_minor: int
+    currency: str
+
+
+class UndoRefundsAnswer(TypedDict):
+    """`items` is empty if nothing that was paid for the order is left to refund."""
+
+    items: list[UndoRefundAnswer]
+
+
 @router.on("POST /bars/{bar}/sales", "Ring up a sale", "The sale", 401, 403, 409, status=201)
 async def ring_up(
     asking: AtBar, body: NewSale, key: RequiredKey, services: WithServices
@@ -106,6 +122,30 @@ async def undo_sale(
     `invalid_transition` if the order is already cancelled, rejected or expired."""
     command = UndoSale(order_id=order_id, **body.model_dump())
     return await _shown(await services.sales.undo(asking, command, key))
+
+
+@router.on(
+    "GET /bars/{bar}/sales/{order_id}/undo", "Preview undoing a sale", "The refunds", 401, 403, 409
+)
+async def get_undo_refunds(
+    asking: AtBar, order_id: OrderId, services: WithServices, *, in_cash: bool = False
+) -> At[UndoRefundsAnswer]:
+    """Owners only. Writes nothing, and returns what undoing the sale would refund now, by payment
+    method. `in_cash` means the same as when undoing."""
+    refunds = await services.sales.refunds_of_undoing(asking, order_id, in_cash=in_cash)
+    return refunds.to(_refunds_answer)
+
+
+def _refunds_answer(refunds: list[Receipt]) -> UndoRefundsAnswer:
+    totals = Counter[tuple[str, str]]()
+    for refund in refunds:
+        totals[refund.method, refund.currency] -= refund.total_minor
+    return {
+        "items": [
+            {"method": PaymentMethod(method), "total_minor": total_minor, "currency": currency}
+            for (method, currency), total_minor in totals.items()
+        ]
+    }
 
 
 @router.on(

@@ -83,6 +83,13 @@ class TabPaymentAnswer(TypedDict):
     at: str
 
 
+class SplitPartAnswer(TypedDict):
+    """A tab's place among the `count` parts of a split, from 1. A new name or a merge ends it."""
+
+    number: int
+    count: int
+
+
 class TabAnswer(TypedDict):
     """`balance_minor` is total minus paid, negative if the bar owes a refund. `guest_names` lists
     who ordered the current items. `takes_my_orders`: the caller's next order goes on this tab.
@@ -106,6 +113,7 @@ class TabAnswer(TypedDict):
     merged_into: str | None
     opened_at: str
     bill_requested_at: str | None
+    split_part: SplitPartAnswer | None
     version: int
 
 
@@ -198,6 +206,9 @@ def tab_answer(seen: Seen[Any], one: Tab | None = None) -> TabAnswer:
         "merged_into": tab.merged_into or None,
         "opened_at": time_answer(tab.opened_at_ms),
         "bill_requested_at": time_answer(at_ms) if (at_ms := tab.bill_requested_at_ms) else None,
+        "split_part": SplitPartAnswer(number=tab.split_part_number, count=tab.split_part_count)
+        if tab.split_part_count
+        else None,
         "version": tab.version,
     }
 

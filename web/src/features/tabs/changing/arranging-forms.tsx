@@ -2,15 +2,17 @@ import { t } from "@lingui/core/macro";
 import { useQuery } from "@tanstack/react-query";
 import { useState } from "react";
 import { changeTab, listTables, moveTabLines, openTab, splitTab } from "~/client/sdk.gen";
-import { Select } from "~/components/field";
+import { Choice, Select } from "~/components/field";
+import { Search } from "~/components/staff/filter-bar";
 import { Stepper } from "~/components/stepper";
+import { formatMoney } from "~/lib/money";
 import { useBooking, useOpenTabs, read, type Tab } from "../api";
 import { dueOf } from "../bill";
 import { BookingForm, Check, Chips, TextField } from "../parts/fields";
 import { LargeFigure } from "../parts/figures";
 import { LinePicker } from "../parts/line-picker";
 import styles from "../tabs.module.css";
-import { nameTab } from "../words";
+import { findTabs, nameTab } from "../words";
 
 const PARTS_MAX = 30; // As the API has it.
 
@@ -105,6 +107,8 @@ export function SplitForm({ bar, tab, onChanged }: ChangeProps) {
 export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
   const others = (useOpenTabs(bar).data ?? []).filter(({ id }) => id !== tab.id);
   const [to, setTo] = useState("");
+  const [search, setSearch] = useState("");
+  const found = findTabs(others, search);
   const [part, setPart] = useState<"all" | "lines">("all");
   const [lines, setLines] = useState<number[]>([]);
   const body = { to_tab_id: to, lines: part === "all" ? null : lines };
@@ -118,14 +122,8 @@ export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
     <BookingForm
       booking={booking}
       action={part === "all" ? t`Merge tabs` : t`Move drinks`}
-      isReady={to !== "" && body.lines?.length !== 0}
+      isReady={found.some(({ id }) => id === to) && body.lines?.length !== 0}
     >
-      <Select
-        label={t`Move to`}
-        value={to}
-        options={[["", "–"], ...others.map((other) => [other.id, nameTab(other)] as const)]}
-        onChange={setTo}
-      />
       <Chips
         label={t`Apply to`}
         value={part}
@@ -136,6 +134,18 @@ export function MoveForm({ bar, tab, onChanged }: ChangeProps) {
         onChange={setPart}
       />
       {part === "lines" && <LinePicker tab={tab} value={lines} onChange={setLines} />}
+      {/* The key that ends a search must not merge the tabs. */}
+      <div role="presentation" onKeyDown={(event) => event.key === "Enter" && event.preventDefault()}>
+        <Search label={t`Name, table or number`} value={search} onChange={setSearch} />
+      </div>
+      <Choice
+        legend={t`Move to`}
+        name="to"
+        value={to}
+        options={found.map((one) => [one.id, nameTab(one), formatMoney(one.balance_minor, one.currency)] as const)}
+        onChange={setTo}
+      />
+      {found.length === 0 && <p>{t`No tabs found`}</p>}
     </BookingForm>
   );
 }

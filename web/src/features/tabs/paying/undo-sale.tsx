@@ -1,12 +1,17 @@
 import { t } from "@lingui/core/macro";
+import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import { useState } from "react";
-import { undoSale } from "~/client/sdk.gen";
+import { getUndoRefunds, undoSale } from "~/client/sdk.gen";
 import type { ReceiptAnswer, SaleAnswer } from "~/client/types.gen";
 import { Button } from "~/components/button";
 import { Dialog } from "~/components/dialog";
+import { Loaded } from "~/components/staff/section";
 import { Notice } from "~/components/states";
+import { unwrap } from "~/lib/api";
 import { useBooking, useTab, type Tab } from "../api";
 import { BookingForm, Check, TextField } from "../parts/fields";
+import { LargeFigure } from "../parts/figures";
+import { joinParts, nameMethod } from "../words";
 
 interface UndoSaleProps {
   bar: string;
@@ -50,8 +55,30 @@ function UndoForm({ bar, orderId, receipt, onUndone }: UndoSaleProps) {
   const [isInCash, setIsInCash] = useState(false);
   const body = { reason, is_wasted: isWasted, in_cash: isInCash };
   const booking = useBooking(bar, (headers) => undoSale({ path: { bar, order_id: orderId }, headers, body }), onUndone);
+  const refunds = useQuery({
+    queryKey: ["undo-refunds", orderId, isInCash],
+    queryFn: () => unwrap(getUndoRefunds({ path: { bar, order_id: orderId }, query: { in_cash: isInCash } })),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  });
   return (
     <BookingForm booking={booking} action={t`Undo sale`}>
+      <Loaded query={refunds} label={t`Loading`}>
+        {({ items }) =>
+          items.length === 0 ? (
+            <Notice tone="plain">{t`There is nothing to hand back.`}</Notice>
+          ) : (
+            items.map(({ method, total_minor, currency }) => (
+              <LargeFigure
+                key={method}
+                label={joinParts(t`Hand back`, nameMethod(method))}
+                minor={total_minor}
+                currency={currency}
+              />
+            ))
+          )
+        }
+      </Loaded>
       <p>{t`This cancels the order, refunds any payment and returns the ingredients to stock.`}</p>
       <TextField label={t`Reason`} required value={reason} onChange={setReason} />
       <Check label={t`Already poured: record the ingredients as waste`} value={isWasted} onChange={setIsWasted} />

@@ -18,6 +18,7 @@ import type { MenuWords } from "~/lib/translations";
 import { sumOf } from "../amounts";
 import styles from "./register.module.css";
 import type { Line } from "./ticket";
+import { focusPayment } from "./use-register-keys";
 
 interface DrinkGridProps {
   bar: string;
@@ -32,6 +33,18 @@ interface DrinkGridProps {
 const PICTURE_PX = 48;
 const ALL = "all";
 const FAVOURITES = "favourites";
+
+/** The drink that Enter adds. A sold-out drink is not passed over, or Enter would sell a different one. */
+function bestMatch(found: Drink[], sought: string, words: MenuWords): Drink | undefined {
+  const named = (test: (name: string) => boolean) =>
+    found.find((drink) => [words.nameOf(drink).text, drink.name].map(fold).some(test));
+  return (
+    named((name) => name === sought) ??
+    named((name) => name.startsWith(sought)) ??
+    named((name) => name.includes(sought)) ??
+    found[0]
+  );
+}
 
 /** The favourites, then the menu by section, or just one of them. Drinks keep their places when they sell out. */
 export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: DrinkGridProps) {
@@ -52,6 +65,7 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
     return { id: `section ${section.name}`, title, drinks: section.products.filter(matches) };
   });
   const found = sections.flatMap(({ drinks }) => drinks);
+  const best = sought.length > 0 ? bestMatch(found, sought.join(" "), words) : undefined;
   // While marking, a growing first row would move the grid under the finger.
   const first = sought.length > 0 || isMarking ? [] : found.filter(({ id }) => favourites.includes(id));
   const groups = [{ id: FAVOURITES, title: t`Favourites`, drinks: first }, ...sections];
@@ -72,6 +86,7 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
         <button
           type="button"
           data-testid="tile"
+          data-is-best-match={drink === best}
           data-repeats={!isMarking}
           disabled={!drink.available && !isMarking}
           aria-pressed={isMarking ? favourites.includes(drink.id) : undefined}
@@ -104,7 +119,8 @@ export function DrinkGrid({ bar, menu, words, lines, staff, onAdd, onChoose }: D
         <form
           onSubmit={(event) => {
             event.preventDefault();
-            if (found.length === 1 && found[0]?.available) tap(found[0]);
+            if (best?.available) tap(best);
+            else if (sought.length === 0 && lines.length > 0) focusPayment();
           }}
         >
           <Search label={t`Search drinks`} value={search} onChange={setSearch} />

@@ -71,3 +71,14 @@ export function merged(lines: readonly Line[]): Line[] {
   }
   return [...byDrink.values()];
 }
+
+/** The lines after `count` of one line's drinks got other choices or another note. */
+export function withChoices(
+  lines: readonly Line[],
+  line: Line,
+  count: number,
+  chosen: Pick<Line, "choices" | "note">,
+): Line[] {
+  const changed = { ...line, ...chosen, quantity: count };
+  return merged(lines.flatMap((one) => (one === line ? [{ ...one, quantity: one.quantity - count }, changed] : [one])));
+}
