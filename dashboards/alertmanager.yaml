@@ -7,7 +7,7 @@ route:
   group_interval: 5m
   repeat_interval: 12h
   routes:
-    - matchers: [severity="page"]
+    - matchers: [severity=~"critical|page"]
       receiver: pager
       repeat_interval: 1h
     - matchers: [team="bar"]
@@ -28,8 +28,8 @@ inhibit_rules:
   - source_matchers: [alertname="VolumeFull"]
     target_matchers: [alertname="VolumeFilling"]
     equal: [namespace, barcluster, instance]
-  - source_matchers: [severity="page"]
-    target_matchers: [severity="ticket"]
+  - source_matchers: [severity=~"critical|page"]
+    target_matchers: [severity=~"warning|ticket"]
     equal: [namespace, barcluster, alertname]
 
 receivers:

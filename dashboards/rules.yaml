@@ -654,7 +654,9 @@ groups:
 - name: bitebyte-inventory
   rules:
   - record: ingredient:bitebyte_stock_available:max
-    expr: last_over_time((max by (namespace, barcluster, bar, ingredient, unit) (bitebyte_stock_available{job="bitebyte"}))[12m:15s])
+    expr: max by (namespace, barcluster, bar, ingredient, unit) (bitebyte_stock_available{job="bitebyte"})
+      or (last_over_time((max by (namespace, barcluster, bar, ingredient, unit) (bitebyte_stock_available{job="bitebyte"}))[12m:15s])
+      unless on (namespace, barcluster) max by (namespace, barcluster) (bitebyte_stock_omitted_low_ingredients{job="bitebyte"}))
   - alert: IngredientLow
     expr: ingredient:bitebyte_stock_available:max <= last_over_time((max by (namespace, barcluster, bar,
       ingredient, unit) (bitebyte_stock_threshold{job="bitebyte"}))[12m:15s])
@@ -665,6 +667,24 @@ groups:
     annotations:
       summary: 'Low stock: {{ $labels.ingredient }}'
       description: '{{ $value | printf "%.12g" }} {{ $labels.unit }} left.
+
+        Check Stock on the site, or "Lowest stock levels" on the Orders & inventory dashboard.
+
+        Runbook: docs/runbooks/IngredientLow.md'
+      dashboard_url: /d/bitebyte-orders?from=now-3h&to=now{{ with $labels.namespace }}&var-namespace={{
+        . }}{{ end }}{{ with $labels.barcluster }}&var-barcluster={{ . }}{{ end }}
+      runbook_url: docs/runbooks/IngredientLow.md
+  - alert: IngredientLow
+    expr: last_over_time((max by (namespace, barcluster) (bitebyte_stock_omitted_low_ingredients{job="bitebyte"}))[12m:15s])
+      > 0
+    for: 5m
+    labels:
+      severity: info
+      team: bar
+      window: overflow
+    annotations:
+      summary: 'Low stock: more ingredients than can be listed'
+      description: 'Low ingredients without an alert of their own: {{ $value }}.
 
         Check Stock on the site, or "Lowest stock levels" on the Orders & inventory dashboard.
 

@@ -77,6 +77,10 @@ monitoring:
   alerts:
     create: false
     labels: {}
+    severities:
+      page: ""
+      ticket: ""
+      info: ""
   dashboards:
     create: false
     labels:

@@ -22,6 +22,9 @@ def generated_files() -> Mapping[str, str]:
     files = {f"dashboards/{board.uid}.json": board_json(board) for board in BOARDS}
     files["dashboards/rules.yaml"] = plain
     files["dashboards/prometheusrule.yaml"] = as_yaml(prometheus_rule(GROUPS), heading=HEADING)
+    for name, build in (("rules", rules_document), ("prometheusrule", prometheus_rule)):
+        standard = build(GROUPS, is_standard=True)
+        files[f"dashboards/{name}-standard.yaml"] = as_yaml(standard, heading=HEADING)
     files[f"{CHART}/rules.yaml"] = plain
     for board in BOARDS:
         document = json.loads(board_json(board, has_runbook_links=True))

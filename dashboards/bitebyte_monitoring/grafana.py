@@ -75,7 +75,7 @@ def board_json(board: Board, *, has_runbook_links: bool = False) -> str:
 def _other_boards() -> builders.DashboardLink:
     """Keeps time range and variables on the way."""
     link = builders.DashboardLink("BiteByte").type(models.DashboardLinkType.DASHBOARDS)
-    return link.tags([TAG]).as_dropdown(True).include_vars(True).keep_time(True)
+    return link.tags([TAG]).as_dropdown(False).include_vars(True).keep_time(True)
 
 
 def _variables(board: Board) -> list[Any]:
@@ -124,15 +124,31 @@ def _panel(panel: Panel) -> _Visual:
     steps = [models.Threshold(value=None, color=panel.lowest_color)]
     steps += [models.Threshold(value=step.value, color=step.color) for step in panel.thresholds]
     visual.thresholds(builders.ThresholdsConfig().mode(models.ThresholdsMode.ABSOLUTE).steps(steps))
+    if mappings := _mappings(panel):
+        visual.mappings(mappings)
+    for place, query in enumerate(panel.queries):
+        visual.with_target(_target(panel, query, chr(ord("A") + place)))
+    return visual
+
+
+def _mappings(panel: Panel) -> list[models.ValueMapping]:
+    mappings: list[models.ValueMapping] = []
     if panel.states:
         words = {
             f"{number:g}": models.ValueMappingResult(text=word, color=color, index=place)
             for place, (number, word, color) in enumerate(panel.states)
         }
-        visual.mappings([models.ValueMap(options=words)])
-    for place, query in enumerate(panel.queries):
-        visual.with_target(_target(panel, query, chr(ord("A") + place)))
-    return visual
+        mappings.append(models.ValueMap(options=words))
+    if panel.drawing in OF_NOW:
+        # Without a mapping, Grafana gives the no-data text the colour of the lowest threshold.
+        result = models.ValueMappingResult(
+            text=panel.nothing, color=panel.nothing_color, index=len(panel.states)
+        )
+        options = models.DashboardSpecialValueMapOptions(
+            match=models.SpecialValueMatch.NULL_AND_NAN, result=result
+        )
+        mappings.append(models.SpecialValueMap(options=options))
+    return mappings
 
 
 def _description(panel: Panel) -> str:
@@ -185,10 +201,6 @@ def _tiles(panel: Panel) -> stat.Panel:
     return _number(panel).text_mode(common.BigValueTextMode.VALUE_AND_NAME)
 
 
-def _name(panel: Panel) -> stat.Panel:
-    return _number(panel).text_mode(common.BigValueTextMode.NAME)
-
-
 def _states(panel: Panel) -> statetimeline.Panel:
     legend = common_builders.VizLegendOptions().show_legend(False)
     visual = statetimeline.Panel().legend(legend).show_value(common.VisibilityMode.AUTO)
@@ -213,7 +225,7 @@ _DRAWINGS: Final = {
     Drawing.STACKED: _stacked,
     Drawing.NUMBER: _number,
     Drawing.TILES: _tiles,
-    Drawing.NAME: _name,
+    Drawing.NAME: _tiles,  # the text mode `name` would be blank without data
     Drawing.STATES: _states,
     Drawing.HEATMAP: _heatmap,
     Drawing.BARS: _bars,

@@ -41,7 +41,7 @@ class Drawing(enum.Enum):
     TILES = enum.auto()
     """A number for each series as of now, large, with its legend."""
     NAME = enum.auto()
-    """The legend of whatever series there is now, large."""
+    """The legend of whatever series there is now, with the word that `states` gives its value."""
     STATES = enum.auto()
     HEATMAP = enum.auto()
     BARS = enum.auto()
@@ -107,6 +107,8 @@ class Panel:
     """For values that are names: number, word, color."""
     nothing: str = "none"
     """Written where there is no series: often that is good news."""
+    nothing_color: str = "text"
+    """The colour of `nothing` in a stat or bar gauge. It is neutral unless no data is a fault."""
     width: int = 8
     height: int = 8
 

@@ -26,6 +26,15 @@ class Severity(enum.StrEnum):
     """For the bar's own people."""
 
 
+STANDARD_SEVERITIES: Final = {
+    Severity.PAGE: "critical",
+    Severity.TICKET: "warning",
+    Severity.INFO: "warning",
+}
+"""The labels that the usual Alertmanager routes match. None is `info`, which kube-prometheus-stack
+mutes. Existing routes may match the values of `Severity`, so those are still shipped too."""
+
+
 @dataclass(frozen=True)
 class Recording:
     """A query whose answer is kept, because alerts ask it again and again."""
@@ -79,18 +88,21 @@ _LABEL_OF_VARIABLE: Final = {
 }
 
 
-def rules_document(groups: Sequence[Group], *, hastened_by: float = 1) -> Json:
-    """What Prometheus reads. With `hastened_by`, windows and waits are so many times shorter."""
-    return {"groups": [_group(group, hastened_by) for group in groups]}
+def rules_document(
+    groups: Sequence[Group], *, hastened_by: float = 1, is_standard: bool = False
+) -> Json:
+    """What Prometheus reads. With `hastened_by`, windows and waits are so many times shorter.
+    `is_standard` selects STANDARD_SEVERITIES."""
+    return {"groups": [_group(group, hastened_by, is_standard) for group in groups]}
 
 
-def prometheus_rule(groups: Sequence[Group]) -> Json:
+def prometheus_rule(groups: Sequence[Group], *, is_standard: bool = False) -> Json:
     """The same for the Prometheus operator."""
     return {
         "apiVersion": "monitoring.coreos.com/v1",
         "kind": "PrometheusRule",
         "metadata": {"name": "bitebyte", "labels": {"app.kubernetes.io/part-of": "bitebyte"}},
-        "spec": rules_document(groups),
+        "spec": rules_document(groups, is_standard=is_standard),
     }
 
 
@@ -101,12 +113,12 @@ def as_yaml(document: Json, *, heading: str) -> str:
     )
 
 
-def _group(group: Group, factor: float) -> Json:
+def _group(group: Group, factor: float, is_standard: bool) -> Json:
     document: Json = {"name": group.name}
     if factor != 1:
         document["interval"] = HASTENED_INTERVAL
     document["rules"] = [
-        _alert(rule, factor)
+        _alert(rule, factor, is_standard)
         if isinstance(rule, Alert)
         else {"record": rule.record, "expr": _sped_up(rule.expr, factor)}
         for rule in group.rules
@@ -114,11 +126,12 @@ def _group(group: Group, factor: float) -> Json:
     return document
 
 
-def _alert(alert: Alert, factor: float) -> Json:
+def _alert(alert: Alert, factor: float, is_standard: bool) -> Json:
     document: Json = {"alert": alert.name, "expr": _sped_up(alert.expr, factor)}
     if seconds(alert.wait):
         document["for"] = alert.wait if factor == 1 else f"{_shorter(alert.wait, factor)}s"
-    document["labels"] = {"severity": alert.severity.value, "team": team(alert)}
+    severity = STANDARD_SEVERITIES[alert.severity] if is_standard else alert.severity.value
+    document["labels"] = {"severity": severity, "team": team(alert)}
     if alert.window:
         document["labels"]["window"] = alert.window
     document["annotations"] = {

@@ -1,9 +1,11 @@
 """When each alert about ingredients and what is told of them has to fire, and when not."""
 
-from rehearsal import Rehearsal, climb, level
+from rehearsal import Rehearsal, climb, gone, level
 
 WEBHOOKS = 'bitebyte_webhook_attempts_total{instance="%s",outcome="%s"}'
 INGREDIENT = 'instance="node-1",bar="night-owl",ingredient="Gin",unit="ml"'
+
+OMITTED = 'bitebyte_stock_omitted_low_ingredients{instance="node-1"}'
 
 INVENTORY = (
     Rehearsal(
@@ -17,6 +19,26 @@ INVENTORY = (
         fires_at=(12,),
         over_at=(20,),
         says="Low stock: Gin",
+    ),
+    Rehearsal(
+        alert="IngredientLow",
+        about="gin has series only while it is low",
+        series={
+            f"bitebyte_stock_available{{{INGREDIENT}}}": f"{level((400, 15))} {gone(10)}",
+            f"bitebyte_stock_threshold{{{INGREDIENT}}}": f"{level((500, 15))} {gone(10)}",
+            OMITTED: level((0, 25)),
+        },
+        fires_at=(7,),
+        over_at=(15,),
+    ),
+    Rehearsal(
+        alert="IngredientLow",
+        about="more ingredients are low than can have series",
+        series={OMITTED: level((0, 5), (3, 15), (0, 10))},
+        quiet_at=(4, 7),
+        fires_at=(12,),
+        over_at=(20,),
+        window="overflow",
     ),
     Rehearsal(
         alert="IngredientOutSoon",

@@ -76,6 +76,7 @@ DATABASE: Final = Source(
             "bitebyte_pg_volume_size_bytes",
             "bitebyte_stock_available",
             "bitebyte_stock_oldest_open_alert_age_seconds",
+            "bitebyte_stock_omitted_low_ingredients",
             "bitebyte_stock_oversold_ingredients",
             "bitebyte_stock_threshold",
         }

@@ -8,11 +8,11 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.waiting import DEADLINE_S, wait_until
+from bitebyte_e2e.alertmanager import running_alertmanager
+from bitebyte_e2e.waiting import wait_until
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.files import REPOSITORY
-from bitebyte_monitoring.rules import Alert, Severity, team
+from bitebyte_monitoring.rules import STANDARD_SEVERITIES, Alert, Severity, team
 
 CONFIGURATION = REPOSITORY / "dashboards" / "alertmanager.yaml"
 RECEIVER = {Severity.PAGE: "pager", Severity.TICKET: "tickets", Severity.INFO: "bar"}
@@ -31,9 +31,22 @@ def test_alertmanager_accepts_the_configuration() -> None:
 
 @pytest.mark.parametrize("alert", ONE_OF_EACH.values(), ids=lambda alert: alert.severity)
 def test_each_severity_has_its_receiver(alert: Alert) -> None:
-    labels = [f"severity={alert.severity}", f"team={team(alert)}", f"alertname={alert.name}"]
-    found = amtool("config", "routes", "test", f"--config.file={CONFIGURATION}", *labels)
-    assert found.strip() == RECEIVER[alert.severity]
+    for severity in (alert.severity, STANDARD_SEVERITIES[alert.severity]):
+        labels = [f"severity={severity}", f"team={team(alert)}", f"alertname={alert.name}"]
+        found = amtool("config", "routes", "test", f"--config.file={CONFIGURATION}", *labels)
+        assert found.strip() == RECEIVER[alert.severity]
+
+
+@pytest.mark.parametrize("name", ["rules", "prometheusrule"])
+def test_the_released_files_keep_their_severities_and_differ_in_nothing_else(name: str) -> None:
+    """Routes match these labels, and a second copy of an alert would notify twice."""
+    released = (CONFIGURATION.parent / f"{name}.yaml").read_text()
+    assert set(re.findall(r"severity: (\w+)", released)) == {"page", "ticket", "info"}
+    assert released.count("- alert: ") == len(ALERTS)
+    renamed = re.sub(
+        r"(?<=severity: )\w+", lambda old: STANDARD_SEVERITIES[Severity(old[0])], released
+    )
+    assert renamed == (CONFIGURATION.parent / f"{name}-standard.yaml").read_text()
 
 
 def test_only_alerts_that_there_are_keep_others_back() -> None:
@@ -45,33 +58,11 @@ def test_only_alerts_that_there_are_keep_others_back() -> None:
 
 @pytest.fixture
 def alertmanager(tmp_path: Path) -> Iterator[httpx.Client]:
-    web, cluster = free_ports(2)
-    with (tmp_path / "log").open("wb") as log:
-        process = subprocess.Popen(
-            [
-                "prometheus-alertmanager",
-                f"--config.file={CONFIGURATION}",
-                f"--storage.path={tmp_path / 'data'}",
-                f"--web.listen-address=127.0.0.1:{web}",
-                f"--cluster.listen-address=127.0.0.1:{cluster}",
-            ],
-            stdout=log,
-            stderr=log,
-        )
-    with httpx.Client(base_url=f"http://127.0.0.1:{web}") as client:
-
-        def is_ready() -> bool:
-            try:
-                return client.get("/-/ready").status_code == 200
-            except httpx.TransportError:
-                return False
-
-        try:
-            wait_until(is_ready, what="Alertmanager")
-            yield client
-        finally:
-            process.terminate()
-            process.wait(DEADLINE_S)
+    with (
+        running_alertmanager(tmp_path, CONFIGURATION) as address,
+        httpx.Client(base_url=f"http://{address}") as client,
+    ):
+        yield client
 
 
 def test_a_lost_majority_is_one_message_and_not_five(alertmanager: httpx.Client) -> None:

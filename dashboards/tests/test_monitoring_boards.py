@@ -13,8 +13,8 @@ from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.boards import BOARDS, OVERVIEW
 from bitebyte_monitoring.expressions import NODES, OPERATORS
 from bitebyte_monitoring.files import REPOSITORY
-from bitebyte_monitoring.grafana import board_json
-from bitebyte_monitoring.panels import Board, Panel
+from bitebyte_monitoring.grafana import OF_NOW, board_json
+from bitebyte_monitoring.panels import Board, Drawing, Panel
 
 PANELS = [panel for board in BOARDS for panel in board.panels]
 TITLE_CHARACTERS_MAX = 32
@@ -42,6 +42,7 @@ def test_a_board_cannot_be_edited_and_leads_to_the_others(board: Board) -> None:
     [link] = file["links"]
     assert link["includeVars"]
     assert link["keepTime"]
+    assert not link["asDropdown"], "a menu hides the other dashboards"
     assert set(link["tags"]) <= set(file["tags"])
 
 
@@ -71,6 +72,14 @@ def test_a_panel_for_one_moment_asks_for_now(board: Board) -> None:
                 is_of_now,
                 not is_of_now,
             ), panel["title"]
+
+
+@by_title
+def test_an_unknown_value_is_shown_as_a_warning(panel: Panel) -> None:
+    """`test_monitoring_grafana.py` checks that Grafana uses this colour."""
+    if panel.drawing in OF_NOW:
+        is_fault = panel.nothing == "unknown" or panel.drawing is Drawing.NAME
+        assert panel.nothing_color in ({"orange", "red"} if is_fault else {"text"})
 
 
 @by_board

@@ -21,6 +21,8 @@ MISTAKES = (
     ('"graphMode": "none"', '"graphMode": "off"', ".options.graphMode"),
     ('"fillOpacity"', '"opacity"', ".custom.opacity"),
     ('"graphTooltip": 1', '"graphTooltip": true', ".graphTooltip"),
+    ('"textMode": "value_and_name"', '"textMode": "name"', ".options.textMode"),
+    ('"match": "null+nan"', '"match": "true"', ".defaults.mappings"),
 )
 """A replacement that breaks the overview, and the end of the path that must be reported."""
 

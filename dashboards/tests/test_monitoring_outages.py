@@ -160,6 +160,7 @@ def test_alerts_whose_series_vanish_fire_until_another_takes_over(
         expected = list(firing(source.reported_by, range(end, end + 1)))
         if source is not TARGET:  # deleting a cluster also removes its targets, and must not page
             expected += firing("|".join(names), range(failure.minute, end))
-        rules = rules_for([one for one in ALERTS if one.name in names and one.window in ("", "1h")])
+        windows = ("", "1h", failure.rehearsal.window)
+        rules = rules_for([one for one in ALERTS if one.name in names and one.window in windows])
         write_test(tmp_path, failure.title, rules, failure.without(source), expected)
     promtool("test", "rules", *sorted(tmp_path.glob("*.test")))

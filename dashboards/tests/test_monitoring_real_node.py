@@ -9,10 +9,13 @@ from typing import Any
 
 import httpx
 import pytest
+from alert_delivery import INFO_INHIBITOR, muting_alertmanager
 from prometheus_client.parser import text_string_to_metric_families
 from series_sources import AFTER_RESTART, DATABASE, MEMBER, PROCESS
 
 from bitebyte_e2e.backup_stores import s3_variables
+from bitebyte_e2e.bar import IngredientPlan, open_bar
+from bitebyte_e2e.client import Client
 from bitebyte_e2e.database_template import make_data_dir
 from bitebyte_e2e.fake_s3 import running_fake_s3
 from bitebyte_e2e.node_process import NodeProcess, NodeSpec
@@ -20,6 +23,7 @@ from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.prometheus import Target, running_prometheus
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_monitoring.alerts.backups import BACKUPS_GROUP
+from bitebyte_monitoring.alerts.inventory import INVENTORY_GROUP
 from bitebyte_monitoring.expressions import NODES
 from bitebyte_monitoring.rules import rules_document
 
@@ -132,3 +136,48 @@ def test_a_backup_store_that_never_worked_alerts_across_a_restart_until_it_works
         store.access_key = "not-yet-valid"
         wait_until(lambda: not alerts(), what="both alerts to resolve")
         assert any(key.endswith("manifest") for key in store.objects)
+
+
+def test_a_low_bottle_reaches_the_bars_receiver_once_although_info_alerts_are_muted(
+    tmp_path: Path,
+) -> None:
+    """The same rules with `severity: info` run for a second namespace, to show the muting."""
+    make_data_dir(tmp_path / "data", migrated=True)
+    rules: dict[str, Any] = {"groups": [{"name": "stack", "rules": [INFO_INHIBITOR]}]}
+    for namespace, is_standard in (("standard", True), ("muted", False)):
+        document = rules_document([INVENTORY_GROUP], hastened_by=150, is_standard=is_standard)
+        [group] = document["groups"]
+        for rule in group["rules"]:
+            rule["expr"] = f'({rule["expr"]}) and on (namespace) up{{namespace="{namespace}"}}'
+        rules["groups"].append(group | {"name": namespace})
+    with contextlib.ExitStack() as stack:
+        node = stack.enter_context(running_node(tmp_path, "--data-dir", str(tmp_path / "data")))
+        address, receiver = stack.enter_context(muting_alertmanager(tmp_path))
+        targets = [
+            Target(f"127.0.0.1:{node.spec.metrics_port}", NODES, "node-1", {"namespace": one})
+            for one in ("standard", "muted")
+        ]
+        stack.enter_context(
+            running_prometheus(tmp_path / "prom", targets, rules, alertmanagers=[address])
+        )
+        wait_until(lambda: scrape(node).get("bitebyte_ready"), what="the node", interval_s=0.5)
+        with Client(f"http://{node.spec.host}:{node.spec.http_port}") as owner:
+            gin = IngredientPlan("Gin", "ml", initial="200", threshold="700")
+            open_bar(owner, slug="owl", ingredients=(gin,), products=())
+
+        def delivered() -> list[tuple[str, str, str]]:
+            return [
+                (event["receiver"], one["labels"]["namespace"], one["annotations"]["summary"])
+                for event in receiver.events
+                for one in event["alerts"]
+                if one["labels"]["alertname"] == "IngredientLow"
+            ]
+
+        def muted() -> list[str]:
+            query = {"active": "false", "unprocessed": "false", "filter": "alertname=IngredientLow"}
+            found = httpx.get(f"http://{address}/api/v2/alerts", params=query, trust_env=False)
+            return [one["labels"]["namespace"] for one in found.json()]
+
+        wait_until(lambda: delivered() and muted(), what="both alerts", interval_s=0.5)
+        assert delivered() == [("bar", "standard", "Low stock: Gin")]
+        assert muted() == ["muted"]

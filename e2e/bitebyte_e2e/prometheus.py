@@ -127,11 +127,12 @@ def _series(labels: Labels, values: Sequence[tuple[float, str]]) -> Series:
     return Series(labels, tuple(value for _, value in found), tuple(time_s for time_s, _ in found))
 
 
-def _configuration(targets: Sequence[Target]) -> dict[str, Any]:
+def _configuration(targets: Sequence[Target], alertmanagers: Sequence[str]) -> dict[str, Any]:
     jobs = sorted({target.job for target in targets})
     return {
         "global": {"scrape_interval": SCRAPE_INTERVAL, "evaluation_interval": SCRAPE_INTERVAL},
         "rule_files": ["rules.json"],
+        "alerting": {"alertmanagers": [{"static_configs": [{"targets": list(alertmanagers)}]}]},
         "scrape_configs": [
             {
                 "job_name": job,
@@ -151,12 +152,16 @@ def _configuration(targets: Sequence[Target]) -> dict[str, Any]:
 
 @contextlib.contextmanager
 def running_prometheus(
-    folder: Path, targets: Sequence[Target], rules: Mapping[str, Any]
+    folder: Path,
+    targets: Sequence[Target],
+    rules: Mapping[str, Any],
+    *,
+    alertmanagers: Sequence[str] = (),
 ) -> Generator[Prometheus]:
     """A server for the length of a `with`, with these rules; its data stays in the folder."""
     folder.mkdir(parents=True, exist_ok=True)
     (folder / "rules.json").write_text(json.dumps(rules))
-    (folder / "prometheus.json").write_text(json.dumps(_configuration(targets)))
+    (folder / "prometheus.json").write_text(json.dumps(_configuration(targets, alertmanagers)))
     (port,) = free_ports(1)
     with (folder / "prometheus.log").open("ab") as log:
         process = subprocess.Popen(

@@ -1,8 +1,12 @@
 {{- if .Values.monitoring.alerts.create }}
 {{- include "bitebyte-operator.needsPrometheusOperator" (dict "root" . "value" "monitoring.alerts.create") }}
 {{- $rules := .Files.Get "files/monitoring/rules.yaml" | fromYaml }}
+{{- $severities := include "bitebyte-operator.severities" . | fromJson }}
 {{- range $group := $rules.groups }}
 {{- range $rule := $group.rules }}
+{{- if $rule.alert }}
+{{- $_ := set $rule.labels "severity" (get $severities $rule.labels.severity) }}
+{{- end }}
 {{- with $rule.annotations }}
 {{- $_ := set . "dashboard_url" (printf "%s%s" $.Values.monitoring.grafanaUrl .dashboard_url) }}
 {{- $url := include "bitebyte-operator.runbookUrl" (dict "root" $ "path" .runbook_url) }}
@@ -24,6 +28,10 @@ metadata:
     {{- with .Values.monitoring.alerts.labels }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
+  {{- if include "bitebyte-operator.hasStandardSeverities" . }}
+  annotations:
+    bitebyte.io/standard-severities: "true"
+  {{- end }}
 spec:
   {{- toYaml $rules | nindent 2 }}
 {{- end }}

@@ -9,7 +9,11 @@ from bitebyte_monitoring.rules import Alert, Group, Recording, Severity
 
 _OWN: Final = f'job="{NODES}"'
 _INGREDIENT: Final = f"{CLUSTER}, bar, ingredient, unit"
-_AVAILABLE: Final = held(f"max by ({_INGREDIENT}) (bitebyte_stock_available{{{_OWN}}})")
+_REPORTED: Final = f"max by ({_INGREDIENT}) (bitebyte_stock_available{{{_OWN}}})"
+_OMITTED: Final = f"max by ({CLUSTER}) (bitebyte_stock_omitted_low_ingredients{{{_OWN}}})"
+_AVAILABLE: Final = f"{_REPORTED} or ({held(_REPORTED)} unless on ({CLUSTER}) {_OMITTED})"
+"""A vanished series is remembered only while the cluster reports no stock at all. Otherwise its
+ingredient was restocked or removed, and its alert must end."""
 _THRESHOLD: Final = held(f"max by ({_INGREDIENT}) (bitebyte_stock_threshold{{{_OWN}}})")
 
 AVAILABLE: Final = "ingredient:bitebyte_stock_available:max"
@@ -36,6 +40,16 @@ INVENTORY_GROUP: Final = Group(
             description='{{ $value | printf "%.12g" }} {{ $labels.unit }} left.',
             board="bitebyte-orders",
             fires_on=(Fault.SOLD_OUT,),
+        ),
+        Alert(
+            name="IngredientLow",
+            window="overflow",
+            severity=Severity.INFO,
+            expr=f"{held(_OMITTED)} > 0",
+            wait="5m",
+            summary="Low stock: more ingredients than can be listed",
+            description="Low ingredients without an alert of their own: {{ $value }}.",
+            board="bitebyte-orders",
         ),
         Alert(
             name="IngredientOutSoon",

@@ -23,7 +23,9 @@ ACTING: Final = Panel(
     moved_by=(Fault.OPERATOR_STOPPED,),
     unmoved_by=(Fault.SPEC_CHANGED,),
     drawing=Drawing.NAME,
+    states=((1, "active", "green"),),
     nothing="none",
+    nothing_color="red",
     runbook="OperatorDown",
 )
 MEMBERS: Final = Panel(

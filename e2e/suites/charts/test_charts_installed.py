@@ -161,6 +161,46 @@ def test_a_second_release_leaves_the_shared_objects_to_the_first(operator: Clust
     )
 
 
+def test_new_alerts_get_standard_severities_and_installed_ones_keep_theirs(
+    operator: Cluster,
+) -> None:
+    rules = "/apis/monitoring.coreos.com/v1/namespaces/other/prometheusrules"
+    schema = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
+    version = {"name": "v1", "served": True, "storage": True, "schema": {"openAPIV3Schema": schema}}
+    definition = {
+        "metadata": {"name": "prometheusrules.monitoring.coreos.com"},
+        "spec": {
+            "group": "monitoring.coreos.com",
+            "scope": "Namespaced",
+            "names": {"kind": "PrometheusRule", "plural": "prometheusrules"},
+            "versions": [version],
+        },
+    }
+    operator.server.call("POST", DEFINITION.rpartition("/")[0], definition)
+    wait_until(lambda: operator.server.find(rules), what="PrometheusRules are served")
+
+    def upgrade(**severities: str) -> tuple[list[str], bool]:
+        """Returns three alerts' severities, and whether the notes warn of muting."""
+        values = {
+            "crds": {"create": False},
+            "admissionPolicy": {"create": False},
+            "monitoring": {"alerts": {"create": True, "severities": severities}},
+        }
+        words = ("--install", "second", OPERATOR, "--namespace", "other")
+        notes = operator.run("upgrade", *words, values=values)
+        [rule] = operator.server.call("GET", rules)["items"]
+        alerts = {x.get("alert"): x for group in rule["spec"]["groups"] for x in group["rules"]}
+        names = ("BarDown", "MemberDown", "IngredientLow")
+        return [alerts[name]["labels"]["severity"] for name in names], "mutes" in notes
+
+    assert upgrade() == upgrade() == (["critical", "warning", "warning"], False)
+    [rule] = operator.server.call("GET", rules)["items"]
+    del rule["metadata"]["annotations"]["bitebyte.io/standard-severities"]  # as released
+    operator.server.call("PUT", f"{rules}/{rule['metadata']['name']}", rule)
+    assert upgrade() == (["page", "ticket", "info"], True)
+    assert upgrade(info="warning") == (["page", "ticket", "warning"], False)
+
+
 def test_a_bar_is_accepted_and_scaled_as_the_notes_say(operator: Cluster) -> None:
     values = {"ingress": {"host": "bar.example.com"}}
     words = ("night-owl", BAR, "--namespace", "bar")

@@ -11,7 +11,7 @@ from bitebyte_monitoring.alerts import GROUPS
 from bitebyte_monitoring.boards import BOARDS
 from bitebyte_monitoring.expressions import NODES, OPERATORS
 from bitebyte_monitoring.grafana import board_json
-from bitebyte_monitoring.rules import rules_document
+from bitebyte_monitoring.rules import STANDARD_SEVERITIES, rules_document
 
 CHART = "bitebyte-operator"
 API = ["monitoring.coreos.com/v1"]
@@ -114,3 +114,14 @@ def test_every_dashboard_is_a_config_map_that_grafana_finds(helm: Helm) -> None:
         links = [link for panel in json.loads(text)["panels"] for link in panel.get("links", ())]
         assert links
         assert all(link["url"].startswith("https://git.example/docs/runbooks/") for link in links)
+
+
+def test_rendering_without_a_cluster_keeps_the_released_severities_unless_told(helm: Helm) -> None:
+    def labels(groups: list[Json]) -> list[Json | None]:
+        return [rule.get("labels") for group in groups for rule in group["rules"]]
+
+    for chosen in ({}, STANDARD_SEVERITIES):
+        asked = {"create": True, "severities": {key.value: one for key, one in chosen.items()}}
+        rule = only(rendered(helm, {"alerts": asked}, api_versions=API), "PrometheusRule")
+        expected = rules_document(GROUPS, is_standard=bool(chosen))
+        assert labels(rule["spec"]["groups"]) == labels(expected["groups"])

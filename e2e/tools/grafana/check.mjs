@@ -48,8 +48,31 @@ function* valueProblems(value, key, path) {
   }
 }
 
+/** Evaluates each stat and bar gauge without data, as Grafana does during an outage. */
+function* noDataProblems(dashboard) {
+  for (const [index, { type, options, fieldConfig }] of dashboard.panels.entries()) {
+    if (type !== "stat" && type !== "bargauge") continue;
+    const path = `.panels[${index}]`;
+    if (options.textMode === "name" || options.textMode === "none") yield `${path}.options.textMode: blank without data`;
+    // The dashboard loader makes the same replacement.
+    const defaults = structuredClone(fieldConfig.defaults);
+    defaults.thresholds.steps[0].value = -Infinity;
+    const [{ display }] = data.getFieldDisplayValues({
+      data: [],
+      fieldConfig: { defaults, overrides: [] },
+      reduceOptions: { calcs: [] },
+      replaceVariables: (text) => text,
+      theme,
+    });
+    const mapped = defaults.mappings?.find((one) => one.type === "special")?.options.result.color;
+    if (display.text !== defaults.noValue || !mapped || display.color !== theme.visualization.getColorByName(mapped))
+      yield `${path}.fieldConfig.defaults.mappings: no data is shown as "${display.text}" in a threshold's colour`;
+  }
+}
+
 for (const file of process.argv.slice(2)) {
   const dashboard = JSON.parse(readFileSync(file, "utf8"));
-  console.log(JSON.stringify([...schemaProblems(dashboard), ...valueProblems(dashboard, "", "")]));
+  const problems = [...schemaProblems(dashboard), ...valueProblems(dashboard, "", "")];
+  console.log(JSON.stringify(problems.length ? problems : [...noDataProblems(dashboard)]));
 }
 await window.happyDOM.close();

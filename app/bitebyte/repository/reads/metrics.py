@@ -81,15 +81,21 @@ SELECT count(*) FILTER (WHERE reserved > on_hand OR reserved < 0) AS oversold,
        count(*) FILTER (WHERE NOT is_gone AND is_counted
                         AND on_hand - reserved <= threshold_base) AS low,
        count(*) FILTER (WHERE NOT is_gone AND NOT is_counted) AS uncounted,
-       count(*) AS all_of_them
+       count(*) AS all_of_them,
+       count(*) FILTER (WHERE is_counted AND on_hand - reserved <= threshold_base) AS at_threshold
 FROM (SELECT *, tracking = 'exact' AS is_counted,
              CASE WHEN tracking = 'exact' THEN on_hand <= reserved ELSE is_out END AS is_gone
       FROM ingredients WHERE removed_at_ms = 0) i
 """
 _INGREDIENTS: Final = """
-SELECT b.slug AS bar, i.name, i.base_unit, i.on_hand - i.reserved AS available, i.threshold_base
-FROM ingredients i JOIN bars b ON b.id = i.bar_id
-WHERE i.tracking = 'exact' AND i.removed_at_ms = 0 ORDER BY i.id LIMIT $1
+WITH tracked AS NOT MATERIALIZED (
+    SELECT id, bar_id, name, base_unit, on_hand - reserved AS available, threshold_base
+    FROM ingredients WHERE tracking = 'exact' AND removed_at_ms = 0
+)
+SELECT b.slug AS bar, i.name, i.base_unit, i.available, i.threshold_base
+FROM ((SELECT * FROM tracked ORDER BY id LIMIT $1)
+      UNION (SELECT * FROM tracked WHERE available <= threshold_base ORDER BY id LIMIT $1)) i
+JOIN bars b ON b.id = i.bar_id ORDER BY i.id
 """
 _ALERTS: Final = """
 SELECT state AS status, count(*) AS count, min(opened_at_ms) AS oldest_at_ms
@@ -158,6 +164,8 @@ class StockLevels(msgspec.Struct, frozen=True):
     low: int
     uncounted: int
     all_of_them: int
+    at_threshold: int = 0
+    """The tracked ingredients at or below their threshold, including those that are out."""
 
 
 class IngredientLevel(msgspec.Struct, frozen=True):
@@ -191,6 +199,15 @@ class StockStatistics(msgspec.Struct, frozen=True):
     stock: StockLevels
     ingredients: tuple[IngredientLevel, ...]
     alerts: dict[str, Open]
+
+    @property
+    def omitted_count(self) -> int:
+        """The number of ingredients at or below their threshold that `ingredients` leaves out."""
+        listed = sum(
+            one.threshold_base is not None and one.available <= one.threshold_base
+            for one in self.ingredients
+        )
+        return max(0, self.stock.at_threshold - listed)  # stock can change between the queries
 
 
 class DatabaseStatistics:
@@ -240,7 +257,8 @@ class DatabaseStatistics:
         return await self._open(_QUEUED_ORDERS, list(open_statuses), *starts)
 
     async def look_at_stock(self, *, ingredients_max: int) -> StockStatistics:
-        """Returns stock levels and alerts across all bars. Scans every ingredient."""
+        """Returns stock levels and alerts across all bars, listing up to `ingredients_max` low
+        ingredients and as many of the oldest. Scans every ingredient."""
         return StockStatistics(
             stock=(await self._rows(StockLevels, _STOCK))[0],
             ingredients=await self._rows(IngredientLevel, _INGREDIENTS, ingredients_max),

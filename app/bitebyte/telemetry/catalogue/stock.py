@@ -6,11 +6,12 @@ from bitebyte.telemetry.definitions import Label, Scope
 from bitebyte.telemetry.registry import Registry
 
 INGREDIENTS_MAX: Final = 200
-"""Only this many tracked ingredients, oldest first, get their own series. Totals include all."""
+"""Series exist for this many low ingredients, and for this many of the oldest tracked ones whether
+or not they are low. Totals include all."""
 
 _INGREDIENT: Final = (
-    Label("bar", values_max=INGREDIENTS_MAX),
-    Label("ingredient", values_max=INGREDIENTS_MAX),
+    Label("bar", values_max=2 * INGREDIENTS_MAX),
+    Label("ingredient", values_max=2 * INGREDIENTS_MAX),
     Label("unit", ("ml", "g", "piece")),
 )
 
@@ -20,7 +21,8 @@ class StockMetrics:
         registry.begin("Stock")
         self.available = registry.gauge(
             "bitebyte_stock_available",
-            "Available stock of an ingredient: on hand minus reserved.",
+            "Available stock of an ingredient: on hand minus reserved. Reported for up to "
+            f"{INGREDIENTS_MAX} low ingredients, and for the {INGREDIENTS_MAX} oldest.",
             *_INGREDIENT,
             scope=Scope.REPLICATED,
         )
@@ -28,6 +30,11 @@ class StockMetrics:
             "bitebyte_stock_threshold",
             "Low-stock threshold. Staff are alerted at or below it.",
             *_INGREDIENT,
+            scope=Scope.REPLICATED,
+        )
+        self.omitted = registry.gauge(
+            "bitebyte_stock_omitted_low_ingredients",
+            "Ingredients at or below their threshold that have no series, because too many are.",
             scope=Scope.REPLICATED,
         )
         self.ingredients = registry.gauge(
