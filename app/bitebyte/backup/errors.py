@@ -18,6 +18,10 @@ class StoreReplaced(StoreUnavailable):
     """The location now holds a store with a different key, for example after a disk swap."""
 
 
+class StoreTaken(BackupError):
+    """The store holds the backups of an unrelated cluster, and nobody has asked to share it."""
+
+
 class WrongPassword(BackupError):
     """The password does not decrypt the store's key."""
 

@@ -10,11 +10,12 @@
     CLUSTER/head                          a Head: how far the log has been archived
     CLUSTER/origin                        an Origin, if the cluster was restored or recovered
     keys/ID                               an ArchivedKey, which decrypts secrets in the backups
+    owner                                 an Owner: the cluster that claimed the empty store
 
 CLUSTER is the cluster id in 16 hex digits, TIME is in UTC, and INDEX, FIRST and LAST are log
 indexes. Everything but the header is compressed and encrypted (`cipher`). A changed format gets a
 new version number, and is written only after a program that reads it has been released. `failed`,
-`head`, `origin` and `keys` are optional: older programs neither write nor read them.
+`head`, `origin`, `keys` and `owner` are optional: older programs neither write nor read them.
 """
 
 import re
@@ -33,6 +34,7 @@ FORMAT_VERSION: Final = 1
 HEADER_PATH: Final = "bitebyte-backup.json"
 REQUEST_PREFIX: Final = "request-"
 KEYS_FOLDER: Final = "keys"
+OWNER_PATH: Final = "owner"
 
 PART_BYTES_MAX: Final = 16 * 1024 * 1024
 """The uncompressed size limit of a part. Three copies must fit in a small machine's memory."""
@@ -123,6 +125,13 @@ class Origin(msgspec.Struct, frozen=True, kw_only=True):
     index: int
     """The last entry that it shares with its parent."""
     at_ms: int
+
+
+class Owner(msgspec.Struct, frozen=True, kw_only=True):
+    """Decides between new clusters that find the same store empty at the same time."""
+
+    format_version: int = FORMAT_VERSION
+    cluster_id: int
 
 
 class ArchivedKey(msgspec.Struct, frozen=True, kw_only=True):
@@ -237,7 +246,7 @@ def origin_path(cluster_id: int) -> str:
 
 
 def encode(
-    value: StoreHeader | Manifest | Verification | Failure | Head | Origin | ArchivedKey,
+    value: StoreHeader | Manifest | Verification | Failure | Head | Origin | Owner | ArchivedKey,
 ) -> bytes:
     """Encodes a record as indented JSON, so that people can read it."""
     return msgspec.json.format(msgspec.json.encode(value), indent=2)

@@ -13,7 +13,11 @@ from bitebyte.backup.reading import ArchivedLog, RestoreTarget, read_manifest, s
 from bitebyte.backup.store import BackupStore
 from bitebyte.backup.verification import compare
 from bitebyte.repository.database import Database
-from bitebyte.repository.maintenance.restoring import require_empty, restore_into
+from bitebyte.repository.maintenance.restoring import (
+    discard_unfinished_restore,
+    require_empty,
+    restore_into,
+)
 from bitebyte.repository.types import Identity
 
 
@@ -162,7 +166,7 @@ async def restore(
                 f"the log that follows backup {name.id} is archived up to entry {log.last_index},"
                 f" not {until.index}"
             )
-        await Database.clear_half_restored(dsn)
+        await discard_unfinished_restore(dsn)
         database = await Database.open(dsn)
         try:
             await require_empty(database, new)

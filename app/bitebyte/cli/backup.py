@@ -62,6 +62,14 @@ def create(
     as_json: AsJson = False,
     sealing_keys_file: KeysFile = None,
     generated_keys_file: GeneratedKeysFile = None,
+    share_store: Annotated[
+        bool,
+        typer.Option(
+            "--share-store",
+            help="Back up to a location that holds another cluster's backups, now and from now on. "
+            "Every restore from it must then choose a lineage.",
+        ),
+    ] = False,
 ) -> None:
     """Back up the bar, even while it is running.
 
@@ -78,6 +86,7 @@ def create(
     async def run() -> None:
         from bitebyte.backup.creation import create_backup
         from bitebyte.backup.key_archive import archive_keys
+        from bitebyte.backup.ownership import claim_store
         from bitebyte.backup.verification import verify_backup
         from bitebyte.repository.maintenance.backup_source import BackupSource
         from bitebyte.service.kernel.encryption_keys import BadKeys, SealingKeys, merge_keys
@@ -96,6 +105,8 @@ def create(
             place, password = await open_store(
                 store, password_file, home=database.home, may_begin=True
             )
+            if not share_store:
+                await claim_store(BackupSource(dsn), place)
             await archive_keys(place, keys)
             name = await create_backup(
                 BackupSource(dsn), place, now_ms=now_ms(), program_version=__version__

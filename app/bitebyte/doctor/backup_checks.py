@@ -17,6 +17,9 @@ def judge_backups(backups: Backups, *, is_running: bool) -> Finding:
     if backups.error is not None:
         text, _, remedy = backups.error.partition(". ")
         return problem(_ABOUT, f"unreachable: {text}", remedy or "Check the disk or the network")
+    if backups.refusal is not None:
+        text, _, remedy = backups.refusal.rpartition(". ")
+        return problem(_ABOUT, text, remedy)
     if backups.damaged is not None:
         text = f"backup {backups.damaged} or the log after it has failed verification"
         return problem(_ABOUT, text, f"See `bitebyte backup list`, then run {_CREATE}")

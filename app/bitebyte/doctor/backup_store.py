@@ -7,6 +7,7 @@ from typing import Final
 
 from bitebyte.backup.errors import BackupError
 from bitebyte.backup.inspection import read_health
+from bitebyte.backup.ownership import describe_refusal
 from bitebyte.backup.store import BackupStore
 from bitebyte.doctor.readings import Backups
 from bitebyte.service.cluster.health_summary import backups_of
@@ -40,7 +41,11 @@ async def _read(
         now_s = int(time.time())
         health = await read_health(store, cluster_id, now_s=now_s)
         is_behind = health.newest is not None and health.log_index < (applied_index or 0)
-        if not is_behind or health.damaged is not None or time.monotonic() > deadline_s:
+        owners = await store.cluster_ids()
+        # A node that may use the store writes to it within seconds. A stopped one has not decided.
+        is_refused = applied_index is not None and bool(owners) and cluster_id not in owners
+        is_settled = not (is_behind or is_refused) or health.damaged is not None
+        if is_settled or time.monotonic() > deadline_s:
             break
         await asyncio.sleep(_LOOK_EVERY_S)
     made_at_s = 0 if health.newest is None else health.newest.made_at_s
@@ -51,4 +56,5 @@ async def _read(
         is_late=judged is not None and judged.is_late,
         is_log_behind=is_behind,
         damaged=None if health.damaged is None else health.damaged.id,
+        refusal=describe_refusal(place, owners) if is_refused else None,
     )

@@ -100,6 +100,8 @@ class Backups:
     is_log_behind: bool = False
     damaged: str | None = None
     """The id of the newest backup, if it or the log after it is damaged."""
+    refusal: str | None = None
+    """Why the running node does not write to the store, if that is another cluster's."""
 
 
 @dataclass(frozen=True)

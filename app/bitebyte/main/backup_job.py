@@ -11,9 +11,10 @@ import structlog
 
 from bitebyte import __version__
 from bitebyte.backup.creation import create_backup
-from bitebyte.backup.errors import BackupDamaged, BackupNotFound
+from bitebyte.backup.errors import BackupDamaged, BackupNotFound, StoreTaken
 from bitebyte.backup.formats import BackupName, FoundBackup
 from bitebyte.backup.key_archive import archive_keys
+from bitebyte.backup.ownership import claim_store
 from bitebyte.backup.retention import apply_retention
 from bitebyte.backup.store import BackupStore, is_folder
 from bitebyte.backup.verification import verify_backup
@@ -61,6 +62,11 @@ class BackupStatusPublisher:
         """Records whether this member can reach the store."""
         self._tell(msgspec.structs.replace(self._known, is_unreachable=is_unreachable))
 
+    def note_taken(self, *, is_taken: bool) -> None:
+        """Records whether this member refuses the store because it is another cluster's."""
+        self._metrics.store_taken.set(int(is_taken))
+        self._tell(msgspec.structs.replace(self._known, is_store_taken=is_taken))
+
     def note_failed(self, at_s: int) -> None:
         """Records when this member's last attempt failed, or 0 if it succeeded."""
         self._tell(msgspec.structs.replace(self._known, failed_at_s=at_s))
@@ -83,24 +89,39 @@ class BackupMaker:
         self._node = node
         self._metrics = metrics
         self._store: BackupStore | None = None
+        self._is_claimed = False
         self._archived_keys: tuple[BackupStore, SealingKeys] | None = None
         self._opening = asyncio.Lock()
         self._making = asyncio.Lock()
         self.news = BackupStatusPublisher(node, metrics)
 
     async def store(self) -> BackupStore:
-        """Returns the store, opening it on first use."""
+        """Returns the store, opening and claiming it on first use."""
         place = self._plan.place
         async with self._opening:
             # An empty folder may be an unmounted disk, so only a user may create a store in one.
             self._store = self._store or await BackupStore.open_with_file(
                 place, self._plan.password_file, may_begin=not is_folder(place)
             )
-            return self._store
+            store = self._store
+            if not self._is_claimed:
+                await self._claim(store)
+            return store
+
+    async def _claim(self, store: BackupStore) -> None:
+        is_taken = False
+        try:
+            await claim_store(BackupSource(self._dsn), store)
+            self._is_claimed = store is self._store
+        except StoreTaken:
+            is_taken = True
+            raise
+        finally:
+            self.news.note_taken(is_taken=is_taken)
 
     def forget_store(self) -> None:
         """Makes the next call to `store` reopen it."""
-        self._store = None
+        self._store, self._is_claimed = None, False
 
     async def archive_new_keys(self, store: BackupStore) -> None:
         """Archives the encryption keys, unless this member has already put them in that store."""

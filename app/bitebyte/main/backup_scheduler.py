@@ -111,8 +111,8 @@ class BackupScheduler:
         await copies.look(turn)
 
     async def _open(self) -> BackupStore:
-        store = await self._maker.store()
         try:
+            store = await self._maker.store()
             await record_origin(BackupSource(self._dsn), store, self._node.identity.cluster_id)
         except StoreReplaced:
             self._maker.forget_store()

@@ -24,7 +24,8 @@ log = structlog.get_logger()
 async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
     """Restores the configured backup into the waiting member's database, as the only voter.
 
-    Raises RepositoryError. After a failure, a restarted process waits for the request again.
+    Raises RepositoryError. After a failure, a restarted process waits for the request again, or
+    calls `resume_restore` if the database already had its identity.
     """
     until = config.restore_until
     moment = RestoreTarget(None if until is None else int(until.timestamp() * 1000))
@@ -65,6 +66,16 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
         index=restored.index,
         sessions_ended=settled.sessions_ended,
     )
+
+
+async def resume_restore(config: NodeConfig, dsn: str) -> None:
+    """Finishes a restore that was interrupted before its cleanup had ended. A configured restore
+    starts over, because its target may have been corrected since. Raises RepositoryError."""
+    log.warning("node.restore_resumed")
+    if config.restore_backup is None:
+        await clean_up_restore(dsn)
+    else:
+        await begin_with_backup(config, dsn)
 
 
 async def _plan_rekeying(config: NodeConfig, archived: SealingKeys) -> Rekeying:

@@ -34,7 +34,7 @@ from bitebyte.main.allocator import keep_heap_trimmed, return_large_blocks
 from bitebyte.main.backup_job import BackupPlan
 from bitebyte.main.backup_scheduler import keeping_backups
 from bitebyte.main.bootstrap import BootstrapCoordinator
-from bitebyte.main.bootstrap_from_backup import begin_with_backup
+from bitebyte.main.bootstrap_from_backup import begin_with_backup, resume_restore
 from bitebyte.main.bootstrap_from_survivor import leave_lost_cluster
 from bitebyte.main.certificates import LOOK_EVERY_S, Certificates, renewing
 from bitebyte.main.database_probe import wait_until_restart_is_due
@@ -61,6 +61,7 @@ from bitebyte.main.volume_watch import VolumeWatch
 from bitebyte.repository.availability import is_server_lost
 from bitebyte.repository.database import Database
 from bitebyte.repository.errors import DatabaseUnavailable, RepositoryError
+from bitebyte.repository.maintenance.restoring import is_restore_unfinished
 from bitebyte.repository.maintenance.scrubbing import damage_in
 from bitebyte.repository.retirement import Contact
 from bitebyte.service.kernel.clock import Clock
@@ -250,6 +251,9 @@ class NodeProcess:
                     return StopReason.TOLD
             finally:
                 self._repair.note_server(dsn)
+            if await is_restore_unfinished(dsn):
+                async with without_member(http, "a backup is being restored"):
+                    await resume_restore(config, dsn)
             await leave_lost_cluster(config, dsn, certificates.peer)
             await stack.enter_async_context(
                 admin_listener(config, self._admin_app, certificates.admin)

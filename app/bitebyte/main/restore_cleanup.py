@@ -18,7 +18,11 @@ from bitebyte.node.node import Node
 from bitebyte.node.types import NodeError, NodeOptions
 from bitebyte.raft.messages import PeerMessage
 from bitebyte.repository.database import Database
-from bitebyte.repository.maintenance.restoring import all_webhooks, open_sessions
+from bitebyte.repository.maintenance.restoring import (
+    all_webhooks,
+    mark_restore_finished,
+    open_sessions,
+)
 from bitebyte.service.admin.key_rotation import rows_with_secrets
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.telemetry.metrics import Metrics
@@ -56,7 +60,8 @@ async def clean_up_restore(dsn: str, rekeying: Rekeying | None = None) -> Restor
         meter = NodeMeter(metrics.raft, metrics.peers)
         node = await build_node(identity, stored, database, NodeOptions(), meter)
         node.start(_NoLinks())
-        stack.push_async_callback(node.stop)
+        running = await stack.enter_async_context(contextlib.AsyncExitStack())
+        running.push_async_callback(node.stop)
         await _or_failure(
             node, node.progress.wait_flushed(stored.last_index, timeout_s=REPLAY_S_MAX)
         )
@@ -66,6 +71,8 @@ async def clean_up_restore(dsn: str, rekeying: Rekeying | None = None) -> Restor
         for begin in range(0, len(sessions), _AT_ONCE):
             await _or_failure(node, _end_sessions(node, sessions[begin : begin + _AT_ONCE]))
         moved = await _move_webhooks_on(node, await all_webhooks(dsn))
+        await running.aclose()  # the node must be done with the log's connection
+        await mark_restore_finished(database)
         return RestoreCleanup(len(sessions), moved)
 
 

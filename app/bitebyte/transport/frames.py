@@ -73,6 +73,8 @@ class BackupReport(msgspec.Struct, frozen=True):
     """When this member's last attempt at a full backup failed."""
     damaged_at_s: int = 0
     """The creation time of a backup that failed verification or whose log has a gap."""
+    is_store_taken: bool = False
+    """Whether the store is another cluster's. `is_unreachable` is then set too."""
 
 
 class HaltReport(msgspec.Struct, frozen=True):

@@ -11,6 +11,7 @@ from collections.abc import AsyncGenerator
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pyotp
 import pytest
@@ -22,12 +23,16 @@ from node_processes import CLUSTER_ID, ServedNode, joining, serving
 from structlog.testing import capture_logs
 
 from bitebyte.backup.key_archive import archive_keys, read_archived_keys
+from bitebyte.backup.ownership import claim_store
 from bitebyte.backup.store import BackupStore
 from bitebyte.config import load_node_config
 from bitebyte.home.folder import database_dir, read_identity
+from bitebyte.main import restore_cleanup
 from bitebyte.main.bootstrap_from_backup import begin_with_backup
 from bitebyte.repository.database import Database
 from bitebyte.repository.errors import RepositoryError
+from bitebyte.repository.maintenance.backup_source import BackupSource
+from bitebyte.repository.maintenance.restoring import is_restore_unfinished
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys, parse_keys
 from bitebyte_e2e.runbook_shell import of_page
@@ -53,6 +58,9 @@ class LostBar:
         await node.until_ready()
         await sign_in(Http(node.http), self.email, code=self.codes.at(int(time.time()) + 30))
         await sit_down(Http(node.http), self.slug, self.table)
+
+    async def open_store(self) -> BackupStore:
+        return await BackupStore.open_with_file(str(self.store), self.password_file)
 
     def run(self, folder: Path, *arguments: str) -> str:
         """Runs a backup command in a process of its own, and returns its standard error."""
@@ -133,12 +141,23 @@ def restoring(lost: LostBar, folder: Path) -> dict[str, Any]:
     }
 
 
-async def test_a_restored_cluster_reencrypts_with_its_own_key(
-    lost: LostBar, postgres_dsn: str, tmp_path: Path
+async def test_an_interrupted_restore_resumes_reencrypts_and_may_use_its_parents_store(
+    lost: LostBar, postgres_dsn: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     settings = restoring(lost, tmp_path) | {"generated_keys_file": key_file(tmp_path / "k", NEW)}
-    async with bootstrapped(tmp_path, postgres_dsn, **settings) as node:
+    options = joining(tmp_path, "owl-0", postgres_dsn, insecure_cookie=True, **settings)
+    database = await Database.open(postgres_dsn)
+    await database.join(CLUSTER_ID, "owl-0")
+    await database.close()
+    with monkeypatch.context() as patch:
+        patch.setattr(restore_cleanup, "_rekey", AsyncMock(side_effect=InterruptedError))
+        with pytest.raises(InterruptedError):
+            await begin_with_backup(load_node_config(**options), postgres_dsn)
+
+    async with serving(**options) as node:
         await lost.assert_works_on(node)
+    assert not await is_restore_unfinished(postgres_dsn), "a restart would discard new orders"
+    await claim_store(BackupSource(postgres_dsn), await lost.open_store())
     database = await Database.open(postgres_dsn)
     try:
         for kind in ("second_factor", "floor_plan"):

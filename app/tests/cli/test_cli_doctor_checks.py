@@ -167,6 +167,7 @@ def test_a_bar_that_runs_is_not_blamed_for_its_own_ports() -> None:
         (Backups(None, "Turn them on"), True, Level.WARNING, "off"),
         (Backups("/b"), True, Level.WARNING, "no verified backup"),
         (Backups("/b", error="there is no folder /b"), False, Level.PROBLEM, "unreachable"),
+        (Backups("/b", refusal="/b is taken. Share it"), True, Level.PROBLEM, "/b is taken"),
         (Backups("/b", age_s=60, damaged="x"), False, Level.PROBLEM, "failed verification"),
         (Backups("/b", age_s=300_000, is_late=True), True, Level.PROBLEM, "3 days old"),
         (Backups("/b", age_s=300_000, is_late=True), False, Level.WARNING, "stale"),

@@ -259,6 +259,7 @@ class ClusterState:
             is_unreachable=all(one.is_unreachable for one in live),
             failed_at_s=max((one.failed_at_s for one in live), default=0),
             damaged_at_s=max((one.damaged_at_s for one in live), default=0),
+            is_store_taken=any(one.is_store_taken for one in live),
         )
 
     def commit_index_of(self, member_id: int) -> int | None:

@@ -16,6 +16,7 @@ _PARENT = """
 SELECT old_cluster_id, last_index, (extract(epoch FROM recovered_at) * 1000)::bigint
 FROM recovery_history WHERE new_cluster_id = $1
 """
+_FORMER_CLUSTERS = "SELECT old_cluster_id FROM recovery_history"
 
 
 class Parent(msgspec.Struct, frozen=True):
@@ -67,6 +68,16 @@ class BackupSource:
             finally:
                 await connection.close()
         return None if row is None else Parent(*row)
+
+    async def former_cluster_ids(self) -> frozenset[int]:
+        """Returns the clusters that this database was restored or recovered from. Raises
+        DatabaseUnavailable."""
+        with reaching_the_database():
+            connection = await connect_view(self._dsn, "bitebyte backup")
+            try:
+                return frozenset(row[0] for row in await connection.fetch(_FORMER_CLUSTERS))
+            finally:
+                await connection.close()
 
     async def open_snapshot(self) -> PostgresSnapshotReader:
         """Opens a snapshot of the current state. Close it soon, because it holds back vacuum.

@@ -1,7 +1,8 @@
 """Restores a backup into the database of a new cluster's first member.
 
 The state is installed as a snapshot, and the later entries are appended for the member to apply
-when it starts. The identity is written last, together with the single-voter configuration.
+when it starts. The identity is written last, together with the single-voter configuration and
+a mark that the restore is unfinished, which stays until the restored state has been cleaned up.
 """
 
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Sequence
@@ -22,6 +23,11 @@ from bitebyte.repository.types import Identity, SnapshotMeta
 _SET_FORMER: Final = """
 INSERT INTO member_identity (cluster_id, member_id, name) VALUES ($1, $2, $3)
 """
+
+# The mark is a table, so that it can be read before the schema is migrated.
+_MARK_UNFINISHED: Final = "CREATE TABLE unfinished_restore ()"
+_IS_UNFINISHED: Final = "SELECT to_regclass('unfinished_restore') IS NOT NULL"
+_UNMARK: Final = "DROP TABLE IF EXISTS unfinished_restore"
 
 _OPEN_SESSIONS: Final = "SELECT token_hash FROM sessions WHERE ended_at_ms IS NULL"
 
@@ -91,6 +97,38 @@ async def restore_into(
             _SET_FORMER, former.cluster_id, former.member_id, new.name
         )
         await force_new_cluster(database, report, stored, new)
+        await database.log_writer.execute(_MARK_UNFINISHED)
+
+
+async def is_restore_unfinished(dsn: str) -> bool:
+    """Returns whether a backup was restored here but not cleaned up. Raises DatabaseUnavailable."""
+    with reaching_the_database():
+        connection = await connect_view(dsn, "bitebyte restore")
+        try:
+            return bool(await connection.fetchval(_IS_UNFINISHED))
+        finally:
+            await connection.close()
+
+
+async def mark_restore_finished(database: Database) -> None:
+    """Lets the restored member serve. Raises DatabaseUnavailable."""
+    with reaching_the_database():
+        await database.log_writer.execute(_UNMARK)
+
+
+async def discard_unfinished_restore(dsn: str) -> None:
+    """Empties the database if it holds an interrupted restore, which has never served anyone.
+    Raises DatabaseInUse or DatabaseUnavailable."""
+    if await is_restore_unfinished(dsn):
+        database = await Database.open(dsn)
+        try:
+            with reaching_the_database():
+                async with database.log_writer.transaction():
+                    await database.log_writer.execute("DELETE FROM member_identity")
+                    await database.log_writer.execute(_UNMARK)
+        finally:
+            await database.close()
+    await Database.clear_half_restored(dsn)
 
 
 async def open_sessions(dsn: str) -> tuple[str, ...]:

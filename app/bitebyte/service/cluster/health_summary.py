@@ -16,7 +16,7 @@ BACKUP_LATE_S: Final = 36 * 3600
 LOG_BEHIND_S: Final = 300
 """The log is copied every few seconds. This matches the BackupLogBehind alert."""
 
-BackupProblem = Literal["unreachable", "damaged", "failed"]
+BackupProblem = Literal["unreachable", "damaged", "failed", "store_taken"]
 
 
 class Machine(msgspec.Struct, frozen=True):
@@ -85,7 +85,7 @@ def backups_of(told: BackupReport | None, *, now_ms: int) -> Backups | None:
 def _problem_of(told: BackupReport) -> BackupProblem | None:
     """Returns the current problem. A later verified backup by any member clears a failure."""
     if told.is_unreachable:
-        return "unreachable"
+        return "store_taken" if told.is_store_taken else "unreachable"
     if told.damaged_at_s and told.damaged_at_s >= told.made_at_s:
         return "damaged"
     return "failed" if told.failed_at_s > told.made_at_s else None

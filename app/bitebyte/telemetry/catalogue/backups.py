@@ -19,6 +19,10 @@ class BackupMetrics:
             "Time up to which all confirmed writes are archived. Reported by the archiving member; "
             "0 on a member that has not archived since it started.",
         )
+        self.store_taken = registry.gauge(
+            "bitebyte_backup_store_taken",
+            "1 if this member does not write to the backup store because it is another cluster's.",
+        )
         self.attempts = registry.counters(
             "bitebyte_backup_attempts_total",
             "Full backups attempted by this member, by outcome.",

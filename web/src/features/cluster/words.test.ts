@@ -59,6 +59,7 @@ it("tells a missed backup from one that was tried out", () => {
 
 it.each([
   ["unreachable", "Backups have stopped"],
+  ["store_taken", "another installation"],
   ["damaged", "failed verification"],
   ["failed", "didn’t finish"],
 ] as const)("warns of %s backups even if none is known, as after a restart", (problem, words) => {

@@ -74,6 +74,11 @@ export function tellBackups({ backups }: Upkeep, nowMs: number): Told {
   const { last_at: lastAt, is_late: isLate, log_behind_since: behindSince, problem } = backups;
   if (problem === "unreachable")
     return { tone: "bad", text: t`Backups have stopped. Check that the backup drive is connected and isn’t full.` };
+  if (problem === "store_taken")
+    return {
+      tone: "bad",
+      text: t`Nothing is backed up: the backup location belongs to another installation. Choose another location.`,
+    };
   if (problem === "damaged")
     return {
       tone: "bad",
