@@ -12,7 +12,7 @@ from bitebyte_deploy.images import plan_images
 from bitebyte_deploy.options import Options, parse_options
 from bitebyte_deploy.sample_menu import Administrator, find_administrator, stock
 from bitebyte_deploy.subprocesses import require
-from bitebyte_deploy.target import find_target, load_command, storage_warning
+from bitebyte_deploy.target import find_target, load_command, node_architectures, storage_warning
 from bitebyte_kubectl.kubectl import Failure, Kubectl
 from bitebyte_operator.resources.naming import HTTP_PORT, Manifest
 
@@ -37,7 +37,7 @@ def deploy(options: Options) -> None:
         _confirm(target.context)
 
     print("\nPreparing the images ...", flush=True)
-    images.provide()
+    images.provide(node_architectures(target))
     print("Deploying the operator and its CRDs ...", flush=True)
     operator.apply()
     wait_for_operator(target.kubectl)
@@ -50,7 +50,7 @@ def deploy(options: Options) -> None:
         print(f"  {stock(target.kubectl, cluster, administrator)}")
     _print_address(target.kubectl, cluster)
     if administrator:
-        _print_sign_in(target.kubectl, administrator)
+        _print_sign_in(target.kubectl, cluster, administrator)
 
 
 def _confirm(context: str) -> None:
@@ -77,12 +77,36 @@ def _print_address(kubectl: Kubectl, cluster: Manifest) -> None:
             print(f"           then deploy again with ingress.tlsSecretName: {name}-tls in VALUES.")
     elif ingress:
         print(f"Address    http://{ingress['host']} (sign-in there needs ingress.tlsSecretName)")
+    if ingress:
+        print(f"DNS        {dns_advice(kubectl, name, ingress['host'])}")
     print(f"{'Or' if ingress else 'Address':<10} http://127.0.0.1:8080, while this command runs:")
     print(f"           {kubectl.line('port-forward', f'pod/{name}-0', f'8080:{HTTP_PORT}')}")
 
 
-def _print_sign_in(kubectl: Kubectl, administrator: Administrator) -> None:
+def dns_advice(kubectl: Kubectl, name: str, host: str) -> str:
+    """Says where the host name must point, from the address that the Ingress has been given."""
+    status = (kubectl.get("ingress", name) or {}).get("status", {})
+    entries = status.get("loadBalancer", {}).get("ingress", [])
+    if addresses := [one.get("ip") or one["hostname"] for one in entries]:
+        return f"Point {host} at {' or '.join(addresses)}."
+    return (
+        f"Point {host} at your ingress controller. None has given the Ingress an address yet;"
+        f" check that one is installed, then see: {kubectl.line('get', 'ingress', name)}"
+    )
+
+
+def _print_sign_in(kubectl: Kubectl, cluster: Manifest, administrator: Administrator) -> None:
     print(f"Email      {administrator.email}")
+    host = cluster["spec"].get("ingress", {}).get("host")
+    reset = kubectl.line(
+        *("exec", f"{cluster['metadata']['name']}-0", "--container=node", "--"),
+        *("bitebyte", "account", "reset", administrator.email),
+        f"--site-url={f'https://{host}' if host else 'http://127.0.0.1:8080'}",
+    )
+    if administrator.is_older_than_secret:
+        print("Password   The one that you had before. If it is lost, this prints a reset link:")
+        print(f"           {reset}")
+        return
     # Redirected output usually ends up in a log.
     if sys.stdout.isatty():
         print(f"Password   {administrator.password} (initial)")
@@ -90,6 +114,7 @@ def _print_sign_in(kubectl: Kubectl, administrator: Administrator) -> None:
         secret = f"secret/{administrator.secret_name}"
         read = kubectl.line("get", secret, "--output=jsonpath={.data.password}")
         print(f"Password   {read} | base64 --decode")
+    print(f"Reset      {reset}")
 
 
 if __name__ == "__main__":

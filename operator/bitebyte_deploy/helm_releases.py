@@ -17,6 +17,9 @@ from bitebyte_kubectl.kubectl import CallFailed, Failure, Kubectl
 from bitebyte_operator.resources.naming import OPERATOR_APP, Manifest
 
 FIRST_ADMINISTRATOR: Final = {"email": "admin@example.com", "bar": "Night Owl"}
+TRIAL_CPU: Final = "100m"
+"""The request of each container in a new cluster. With the chart's 250m, three members and the
+operator need 1,600m, and a minikube with two CPUs has about 1,250m free."""
 READY_TIMEOUT_S: Final = 600
 """The guide's timeout, which is enough to pull the images and restart every member."""
 
@@ -73,7 +76,7 @@ def plan_releases(target: Target, options: Options) -> tuple[Release, Release]:
     if options.name in installed:
         earlier = json.loads(_helm(target, "get", "values", options.name, "--output=json"))
     else:
-        settings |= _default_administrator(values)
+        settings |= _default_administrator(values) | _trial_requests(values)
     # An existing Ingress without TLS may be behind a load balancer, so only HOST changes it.
     is_chosen = any("trialCertificate" in _section(one, "ingress") for one in (values, earlier))
     if not is_chosen and (options.host or not _section(earlier, "ingress").get("host")):
@@ -149,6 +152,15 @@ def _default_administrator(values: object) -> dict[str, str]:
         f"administrator.{key}": value
         for key, value in FIRST_ADMINISTRATOR.items()
         if not given & {key, "secretName"}
+    }
+
+
+def _trial_requests(values: object) -> dict[str, str]:
+    parents = {"resources": values, "postgres.resources": _section(values, "postgres")}
+    return {
+        f"{key}.requests.cpu": TRIAL_CPU
+        for key, parent in parents.items()
+        if not _section(parent, "resources")
     }
 
 

@@ -3,6 +3,7 @@
 import os
 import shutil
 import tempfile
+from collections.abc import Set
 from dataclasses import dataclass
 from typing import Final
 
@@ -40,13 +41,29 @@ class Images:
             return f"{source}, push to {self.registry}"
         return f"{source}, load with {' '.join(self.load)}"
 
-    def provide(self) -> None:
-        """Builds and delivers the images as planned. Raises Failure."""
+    def provide(self, node_architectures: Set[str] = frozenset()) -> None:
+        """Builds and delivers the images as planned. Raises Failure, before delivering anything,
+        if no node can run them."""
         if not self.builder:
+            if node_architectures:
+                needed = " and ".join(sorted(node_architectures))
+                print(f"  The registry's images are not checked. The nodes are {needed}.")
             return
         if not self.tag:
             run(*_MAKE, "images", f"BUILDER={self.builder}")
-        self.deliver(self.tag or output(*_MAKE, "image-tag").strip())
+        tag = self.tag or output(*_MAKE, "image-tag").strip()
+        if node_architectures:
+            for component in COMPONENTS:
+                image = f"{repository(component)}:{tag}"
+                check_architecture(image, self._architecture(image), node_architectures)
+        self.deliver(tag)
+
+    def _architecture(self, image: str) -> str:
+        if self.builder == "buildah":
+            words = ("inspect", "--type=image", "--format={{.OCIv1.Architecture}}")
+        else:
+            words = ("image", "inspect", "--format={{.Architecture}}")
+        return output(self.builder, *words, image).strip()
 
     def deliver(self, tag: str) -> None:
         """Pushes or loads the builder's images with this tag. Raises Failure."""
@@ -67,6 +84,22 @@ class Images:
             elif ARCHIVE in self.load:
                 output(self.builder, "save", "--output", archive, image)
             run(*({ARCHIVE: archive, IMAGE: image}.get(word, word) for word in self.load))
+
+
+def check_architecture(image: str, architecture: str, nodes: Set[str]) -> None:
+    """Raises Failure if no node can run the image, and prints a warning if only some can."""
+    others = " and ".join(sorted(nodes - {architecture}))
+    if architecture not in nodes:
+        raise Failure(
+            f"{image} is built for {architecture}, but the nodes are {others}. Nothing was"
+            " installed. Run this on a machine with the nodes' architecture, or push matching"
+            " images and name them with REGISTRY and TAG"
+        )
+    if others:
+        print(
+            f"  Warning: {image} cannot run on the {others} nodes. Set nodeSelector to"
+            f" {{kubernetes.io/arch: {architecture}}} in VALUES and OPERATOR_VALUES."
+        )
 
 
 def plan_images(options: Options, load: tuple[str, ...]) -> Images:

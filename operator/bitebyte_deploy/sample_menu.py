@@ -17,7 +17,8 @@ from bitebyte.demo.errors import DemoError
 from bitebyte.demo.stock_file import parse_stock, stock_csv
 from bitebyte.service.bars.slugs import spell_slug
 from bitebyte_kubectl.kubectl import Failure, Kubectl
-from bitebyte_operator.resources.naming import HTTP_PORT, Manifest
+from bitebyte_operator.administrator import GENERATE_PASSWORD
+from bitebyte_operator.resources.naming import APP, HTTP_PORT, Manifest
 
 UNFINISHED: Final = "bitebyte.io/stocking"
 """Annotates the BarCluster while stocking is in progress, so that a later run can finish it."""
@@ -33,6 +34,8 @@ class Administrator:
     email: str
     password: str = field(repr=False)
     bar: str
+    is_older_than_secret: bool = False
+    """Whether the site's data predates the Secret, so that the Secret's password does not apply."""
 
 
 def find_administrator(kubectl: Kubectl, cluster: Manifest) -> Administrator | None:
@@ -46,11 +49,28 @@ def find_administrator(kubectl: Kubectl, cluster: Manifest) -> Administrator | N
         base64.b64decode(secret["data"].get(key, "")).decode().strip()
         for key in ("email", "password", "bar")
     )
-    return Administrator(name, email, password, bar)
+    return Administrator(name, email, password, bar, _has_older_data(kubectl, cluster, secret))
+
+
+def _has_older_data(kubectl: Kubectl, cluster: Manifest, secret: Manifest) -> bool:
+    """Applies the rule of the chart's notes. A password that the user chose may well be the old
+    one."""
+    spec, name = cluster["spec"], cluster["metadata"]["name"]
+    if GENERATE_PASSWORD not in secret["metadata"].get("annotations", {}):
+        return False
+    if spec.get("bootstrap", {}).get("recovery") or spec.get("backup", {}).get("restore"):
+        return True
+    selector = f"app.kubernetes.io/name={APP},app.kubernetes.io/instance={name}"
+    return any(
+        claim["metadata"]["creationTimestamp"] < secret["metadata"]["creationTimestamp"]
+        for claim in kubectl.list("persistentvolumeclaims", selector)
+    )
 
 
 def stock(kubectl: Kubectl, cluster: Manifest, owner: Administrator) -> str:
     """Adds the sample menu and stock, and returns a summary message. Raises Failure."""
+    if owner.is_older_than_secret:
+        return "Skipped: the site has data from an earlier install or a backup."
     with _forwarded(kubectl, f"{cluster['metadata']['name']}-0") as url:
         api = PublicApi([url], deadline_s=DEADLINE_S, stopping=threading.Event())
         try:

@@ -14,6 +14,7 @@ from bitebyte_kubectl.kubectl import Failure, Kubectl
 ARCHIVE: Final = "{archive}"
 IMAGE: Final = "{image}"
 """Placeholders in a load command: the path of the saved image, or its name."""
+_ARCHITECTURE: Final = "kubernetes.io/arch"
 
 
 @dataclass(frozen=True)
@@ -72,3 +73,12 @@ def storage_warning(target: Target) -> str:
         "minikube's default StorageClass does not support several nodes."
         " Choose another: see docs/installing/kubernetes-clusters.md#minikube"
     )
+
+
+def node_architectures(target: Target) -> frozenset[str]:
+    """Returns the nodes' CPU architectures, or none if the user may not list nodes."""
+    try:
+        nodes = target.kubectl.list("nodes", _ARCHITECTURE)
+    except Failure:
+        return frozenset()
+    return frozenset(node["metadata"]["labels"][_ARCHITECTURE] for node in nodes)

@@ -722,7 +722,7 @@ spec:
                         Where requests are routed. Leader sends them to the leader pod and follows
                         an election within a second. Read balances them across ready pods, but a
                         failed node keeps receiving traffic until Kubernetes detects the failure (20
-                        to 40 s).
+                        to 40 s). Without a quorum no pod is ready, so with Read even the menu is down.
                     annotations:
                       type: object
                       maxProperties: 64

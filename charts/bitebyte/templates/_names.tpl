@@ -58,3 +58,21 @@ appVersion. Tags and label values cannot contain "+".
 {{ (.Values.administrator).secretName | default "" }}
 {{- end -}}
 {{- end }}
+
+{{/*
+"true" if the site's data predates the administrator's Secret, as after a restore or a reinstall on
+kept volumes. The account then has its old password, not the generated one.
+*/}}
+{{- define "bitebyte.hasOlderData" -}}
+{{- $name := include "bitebyte.name" . -}}
+{{- $isOlder := or ((.Values.bootstrap).recovery).store (and (.Values.backup).store (.Values.backup).restore) -}}
+{{- $secret := lookup "v1" "Secret" .Release.Namespace (include "bitebyte.administratorSecret" .) -}}
+{{- $since := dig "metadata" "creationTimestamp" "" $secret -}}
+{{- range get (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "") "items" | default list -}}
+{{- $isOwn := regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name -}}
+{{- if and $isOwn (not .metadata.deletionTimestamp) (or (not $since) (lt .metadata.creationTimestamp $since)) -}}
+{{- $isOlder = true -}}
+{{- end -}}
+{{- end -}}
+{{- if $isOlder }}true{{ end -}}
+{{- end -}}

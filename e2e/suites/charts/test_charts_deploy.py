@@ -3,13 +3,18 @@
 import re
 from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 import pytest
 
+from bitebyte_deploy.__main__ import dns_advice
 from bitebyte_deploy.helm_releases import plan_releases
+from bitebyte_deploy.images import check_architecture
 from bitebyte_deploy.options import Options, parse_options
-from bitebyte_deploy.target import find_target, load_command, storage_warning
+from bitebyte_deploy.target import find_target, load_command, node_architectures, storage_warning
 from bitebyte_e2e.api_server import ApiServer, running_api_server
+from bitebyte_e2e.charts.helm import Helm, only
+from bitebyte_e2e.charts.operands import operands
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_kubectl.kubectl import Failure
 
@@ -77,6 +82,52 @@ def test_minikube_is_recognized_by_its_nodes(server: ApiServer, shell: UserShell
     assert storage_warning(target) == ""
     server.call("POST", "/api/v1/nodes", {"metadata": node | {"name": "lab-m02"}})
     assert "does not support several nodes" in storage_warning(target)
+
+
+def test_a_new_install_fits_a_minikube_with_two_cpus(shell: UserShell, helm4: Helm) -> None:
+    """Counts every pod at once: the operator with its rollout's extra pod, hooks and the test."""
+    _, release = plan_releases(find_target(Options()), Options())
+    values: dict[str, Any] = {}
+    for path, value in release.settings.items():
+        *parents, key = path.split(".")
+        section = values
+        for name in parents:
+            section = section.setdefault(name, {})
+        section[key] = value
+    objects = helm4.objects("bitebyte", values, with_tests=True)
+    objects += [*operands(only(objects, "BarCluster")), *helm4.objects("bitebyte-operator")]
+    requested_m = 0
+    for one in objects:
+        if one["kind"] in {"Deployment", "StatefulSet", "Job", "Pod"}:
+            pod = one["spec"].get("template", one)["spec"]
+            count = {"StatefulSet": 3, "Deployment": one["spec"].get("replicas", 1) + 1}
+            for container in (*pod.get("initContainers", ()), *pod["containers"]):
+                cpu = container["resources"]["requests"]["cpu"]
+                requested_m += count.get(one["kind"], 1) * int(cpu.removesuffix("m"))
+    assert 700 <= requested_m <= 1250
+
+
+def test_images_are_compared_with_the_nodes(
+    server: ApiServer, shell: UserShell, capsys: pytest.CaptureFixture[str]
+) -> None:
+    node = {"name": "arm", "labels": {"kubernetes.io/arch": "arm64"}}
+    server.call("POST", "/api/v1/nodes", {"metadata": node})
+    nodes = node_architectures(find_target(Options()))
+    check_architecture("app", "arm64", nodes)
+    assert capsys.readouterr().out == ""
+    with pytest.raises(Failure, match="built for amd64, but the nodes are arm64"):
+        check_architecture("app", "amd64", nodes)
+    check_architecture("app", "amd64", nodes | {"amd64"})
+    assert "{kubernetes.io/arch: amd64}" in capsys.readouterr().out
+
+
+def test_the_host_is_pointed_at_the_address_of_the_ingress(shell: UserShell) -> None:
+    kubectl = find_target(Options(namespace="default")).kubectl
+    kubectl.run("create", "ingress", "owl", "--rule=bar.example.com/=owl:80")
+    assert "at your ingress controller" in dns_advice(kubectl, "owl", "bar.example.com")
+    status = '--patch={"status":{"loadBalancer":{"ingress":[{"ip":"192.0.2.7"}]}}}'
+    kubectl.run("patch", "ingress/owl", "--subresource=status", "--type=merge", status)
+    assert dns_advice(kubectl, "owl", "bar.example.com") == "Point bar.example.com at 192.0.2.7."
 
 
 def test_a_release_of_another_chart_is_not_replaced(shell: UserShell, tmp_path: Path) -> None:

@@ -6,6 +6,7 @@ import contextlib
 import json
 import shlex
 import shutil
+import time
 from collections.abc import Generator, Iterator
 from pathlib import Path
 from typing import Any
@@ -199,6 +200,34 @@ def test_new_alerts_get_standard_severities_and_installed_ones_keep_theirs(
     operator.server.call("PUT", f"{rules}/{rule['metadata']['name']}", rule)
     assert upgrade() == (["page", "ticket", "info"], True)
     assert upgrade(info="warning") == (["page", "ticket", "warning"], False)
+
+
+def test_the_notes_offer_the_generated_password_only_if_the_data_is_newer(
+    operator: Cluster,
+) -> None:
+    def offers_password(name: str, **values: Any) -> bool:
+        values["administrator"] = {"email": "ada@example.org"}
+        notes = operator.run("upgrade", "--install", name, BAR, "--namespace", "bar", values=values)
+        assert f"exec {name}-0 --container node -- bitebyte account reset 'ada@" in notes
+        return f"get secret {name}-administrator" in notes
+
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+
+    def add_claim(name: str) -> str:
+        claim = {"metadata": {"name": f"data-{name}-0"}, "spec": spec}
+        path = "/api/v1/namespaces/bar/persistentvolumeclaims"
+        return operator.server.call("POST", path, claim)["metadata"]["creationTimestamp"]
+
+    name = f"fresh-{operator.helm.binary.name}"
+    assert offers_password(name)
+    claimed_at = add_claim(name)
+    assert offers_password(name), "an upgrade keeps the Secret"
+    operator.run("uninstall", name, "--namespace", "bar")
+    wait_until(lambda: time.strftime("%FT%TZ", time.gmtime()) > claimed_at, what="the next second")
+    assert not offers_password(name)
+    assert not offers_password(name), "an upgrade does not make the new password valid"
+    recovery = {"store": "s3://backups/bar", "secretName": "backups"}
+    assert not offers_password("copy", bootstrap={"recovery": recovery})
 
 
 def test_a_bar_is_accepted_and_scaled_as_the_notes_say(operator: Cluster) -> None:

@@ -67,6 +67,10 @@ def test_notes_follow_the_values(helm4: Helm) -> None:
     assert "https://bar.example.com" in trial
     assert "--set ingress.tlsSecretName=night-owl-tls" in trial
     assert "port-forward" not in reached
+    assert "get ingress night-owl" in reached
+    assert "including the menu" not in reached
+    balanced = {"ingress": {"host": "bar.example.com", "backend": "Read"}}
+    assert "including the menu" in helm4.notes("bitebyte", balanced)
     assert "port-forward pod/night-owl-0" in helm4.notes("bitebyte")
     assert "kubectl --namespace bar scale" in helm4.notes("bitebyte")
     assert "--set replicas=3" in helm4.notes("bitebyte", {"replicas": 5})

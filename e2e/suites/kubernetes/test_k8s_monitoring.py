@@ -230,4 +230,5 @@ def test_a_low_stock_alert_reaches_alertmanager(cluster: BarCluster) -> None:
     assert alert["labels"]["barcluster"] == cluster.name
     assert alert["annotations"]["summary"] == "Low stock: Absinthe"
     assert alert["annotations"]["description"].startswith("1500 ml left.\nCheck Stock on the site")
+    assert alert["labels"]["severity"] == "warning"
     assert [one["name"] for one in alert["receivers"]] == ["bar"]

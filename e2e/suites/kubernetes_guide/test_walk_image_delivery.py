@@ -15,6 +15,7 @@ from bitebyte_deploy.options import Options
 from bitebyte_deploy.target import ARCHIVE
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import wait_until
+from bitebyte_kubectl.kubectl import Failure
 
 TAG = "delivery-test"
 NAMES = [f"{repository(component)}:{TAG}" for component in COMPONENTS]
@@ -64,7 +65,11 @@ def test_images_are_pushed_under_the_registrys_path(
 
 def test_archives_carry_the_names_that_the_charts_request(builder: str, tmp_path: Path) -> None:
     keep = ("cp", "--backup=numbered", ARCHIVE, str(tmp_path))
-    plan_images(Options(builder=builder, tag=TAG), keep).provide()
+    images = plan_images(Options(builder=builder, tag=TAG), keep)
+    with pytest.raises(Failure, match="but the nodes are s390x"):
+        images.provide({"s390x"})
+    assert not any(tmp_path.iterdir())
+    images.provide({"amd64", "arm64"})
     names: list[str] = []
     for file in tmp_path.iterdir():
         with tarfile.open(file) as archive:

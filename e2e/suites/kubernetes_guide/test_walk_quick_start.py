@@ -33,9 +33,10 @@ def test_one_command_opens_a_stocked_bar_and_is_safe_to_repeat(
     with step("make deploy"):
         shown = shell.run(f"{of_page(QUICK_START, 'make deploy')} <<< y")
         say(shown)
-    printed = dict(re.findall(r"^(Email|Password) +(.+)$", shown, re.MULTILINE))
+    printed = dict(re.findall(r"^(Email|Password|Reset) +(.+)$", shown, re.MULTILINE))
     password = shell.run(printed["Password"])
     assert password not in shown
+    assert "http://127.0.0.1:8080/" in shell.run(printed["Reset"])
     tag = night_owl.get()["spec"]["image"].rpartition(":")[2]
     again = f"make deploy CONTEXT=bitebyte TAG={tag}"
 
@@ -64,6 +65,7 @@ def test_one_command_opens_a_stocked_bar_and_is_safe_to_repeat(
         values.write_text("networkPolicy: {httpFrom: {kubernetes.io/metadata.name: ingress}}")
         shown = helm3_shell.run(f"{again} VALUES={values} HOST=bar.example.com")
         assert "https://bar.example.com" in shown
+        assert "Point bar.example.com at" in shown
         stored = "kubectl --namespace bar get secret night-owl-trial-tls --output=jsonpath"
         pem = shell.run(f"{stored}='{{.data.tls\\.crt}}' | base64 --decode")
         wait_until(
