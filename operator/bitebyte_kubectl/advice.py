@@ -227,6 +227,7 @@ ADVICE: Final[dict[str, Advice]] = {
     ),
     "BackupNotReported": Advice("The backup status appears once a leader reports it."),
     "BackupStoreUnusable": _BACKUPS_FAIL,
+    "BackupStoreTaken": _BACKUPS_FAIL,
     "BackupFailed": _BACKUPS_FAIL,
     "BackupDamaged": _BACKUPS_FAIL,
     "BackupOverdue": _BACKUPS_FAIL,

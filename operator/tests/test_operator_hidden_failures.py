@@ -77,6 +77,7 @@ def test_a_cluster_is_ready_only_after_its_first_verified_backup() -> None:
     ("health", "reason"),
     [
         ({"problem": "unreachable"}, "BackupStoreUnusable"),
+        ({"problem": "store_taken"}, "BackupStoreTaken"),
         ({"problem": "failed"}, "BackupFailed"),
         ({"problem": "damaged", "made_at_ms": 1000}, "BackupDamaged"),
         ({"is_late": True, "made_at_ms": 1000}, "BackupOverdue"),

@@ -63,8 +63,7 @@ async def test_a_new_cluster_says_why_it_does_not_write_until_the_store_is_share
     shutil.copytree(RELEASED_STORE, store)
     (store / "0000000000001267").rename(store / "00000000000000aa")
     password_file.write_text(PASSWORD)
-    before, everything = set(store.rglob("*")), Metrics()
-    metrics = everything.backups
+    before, metrics = set(store.rglob("*")), Metrics().backups
     plan = BackupPlan(str(store), password_file, hour=5, kept_days=30)
 
     async def create(*flags: str) -> str:
@@ -96,7 +95,7 @@ async def test_a_new_cluster_says_why_it_does_not_write_until_the_store_is_share
             found = await asyncio.to_thread(read, plan.place, password_file, cluster_id, 1)
             assert found.refusal == requests.ask("key", 1).reason
             assert set(store.rglob("*")) == before
-            assert "bitebyte_backup_store_taken 1" in everything.registry.render().decode()
+            assert metrics.store_taken.get() == 1
 
             assert await create("--share-store") == ""
             await until(lambda: problem() is None and any(store.glob("*/head")), "archiving")

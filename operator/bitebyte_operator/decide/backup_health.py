@@ -9,7 +9,14 @@ from bitebyte_operator.model.observed import BackupHealth
 from bitebyte_operator.model.status import BACKED_UP
 
 FAILURE_REASONS: Final = frozenset(
-    {"BackupStoreUnusable", "BackupFailed", "BackupDamaged", "BackupOverdue", "BackupLogBehind"}
+    {
+        "BackupStoreUnusable",
+        "BackupStoreTaken",
+        "BackupFailed",
+        "BackupDamaged",
+        "BackupOverdue",
+        "BackupLogBehind",
+    }
 )
 
 _SEE_LOG: Final = "The members log the cause as backup.not_made."
@@ -68,6 +75,12 @@ def _failure(health: BackupHealth, store: str, secret_name: str) -> ConditionSta
             f"spec.backup.endpoint, and the credentials and password in Secret {secret_name}."
         )
         return ConditionState("False", "BackupStoreUnusable", f"{text} {_SEE_LOG}")
+    if health.problem == "store_taken":
+        text = (
+            f"Nothing is being backed up: {store} belongs to another cluster. Choose another "
+            "spec.backup.store, or run `bitebyte backup create --share-store` in a member's pod."
+        )
+        return ConditionState("False", "BackupStoreTaken", text)
     if health.problem == "damaged":
         text = f"The newest backup in {store}, or the log after it, is damaged."
         return ConditionState("False", "BackupDamaged", f"{text} A member will make a new backup.")

@@ -118,7 +118,7 @@ class BackupHealth(msgspec.Struct, frozen=True, kw_only=True):
     is_late: bool = False
     log_behind_since_ms: int | None = None
     problem: str | None = None
-    """`unreachable`, `damaged` or `failed`."""
+    """`unreachable`, `store_taken`, `damaged` or `failed`."""
 
 
 class EncryptionHealth(msgspec.Struct, frozen=True, kw_only=True):

@@ -276,7 +276,7 @@ export type BackupsAnswer = {
     /**
      * Problem
      */
-    problem: 'unreachable' | 'damaged' | 'failed' | null;
+    problem: 'unreachable' | 'damaged' | 'failed' | 'store_taken' | null;
 };
 
 /**
