@@ -14,7 +14,7 @@ from bitebyte.backup.store import BackupStore
 from bitebyte.backup.verification import compare
 from bitebyte.repository.database import Database
 from bitebyte.repository.maintenance.restoring import (
-    discard_unfinished_restore,
+    disown_unfinished_restore,
     require_empty,
     restore_into,
 )
@@ -115,6 +115,7 @@ async def restore_first_intact(
     new: Identity,
     allow_partial: bool,
     is_named: bool,
+    replaces_unfinished: bool = False,
 ) -> Restored:
     """Tries `restore` on each name, skipping damaged backups: an older one plus the log will do."""
     skipped: list[str] = []
@@ -128,6 +129,7 @@ async def restore_first_intact(
                 new=new,
                 allow_partial=allow_partial,
                 is_named=is_named,
+                replaces_unfinished=replaces_unfinished,
             )
         except LogGap as error:
             error.args = ("; ".join((*skipped, str(error))),)
@@ -148,13 +150,14 @@ async def restore(
     new: Identity,
     allow_partial: bool = False,
     is_named: bool = True,
+    replaces_unfinished: bool = False,
 ) -> Restored:
     """Restores up to `until` into an empty database, with `new` as the new cluster's only member.
 
     The log is validated before the database is touched, and the snapshot before it is installed.
     Raises LogGap if the log has a gap, unless `allow_partial` accepts what precedes it (see
     `fetch_intact`). Also raises other BackupErrors, or RepositoryError if the database is not empty
-    or fails.
+    or fails. With `replaces_unfinished`, a restore that was never cleaned up counts as empty.
     """
     manifest = await read_manifest(store, name)
     with ArchivedLog(store, manifest.index) as log:
@@ -166,7 +169,9 @@ async def restore(
                 f"the log that follows backup {name.id} is archived up to entry {log.last_index},"
                 f" not {until.index}"
             )
-        await discard_unfinished_restore(dsn)
+        if replaces_unfinished:
+            await disown_unfinished_restore(dsn)
+        await Database.clear_half_restored(dsn)
         database = await Database.open(dsn)
         try:
             await require_empty(database, new)

@@ -134,6 +134,7 @@ def restore(
                 new=new,
                 allow_partial=allow_partial,
                 is_named=backup is not None,
+                replaces_unfinished=True,
             )
             settled = await clean_up_restore(dsn, rekeying)
         if database.home is not None:

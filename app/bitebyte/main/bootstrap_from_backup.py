@@ -48,6 +48,7 @@ async def begin_with_backup(config: NodeConfig, dsn: str) -> None:
             new=new,
             allow_partial=config.restore_allow_partial,
             is_named=wanted is not None,
+            replaces_unfinished=True,
         )
     except (BackupError, OSError) as error:
         raise RepositoryError(

@@ -116,9 +116,9 @@ async def mark_restore_finished(database: Database) -> None:
         await database.log_writer.execute(_UNMARK)
 
 
-async def discard_unfinished_restore(dsn: str) -> None:
-    """Empties the database if it holds an interrupted restore, which has never served anyone.
-    Raises DatabaseInUse or DatabaseUnavailable."""
+async def disown_unfinished_restore(dsn: str) -> None:
+    """Removes the owner of a restore that was not cleaned up, and so has never served anyone, for
+    `clear_half_restored` to drop it. Raises DatabaseInUse or DatabaseUnavailable."""
     if await is_restore_unfinished(dsn):
         database = await Database.open(dsn)
         try:
@@ -128,7 +128,6 @@ async def discard_unfinished_restore(dsn: str) -> None:
                     await database.log_writer.execute(_UNMARK)
         finally:
             await database.close()
-    await Database.clear_half_restored(dsn)
 
 
 async def open_sessions(dsn: str) -> tuple[str, ...]:
