@@ -44,6 +44,7 @@ nav:
       - Managed settings: docs/operating/managed-settings.md
       - Menu: docs/running-a-bar/menu.md
       - Your shelf and the classics: docs/running-a-bar/shelf.md
+      - Plan a party: docs/running-a-bar/party.md
       - Menu import and export: docs/running-a-bar/menu-files.md
       - Column mapping: docs/running-a-bar/file-columns.md
       - Modifiers and happy hours: docs/running-a-bar/choices-and-prices.md

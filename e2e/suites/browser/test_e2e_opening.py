@@ -1,4 +1,4 @@
-"""A host's first evening on phones, from registering to the second bottle of gin."""
+"""A host's first evening on phones, from registering to running out of gin, and the next party."""
 
 import re
 from contextlib import ExitStack, closing
@@ -13,6 +13,7 @@ from bitebyte_e2e.client import Client
 from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.shelf_steps import add_classics, correction, low_stock_strip, tick_bottles
 from bitebyte_e2e.site_steps import add_to_order, expect_status
+from bitebyte_e2e.staff_steps import choose_action
 from bitebyte_e2e.thumb import Thumb
 
 pytestmark = pytest.mark.shared_cluster
@@ -21,16 +22,29 @@ MINUTES_MAX = 3
 ALLERGEN_STEP_S_MAX = 30
 HOST_TAPS_MAX = 22
 GUEST_TAPS_MAX = 5
+PARTY_TAPS_MAX = 20
+POUR_TAPS_MAX = 2
 BOTTLES = (
     *("Gin", "Vodka", "White rum", "Bourbon", "Triple sec", "Campari", "Red vermouth"),
     *("Soda water", "Tonic water", "Cola", "Orange juice", "Angostura bitters"),
 )
 DRINKS = 14
+MORE_BOTTLES = (
+    *("Lemon juice", "Caster sugar", "Sugar syrup", "Mint"),
+    *("Cranberry juice", "Cognac", "Ginger beer"),
+)
+FULL_MENU_DRINKS = 40
+PARTY_DRINKS = (
+    *("Negroni", "Gin and Tonic", "Margarita", "Daiquiri"),
+    *("Mojito", "Cuba Libre", "Tom Collins", "Cosmopolitan"),
+)
 GIN_DRINKS = ("Gin and Tonic", "Negroni")
 TABLET = ViewportSize(width=820, height=1180)
 MONEY = re.compile(r"[$€£¥]|\d[.,]\d\d|Total|Pay at|normally|margin")
 SHARE_SHEET = "navigator.share = async (shared) => { window.shared = shared; }"
 """Stands in for the phone's share sheet, which a headless browser lacks."""
+WITHOUT_HTTPS = "delete navigator.share; delete Navigator.prototype.clipboard"
+"""Removes what a page on loopback has, and one on a home network lacks."""
 
 
 def photograph(person: Person, name: str) -> None:
@@ -221,6 +235,101 @@ def confirm_seltzer(owner: Person, url: str) -> None:
     expect(page.get_by_role("checkbox", name="Soda water Harbour seltzer")).to_be_checked()
 
 
+def grow_menu(url: str) -> None:
+    """Adds bottles, and classics until the menu has `FULL_MENU_DRINKS`."""
+    bar = "/bars/a-ming-de-jiu-ba"
+    with Client(url) as client:
+        client.sign_in(email="ming@opening.example", password=PASSWORD)
+        client.expect(200, "PATCH", f"{bar}/shelf", json={"add": MORE_BOTTLES, "track": True})
+        classics = client.expect(200, "GET", f"{bar}/shelf")["classics"]
+        new = [one["id"] for one in classics if not (one["missing"] or one["listed"])]
+        count = FULL_MENU_DRINKS - sum(one["listed"] for one in classics)
+        new.sort(key=lambda name: name not in PARTY_DRINKS)
+        drinks = [{"id": name, "price": "8"} for name in new[:count]]
+        client.expect(200, "POST", f"{bar}/classics", json={"drinks": drinks})
+
+
+def plan_party(host: Person, thumb: Thumb) -> None:
+    """Goes from the full menu to the party's shopping list, menu and card."""
+    page = host.page
+    thumb.tap(page.get_by_role("link", name="Menu", exact=True))
+    expect(page.get_by_test_id("bar-drink")).to_have_count(FULL_MENU_DRINKS)
+    host.shoot("party-0-drinks")
+    thumb.tap(page.get_by_role("button", name="Plan a party"))
+    for drink in PARTY_DRINKS:
+        row = page.get_by_test_id("bar-drink").filter(has=page.get_by_text(drink, exact=True))
+        thumb.tap(row.get_by_role("checkbox"))
+    selected = page.get_by_role("group", name="Selected drinks")
+    thumb.tap(selected.get_by_role("button", name="Plan a party"))
+    thumb.type(page.get_by_label("Number of guests"), "24")
+    expect(page.get_by_test_id("party-size")).to_contain_text("72 drinks")
+    photograph(host, "party-1-list")
+    thumb.tap(page.get_by_role("button", name="Share list"))
+    expect(page.get_by_label("Still to buy")).to_have_value(re.compile(r"- Lime: \d+.pieces"))
+    thumb.tap(page.get_by_role("button", name="Copy list"))
+    expect(page.get_by_text("List copied.")).to_be_visible()
+    thumb.tap(page.get_by_role("dialog").get_by_role("button", name="Close"))
+    thumb.tap(page.get_by_role("button", name="Start party menu"))
+    thumb.tap(page.get_by_role("button", name="Menu card"))
+    card = page.get_by_role("dialog").get_by_test_id("menu-card")
+    expect(card.get_by_role("listitem")).to_have_count(len(PARTY_DRINKS))
+    expect(card.get_by_role("img", name="QR code for")).to_have_js_property("complete", value=True)
+    host.shoot("party-2-card")
+    thumb.tap(page.get_by_role("button", name="Print"))
+
+
+def shop_and_pour(host: Person) -> None:
+    page = host.page
+    limes = page.get_by_role("checkbox", name=re.compile(r"^Lime \d"))
+    for is_bought in (True, False, True):
+        limes.tap()
+        expect(limes).to_have_attribute("aria-busy", "false")
+        expect(limes).to_be_checked(checked=is_bought)
+        page.reload()
+        expect(limes).to_be_checked(checked=is_bought)
+
+    page.get_by_role("link", name=re.compile("^Orders")).tap()
+    thumb = Thumb(page)
+    thumb.tap(page.get_by_role("button", name="Pour a drink"))
+    daiquiri = page.get_by_role("dialog").get_by_role("button", name="Daiquiri")
+    expect(daiquiri).to_be_visible()
+    host.shoot("party-3-pour")
+    thumb.tap(daiquiri)
+    expect(page.get_by_text("Poured: Daiquiri")).to_be_visible()
+    assert thumb.taps <= POUR_TAPS_MAX
+    host.shoot("party-4-poured")
+    page.get_by_role("button", name="Pour a drink").tap()
+    page.get_by_role("button", name="Undo last pour: Daiquiri").tap()
+    expect(page.get_by_text("Pour undone: Daiquiri")).to_be_visible()
+
+
+def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> None:
+    grow_menu(url)
+    page, thumb = host.page, Thumb(host.page)
+    page.add_init_script(WITHOUT_HTTPS)
+    page.set_viewport_size(ViewportSize(width=PHONE[0], height=PHONE[1]))
+    page.goto("/work/a-ming-de-jiu-ba")
+    plan_party(host, thumb)
+    print(f"{thumb.taps} taps to the party")
+    assert thumb.taps <= PARTY_TAPS_MAX
+    for paper in ("A4", "Letter"):
+        pdf = page.pdf(format=paper, path=artifacts_dir / f"menu-card-{paper}.pdf")
+        assert len(re.findall(rb"/Type\s*/Page\b", pdf)) == 1
+    page.get_by_role("dialog").get_by_role("button", name="Close").tap()
+    expect(guest.page.get_by_test_id("drink")).to_have_count(len(PARTY_DRINKS))
+    shop_and_pour(host)
+
+    page.set_viewport_size(TABLET)
+    page.goto("/work/a-ming-de-jiu-ba/shopping")
+    expect(page.get_by_test_id("party-size")).to_be_visible()
+    photograph(host, "party-5-tablet")
+    choose_action(page, "Change drinks")
+    expect(page.get_by_role("group", name="Selected drinks")).to_contain_text("8 selected")
+    host.shoot("party-6-tablet-drinks")
+    page.get_by_role("button", name="Back to full menu").tap()
+    expect(guest.page.get_by_text("Black Russian", exact=True)).to_be_attached()
+
+
 def test_a_host_opens_a_bar_and_runs_out_of_gin_while_the_leader_fails(
     chromium: Browser, cluster: Cluster, artifacts_dir: Path
 ) -> None:
@@ -277,4 +386,5 @@ def test_a_host_opens_a_bar_and_runs_out_of_gin_while_the_leader_fails(
         photograph(host, "opening-7-drinks")
         restock(host)
         confirm_seltzer(host, here)
+        throw_party(host, noor, here, artifacts_dir)
         assert host.complaints == []

@@ -1,11 +1,16 @@
 import { t } from "@lingui/core/macro";
 import { getRouteApi } from "@tanstack/react-router";
+import { useState } from "react";
+import { Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
 import { MovementsView } from "~/features/stock/movements-view";
+import { PartyPage } from "~/features/stock/party-view";
 import { PastView } from "~/features/stock/past-view";
 import { ShoppingPage } from "~/features/stock/shopping-view";
 import { StockPage } from "~/features/stock/stock-view";
 import { StocktakeView } from "~/features/stock/stocktake-view";
+import { MenuCardButton } from "~/features/tables/menu-card";
+import { isPlanned, usePartyPlan } from "~/lib/party-plan";
 
 const route = getRouteApi("/work/$bar");
 const movementsRoute = getRouteApi("/work/$bar/stock/$ingredientId");
@@ -36,8 +41,24 @@ export function StocktakeRoute() {
   );
 }
 
+/** While a party is planned, its list comes first. */
 export function ShoppingRoute() {
-  return <ShoppingPage bar={route.useParams().bar} />;
+  const { bar } = route.useParams();
+  const query = usePartyPlan(bar);
+  const [isRestocking, setIsRestocking] = useState(false);
+  const plan = query.data;
+  if (plan === undefined)
+    return (
+      <StaffPage title={t`Shopping list`} back={toStock(bar)}>
+        <Loaded query={query} label={t`Loading shopping list`}>
+          {() => null}
+        </Loaded>
+      </StaffPage>
+    );
+  if (!isPlanned(plan)) return <ShoppingPage bar={bar} />;
+  if (isRestocking) return <ShoppingPage bar={bar} onShowParty={() => setIsRestocking(false)} />;
+  const card = <MenuCardButton bar={bar} productIds={plan.product_ids} />;
+  return <PartyPage bar={bar} plan={plan} card={card} onShowRestocking={() => setIsRestocking(true)} />;
 }
 
 export function PastStockRoute() {

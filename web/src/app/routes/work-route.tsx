@@ -3,6 +3,7 @@ import { getRouteApi, Outlet, useMatchRoute } from "@tanstack/react-router";
 import { lazy, Suspense, useState } from "react";
 import { RequireSession } from "~/app/require-session";
 import { StaffNavigation } from "~/app/staff/navigation";
+import { RegisterChoices } from "~/app/staff/register-choices";
 import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
@@ -17,6 +18,7 @@ import { BarsToday } from "~/features/own-bars/bars-today";
 import { IdleLock } from "~/features/staff/idle-lock";
 import { BillRequestLinks } from "~/features/tabs/bill-requests";
 import { OutboxStrip } from "~/features/tabs/paying/outbox-strip";
+import { PourButton } from "~/features/tabs/register/pour";
 import { UnsentStrip } from "~/features/tabs/register/unsent-strip";
 import { useBar } from "~/lib/bar";
 import { useBarTimezone } from "~/lib/bar-timezone";
@@ -126,6 +128,7 @@ export function BoardRoute() {
   const isOwner = useIsOwner(bar);
   const notices = (
     <>
+      <PourButton bar={bar} Choices={RegisterChoices} />
       <ClockLine />
       {isOwner && <ClusterLine />}
       <BillRequestLinks bar={bar} />

@@ -9,7 +9,7 @@ import { ConfirmDialog, type Confirmation } from "~/components/confirm-button";
 import { Icon } from "~/components/icon";
 import styles from "./actions.module.css";
 
-export type Destination = Pick<LinkProps, "to" | "params" | "search" | "target">;
+export type Destination = Pick<LinkProps, "to" | "params" | "search" | "hash" | "target">;
 
 /** A link to follow or a function to call. */
 export type Target = { link: Destination; onAction?: never } | { link?: never; onAction(): void };

@@ -12,6 +12,7 @@ import { useDrinks, type Moved, type Product, type Report } from "./api";
 import { DrinksTable } from "./drinks-table";
 import { MovedDrinks } from "./moved-drinks";
 import { groupBySection } from "./order";
+import { PartyNotice, PlanPartyButton } from "./party-planning";
 import { SelectionBar, type Selection } from "./selection-bar";
 import { useSelection } from "./use-selection";
 
@@ -61,6 +62,7 @@ function FilteredDrinks({
   return (
     <>
       <MovedDrinks bar={bar} products={products} moved={moved} />
+      <PartyNotice bar={bar} isOwner={isOwner} selection={selection} />
       <FilterBar>
         <Search label={t`Find a drink`} value={query} onChange={setQuery} />
         {isOwner && <Button onClick={ids ? close : selection.open}>{ids ? t`Cancel` : t`Select`}</Button>}
@@ -93,6 +95,7 @@ function FilteredDrinks({
             )
           }
         >
+          <PlanPartyButton bar={bar} productIds={selected.map(({ id }) => id)} />
           {selectionActions?.({ products: selected, close })}
         </SelectionBar>
       )}

@@ -30,7 +30,7 @@ function describePurchase({ packs, pack_unit: unit, quantity }: PurchaseAnswer):
 const isTicked = ([draft]: DraftState, item: PurchaseAnswer) => draft.lines.some(({ id }) => id === item.ingredient_id);
 
 /** What to buy, in the packs that it is sold in. Ticked items become the next delivery. */
-export function ShoppingPage({ bar }: { bar: string }) {
+export function ShoppingPage({ bar, onShowParty }: { bar: string; onShowParty?: (() => void) | undefined }) {
   const [days, setDays] = useState("7");
   const [isSharing, setIsSharing] = useState(false);
   const list = useShoppingList(bar, Number(days));
@@ -45,6 +45,7 @@ export function ShoppingPage({ bar }: { bar: string }) {
       back={{ label: t`Back to stock`, link: { to: "/work/$bar/stock", params: { bar } } }}
       primary={<DeliveryButton bar={bar} state={state} />}
       menu={[
+        onShowParty && { label: t`View party`, onAction: onShowParty },
         { label: t`Share list`, isDisabled: left.length === 0, onAction: () => setIsSharing(true) },
         { label: t`Import a delivery`, link: { to: "/work/$bar/import/$kind", params: { bar, kind: "delivery" } } },
       ]}
@@ -121,7 +122,7 @@ function Purchases({ bar, list, state }: { bar: string; list: ShoppingList; stat
   );
 }
 
-function ToMake({ bar, due }: { bar: string; due: BatchDueAnswer[] }) {
+export function ToMake({ bar, due }: { bar: string; due: BatchDueAnswer[] }) {
   const [openId, setOpenId] = useState("");
   const open = useIngredients(bar).data?.find(({ id }) => id === openId);
   return (

@@ -101,7 +101,7 @@ function CodeAndLink({ bar, table, readAt, origin }: InvitationProps & { origin:
 }
 
 /** Creates one table for the whole bar: at once at home, and on request at a venue, which may want its own. */
-function FirstTable({ bar }: { bar: string }) {
+export function FirstTable({ bar }: { bar: string }) {
   const isHome = useIsHome(bar);
   const { mutate, isIdle, isError, isPending, error } = useCreateTable(bar);
   useEffect(() => {

@@ -1,0 +1,113 @@
+import { t } from "@lingui/core/macro";
+import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
+import { receiveDelivery, reverseDelivery, updateIngredient } from "~/client/sdk.gen";
+import type { PartyBoughtAnswer, PartyItemAnswer, PartyPurchaseAnswer } from "~/client/types.gen";
+import { Button } from "~/components/button";
+import { Check } from "~/components/staff/form";
+import { List, ListRow } from "~/components/staff/list";
+import { Hint, Section } from "~/components/staff/section";
+import { showToast } from "~/components/toasts";
+import { unwrap } from "~/lib/api";
+import { noteNews } from "~/lib/bar-news";
+import { formatLocale } from "~/lib/language";
+import { partyPlanKey, type PartyPlan } from "~/lib/party-plan";
+import { describeError } from "~/lib/problem";
+import { formatQuantity } from "~/lib/quantity";
+import { useIsOwner } from "~/lib/session";
+import { guardTaps } from "~/lib/tap-guard";
+import { ShareList } from "./share-list";
+import { ToMake } from "./shopping-view";
+import { formatPurchase } from "./shopping-words";
+
+type Item = PartyPurchaseAnswer | PartyBoughtAnswer;
+
+/** "2 bottles (1.4 l)", "12 limes" or "400 g". */
+function describeAmount({ packs, pack_unit: unit, quantity }: PartyItemAnswer): string {
+  if (packs === null || unit === null) return quantity.base === 0 ? "" : formatPurchase(quantity);
+  const whole = formatQuantity({ amount: String(packs), unit });
+  return unit === "bottle" ? `${whole} (${formatPurchase(quantity)})` : whole;
+}
+
+/** What to buy, make and check for the party. A ticked item is on the shelf at once. */
+export function PartyList({ bar, plan }: { bar: string; plan: PartyPlan }) {
+  const [isSharing, setIsSharing] = useState(false);
+  // A ticked item keeps its place, so that the next tap hits the row that it was meant for.
+  const items = [...plan.bought, ...plan.to_buy].toSorted((a, b) => a.name.localeCompare(b.name, formatLocale()));
+  const keyOf = ({ ingredient_id: id }: Item, at: number) =>
+    `${id} ${at - items.findIndex((one) => one.ingredient_id === id)}`;
+  const lines = [
+    ...plan.to_buy.map((item) => `${item.name}: ${describeAmount(item)}`),
+    ...plan.to_check.map((item) => {
+      const [name, amount] = [item.name, describeAmount(item)];
+      return t`${name}: ${amount}, unless there is enough at home`;
+    }),
+  ];
+  return (
+    <>
+      <Section
+        title={t`Shopping list`}
+        hint={plan.to_buy.length > 0 ? t`Tick an item to put it on the shelf.` : t`Nothing to buy`}
+        action={lines.length > 0 && <Button onClick={() => setIsSharing(true)}>{t`Share list`}</Button>}
+      >
+        <div ref={guardTaps} className="stack">
+          {items.map((item, at) => (
+            <div key={keyOf(item, at)} data-testid="party-item">
+              <Purchase bar={bar} item={item} />
+            </div>
+          ))}
+        </div>
+      </Section>
+      {plan.to_make.length > 0 && <ToMake bar={bar} due={plan.to_make} />}
+      {plan.to_check.length > 0 && (
+        <Section title={t`Check that you have enough`} hint={t`These are in stock, but their amounts aren’t tracked.`}>
+          <List>
+            {plan.to_check.map((item) => (
+              <ListRow key={item.ingredient_id} title={item.name} end={describeAmount(item)} />
+            ))}
+          </List>
+        </Section>
+      )}
+      {isSharing && <ShareList lines={lines} onClose={() => setIsSharing(false)} />}
+    </>
+  );
+}
+
+/** Receives an item as a delivery, or reverses that. Both can be repeated safely. */
+async function toggle(bar: string, item: Item): Promise<void> {
+  const { ingredient_id, quantity } = item;
+  // Reversing a delivery does not mark an untracked ingredient as out again.
+  if ("delivery_id" in item && !item.is_tracked)
+    await unwrap(updateIngredient({ path: { ingredient_id }, body: { is_out: true } }));
+  const call =
+    "delivery_id" in item
+      ? reverseDelivery({ path: { bar, delivery_id: item.delivery_id } })
+      : receiveDelivery({
+          path: { bar },
+          headers: { "Idempotency-Key": item.idempotency_key },
+          body: { lines: [{ ingredient_id, amount: quantity.amount, unit: quantity.unit }] },
+        });
+  await unwrap<unknown>(call);
+  noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+}
+
+function Purchase({ bar, item }: { bar: string; item: Item }) {
+  const queryClient = useQueryClient();
+  const isOwner = useIsOwner(bar);
+  const change = useMutation({
+    mutationFn: (sent: Item) => toggle(bar, sent),
+    onError: (error) => showToast(describeError(error), { isBad: true }),
+    onSettled: () => queryClient.invalidateQueries({ queryKey: partyPlanKey(bar) }),
+  });
+  const isBought = "delivery_id" in item;
+  return (
+    <Check
+      checked={change.isPending ? !("delivery_id" in change.variables) : isBought}
+      aria-busy={change.isPending}
+      disabled={change.isPending || (isBought && !isOwner)}
+      onChange={() => change.mutate(item)}
+    >
+      {item.name} <Hint>{describeAmount(item)}</Hint>
+    </Check>
+  );
+}

@@ -1,0 +1,44 @@
+import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { getPartyPlan, planParty } from "~/client/sdk.gen";
+import type { PartyPlanAnswer, PartyPlanPatch } from "~/client/types.gen";
+import { showToast } from "~/components/toasts";
+import { unwrap } from "~/lib/api";
+import { noteNews, readNotOlder } from "~/lib/bar-news";
+import { describeError } from "~/lib/problem";
+import { useRefreshOn } from "~/lib/refresh-on";
+import { showPushed } from "~/lib/refresh-queries";
+
+export type PartyPlan = PartyPlanAnswer;
+
+/** The drinks list starts choosing the party's drinks when its address has this fragment. */
+export const CHOOSE_DRINKS_HASH = "party";
+
+export const partyPlanKey = (bar: string) => ["party-plan", bar];
+
+export const isPlanned = (plan: PartyPlan | undefined) => plan !== undefined && plan.product_ids.length > 0;
+
+/** The bar's party and its shopping list, kept current by the live stream. */
+export function usePartyPlan(bar: string) {
+  const queryKey = partyPlanKey(bar);
+  useRefreshOn(bar, /^(menu|stock)\./, queryKey);
+  return useQuery({
+    queryKey,
+    queryFn: () => readNotOlder(bar, (headers) => unwrap(getPartyPlan({ path: { bar }, headers }))),
+  });
+}
+
+/** Changes the named fields of the plan. Changes are sent one after another, so the last one wins. */
+export function useChangePartyPlan(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    scope: { id: `party-plan ${bar}` },
+    mutationFn: async (body: PartyPlanPatch) => {
+      const call = planParty({ path: { bar }, body });
+      const plan = await unwrap(call);
+      noteNews(bar, (await call).response?.headers.get("BiteByte-Index"));
+      return plan;
+    },
+    onSuccess: (plan) => showPushed(queryClient, partyPlanKey(bar), () => plan),
+    onError: (error) => showToast(describeError(error), { isBad: true }),
+  });
+}
