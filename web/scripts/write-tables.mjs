@@ -42,3 +42,10 @@ export type FaultCode = keyof Faults;
 export type FaultValues = { [Code in FaultCode]: Faults[Code][number] };
 `,
 );
+writeFileSync(
+  join(folder, "tastes.gen.ts"),
+  `${HEAD}/** The tags that are tastes, and their words by language. The first word is the label, and search accepts them all. */
+export const TASTES: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
+${rowsOf(document["x-tastes"])}};
+`,
+);

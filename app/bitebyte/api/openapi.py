@@ -30,6 +30,7 @@ from bitebyte.api.routes.inventory import (
 from bitebyte.api.routes.menu import (
     arrangement,
     bottle_lists,
+    bulk_edits,
     choices,
     favourites,
     guest_menu,
@@ -60,6 +61,7 @@ from bitebyte.api.schemas.fields import REQUIRED_MARK
 from bitebyte.domain.kernel.currencies import EXPONENTS
 from bitebyte.domain.kernel.languages import LANGUAGES
 from bitebyte.domain.orders.status import RECALLS, OrderStatus, next_statuses
+from bitebyte.read_models.tastes import TASTES
 
 DESCRIPTION = """\
 Fault-tolerant ordering for home bars and small venues. Any node can serve any request.
@@ -128,6 +130,7 @@ def build_api(*, is_lazy: bool = False) -> FastAPI:
         images,
         arrangement,
         party_plan,
+        bulk_edits,
         translations,
         shelf,
         bottle_lists,
@@ -173,6 +176,7 @@ def openapi_document() -> dict[str, Any]:
         for status in OrderStatus
     ]
     document["x-languages"] = list(LANGUAGES)
+    document["x-tastes"] = TASTES
     document["x-fault-codes"] = values_by_code()
     schemas = document["components"]["schemas"]
     problem = TypeAdapter(ProblemAnswer).json_schema(

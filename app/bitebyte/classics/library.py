@@ -57,6 +57,9 @@ class Classic(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     method: str
     recipe: tuple[Line, ...] = ()
     aliases: tuple[str, ...] = ()
+    glass: str = ""
+    garnish: str = ""
+    tastes: tuple[str, ...] = ()
 
 
 class Library(msgspec.Struct, frozen=True):
@@ -65,7 +68,7 @@ class Library(msgspec.Struct, frozen=True):
     kinds: Mapping[str, Kind]
     classics: Mapping[str, Classic]
     names: Mapping[str, Mapping[str, str]]
-    """Section, drink and kind names by language, where they differ from the English."""
+    """Section, drink, kind, glass and garnish names by language, where not the English ones."""
     descriptions: Mapping[str, Mapping[str, str]]
     """Drink descriptions in the languages other than English."""
     methods: Mapping[str, Mapping[str, str]]
@@ -80,6 +83,13 @@ class Library(msgspec.Struct, frozen=True):
 
     def description_in(self, language: str, classic: Classic) -> str:
         return self.descriptions[classic.name].get(language, classic.description)
+
+    def garnish_in(self, language: str, classic: Classic) -> str:
+        return classic.garnish and self.name_in(language, classic.garnish)
+
+    def garnish_allergens(self, classic: Classic) -> tuple[str, ...]:
+        kind = self.kinds.get(classic.garnish)
+        return () if kind is None else kind.allergens or ()
 
 
 @functools.cache

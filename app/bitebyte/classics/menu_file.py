@@ -46,6 +46,18 @@ def words_entry(known: Library, classic: Classic, language: str) -> Entry:
     return {**words(language), "translations": others}
 
 
+def serving_entry(classic: Classic, language: str, *, has_garnish: bool = True) -> Entry:
+    """Returns the glass, method and garnish in `language`, and the tastes as tags."""
+    known = library()
+    garnish = known.garnish_in(language, classic) if has_garnish else ""
+    return {
+        "glass": known.name_in(language, classic.glass),
+        "method": known.methods[classic.method][language],
+        "tags": list(classic.tastes),
+        **({"garnish": garnish} if garnish else {}),
+    }
+
+
 def line_entry(line: Line, ingredient: str, volume_unit: VolumeUnit = "ml") -> Entry:
     """Returns a recipe line's entry. Ounces are rounded to quarters."""
     amount, unit = line.quantity.amount, line.quantity.unit
@@ -62,11 +74,13 @@ def drink_entry(
     language: str,
     volume_unit: VolumeUnit,
     is_declared: Mapping[str, bool],
+    has_garnish: bool = True,
 ) -> Entry:
     """Returns the drink as made from the bar's own bottles. `is_declared` is keyed by bottle name.
 
     The library can warn of an allergen but never rules one out: the typical allergens of an
-    undeclared bottle are listed on the drink, and its label stays incomplete.
+    undeclared bottle are listed on the drink, and its label stays incomplete. So are those of a
+    garnish that is not in the recipe.
     """
     suspected = {
         allergen
@@ -75,10 +89,12 @@ def drink_entry(
         if not is_declared[bottle.name]
         for allergen in bottle.kind.allergens or ()
     }
+    if has_garnish and all(pour.line.kind.name != found.classic.garnish for pour in found.pours):
+        suspected.update(library().garnish_allergens(found.classic))
     return {
         **words_entry(library(), found.classic, language),
         "price_minor": price_minor,
-        "method": library().methods[found.classic.method][language],
+        **serving_entry(found.classic, language, has_garnish=has_garnish),
         "allergens": sorted(suspected),
         "recipe": [_pour_entry(pour, volume_unit) for pour in found.pours],
     }

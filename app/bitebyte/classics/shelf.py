@@ -1,5 +1,6 @@
 """Works out which classics a shelf can make, and which purchase would unlock the most."""
 
+import functools
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 import msgspec
@@ -152,15 +153,21 @@ def purchases(matches: Iterable[Match], shelf: Shelf) -> list[Purchase]:
 
 def listed_as(product_names: Iterable[str]) -> set[str]:
     """Returns the English names of the classics among these product names, in any language."""
+    return {found.name for name in product_names if (found := classic_named(name)) is not None}
+
+
+def classic_named(product_name: str) -> Classic | None:
+    """Returns the classic with this name or alias, in any language."""
+    return _classics_by_words().get(tuple(search_words(product_name)))
+
+
+@functools.cache
+def _classics_by_words() -> dict[tuple[str, ...], Classic]:
     known = library()
-    listed = {tuple(search_words(name)) for name in product_names}
     return {
-        name
+        tuple(search_words(spelling)): classic
         for name, classic in known.classics.items()
-        if any(
-            tuple(search_words(spelling)) in listed
-            for spelling in {*known.spellings(name), *classic.aliases}
-        )
+        for spelling in (*known.spellings(name), *classic.aliases)
     }
 
 

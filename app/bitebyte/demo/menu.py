@@ -6,7 +6,7 @@ from collections.abc import Mapping
 import msgspec
 
 from bitebyte.classics.library import Kind, library
-from bitebyte.classics.menu_file import line_entry, menu_entry, words_entry
+from bitebyte.classics.menu_file import line_entry, menu_entry, serving_entry, words_entry
 from bitebyte.demo.choices import CHOICE_NAMES, CHOICES
 from bitebyte.demo.stock_file import parse_stock, priced_classics, stock_csv
 
@@ -43,6 +43,7 @@ def menu_document(currency: str, words: MenuWords) -> dict[str, object]:
             classic.section,
             {
                 **words_entry(known, classic, "en"),
+                **serving_entry(classic, "en"),
                 "price": price,
                 "recipe": [line_entry(line, line.kind.name) for line in classic.recipe],
                 **({"choices": CHOICES[classic.name]} if classic.name in CHOICES else {}),
@@ -78,10 +79,11 @@ def text_translations(words: MenuWords) -> dict[str, object]:
 
 
 def _texts() -> list[str]:
-    """Returns the English names of the menu's sections and ingredients."""
+    """Returns the English names of the menu's sections, glasses and ingredients."""
     classics = [classic for classic, _ in priced_classics()]
     sections = [classic.section for classic in classics]
-    return sections + [line.kind.name for classic in classics for line in classic.recipe]
+    glasses = [classic.glass for classic in classics]
+    return sections + glasses + [line.kind.name for classic in classics for line in classic.recipe]
 
 
 def _contents(kind: Kind) -> dict[str, object]:

@@ -6,6 +6,8 @@ Routine work on orders and stock is left out, because their own histories record
 
 from typing import Any, Final
 
+from msgspec.structs import replace
+
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.bars.business_days import BusinessDays
 from bitebyte.domain.bars.guests import Guest
@@ -23,6 +25,7 @@ from bitebyte.domain.kernel.results import Accepted, Applied
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find
 from bitebyte.domain.menu.branding import BarLook
+from bitebyte.domain.menu.bulk_commands import BulkCommand, UpdateProducts
 from bitebyte.domain.menu.menu_import import MenuImport
 from bitebyte.domain.menu.party_plan import PartyPlan
 from bitebyte.domain.menu.prices import Club, PriceRules
@@ -100,7 +103,21 @@ def audited(
         target_name=_target_name(row, command),
         changes=changes,
     )
+    if isinstance(command, BulkCommand):
+        event = _for_many_products(event, command, applied)
     return Applied(applied.result, (*applied.changes, event), applied.events)
+
+
+def _for_many_products(
+    event: AuditEvent, command: BulkCommand, applied: Applied[Any]
+) -> AuditEvent:
+    """Names and counts all changed products. Their earlier values differ, so none is logged."""
+    names = [row.name for row in applied.changes if isinstance(row, Product)]
+    values: dict[str, str | None] = {"drinks_changed": str(len(names))}
+    if isinstance(command, UpdateProducts):
+        values |= {"status": command.status, "section": command.section}
+    changes = tuple(AuditChange(field, "", value) for field, value in values.items() if value)
+    return replace(event, target_name=_text(", ".join(names)), changes=changes)
 
 
 def _is_edited(before: Entity | None, after: Entity) -> bool:

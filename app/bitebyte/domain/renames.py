@@ -21,6 +21,7 @@ from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View, find, find_or
 from bitebyte.domain.menu import (
     arrangement,
+    bulk_commands,
     import_commands,
     product_commands,
     product_with_ingredients,
@@ -37,12 +38,14 @@ Edit = (
     | import_commands.CommitRecipes
     | ingredients.UpdateIngredient
     | barcode_commands.SaveIngredient
+    | bulk_commands.UpdateProducts
 )
 
 _EDITS: Final = {
     handling.command: with_preconditions(handling)
     for module in (
         arrangement,
+        bulk_commands,
         product_commands,
         product_with_ingredients,
         import_commands,

@@ -188,6 +188,11 @@ MATRIX: Final[dict[str, Access]] = {
     "get_menu_import": Access(STAFF),
     "commit_menu_import": Access(OWNER, refusals=BARTENDER_REFUSED),
     "export_menu": Access(STAFF),
+    "update_products": Access(
+        OWNER, {"product_ids": ["{product_id}"], "section": "Short"}, refusals=BARTENDER_REFUSED
+    ),
+    "list_classics_without_details": Access(OWNER, refusals=BARTENDER_REFUSED),
+    "fill_in_classic_details": Access(OWNER, refusals=BARTENDER_REFUSED),
     "arrange_menu": Access(OWNER, {"sections": [{"name": "Short"}]}, refusals=BARTENDER_REFUSED),
     "get_party_plan": Access(STAFF),
     "plan_party": Access(OWNER, {"guest_count": 12}, refusals=BARTENDER_REFUSED),

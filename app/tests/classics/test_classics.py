@@ -9,6 +9,7 @@ from bitebyte.classics.library import library
 from bitebyte.classics.shelf import Bottle, Match, match, purchases, typical_label
 from bitebyte.domain.kernel.allergens import ALLERGENS
 from bitebyte.domain.kernel.languages import LANGUAGES
+from bitebyte.read_models.tastes import TASTES
 
 KINDS, CLASSICS = library().kinds, library().classics
 
@@ -36,6 +37,16 @@ def test_every_classic_has_words_in_every_language_and_a_name_of_its_own() -> No
     for classic in CLASSICS.values():
         assert tuple(known.descriptions[classic.name]) == LANGUAGES[1:], classic.name
         assert tuple(known.methods[classic.method]) == LANGUAGES, classic.name
+
+
+def test_every_classic_has_a_glass_and_tastes_and_names_the_garnish_in_its_recipe() -> None:
+    for classic in CLASSICS.values():
+        assert {classic.glass, classic.garnish} - {""} <= library().names.keys(), classic.name
+        assert classic.glass, classic.name
+        assert 1 <= len(classic.tastes) <= 3, classic.name
+        assert set(classic.tastes) <= TASTES.keys(), classic.name
+        in_recipe = {line.kind.name for line in classic.recipe if line.kind.group == "garnishes"}
+        assert classic.garnish in in_recipe or in_recipe <= {"Sea salt"}, classic.name
 
 
 def test_every_kind_is_used_measured_one_way_and_recognised_by_each_of_its_names() -> None:

@@ -314,7 +314,7 @@ def test_a_drink_gets_a_picture_and_what_cannot_be_undone_is_asked_first(
     open_session(page, bar.merchant_email)
     page.goto(f"/work/{bar.slug}/drinks")
     page.get_by_role("link", name="Edit Americano").click()
-    page.get_by_role("button", name="Photo, glass and allergens").click()
+    page.get_by_role("button", name="Photo, ABV and allergens").click()
     file = {"name": "red.png", "mimeType": "image/png", "buffer": picture_of("red")}
     page.get_by_label("Upload photo").set_input_files(file)
     shown = page.get_by_role("img", name="Americano")

@@ -41,6 +41,37 @@ def order_from_menu(page: Page, bar: Bar, drink: str) -> None:
     page.wait_for_url(re.compile(r"/orders/[0-9a-f-]{36}$"))
 
 
+def edit_in_list(owner: Person) -> None:
+    """Changes two prices by keyboard, then hides, shows and moves drinks."""
+    page = owner.page
+    prices, switches = page.get_by_label("Price of"), page.get_by_role("switch")
+    prices.first.focus()
+    page.keyboard.type("7,5\nfree\n")
+    expect(prices.first).to_have_value("7.50")
+    expect(prices.nth(1)).to_have_attribute("aria-invalid", "true")
+    owner.shoot("drinks-list")
+    assert not owner.overflows_sideways()
+    assert owner.small_targets() == []
+    prices.nth(1).press("Escape")
+    expect(prices.nth(1)).not_to_have_value("free")
+
+    page.get_by_role("button", name="Select", exact=True).click()
+    page.get_by_role("button", name="Select all").click()
+    page.get_by_role("checkbox", name="Enzoni").uncheck()
+    owner.shoot("drinks-selected")
+    page.get_by_role("button", name="Hide", exact=True).click()
+    expect(page.get_by_role("switch", checked=True)).to_have_count(1)
+    switches.first.click()
+    expect(page.get_by_test_id("bar-drink").first).not_to_contain_text("Hidden")
+
+    page.get_by_role("button", name="Select", exact=True).click()
+    page.get_by_role("checkbox", name="Enzoni").check()
+    page.get_by_role("button", name="Move", exact=True).click()
+    page.get_by_role("combobox", name="Section").fill("Specials")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("Moved to Specials.")).to_be_visible()
+
+
 def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
     cluster: Cluster, bar: Bar, artifacts_dir: Path
 ) -> None:
@@ -101,13 +132,27 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         owner.shoot("movements")
 
         page.goto(f"/work/{bar.slug}/drinks")
-        page.get_by_role("link", name="Edit Enzoni").click()
-        page.get_by_label("Price").fill("11")
+        edit_in_list(owner)
+        page.get_by_label("Find a drink").fill("n")
+        link = page.get_by_role("link", name="Edit Enzoni")
+        link.hover()
+        top = page.evaluate("scrollY")
+        assert top > 0
+        link.click()
+        page.get_by_label("Price (EUR)").fill("11")
+        page.get_by_role("combobox", name="Garnish").fill("Grapes")
+        page.keyboard.press("Tab")
+        page.get_by_label("Tags").fill("house")
+        page.get_by_text("fruity").click()
+        owner.shoot("drink-serving")
         page.get_by_label("Amount 1").fill("1 1/2 oz")
         page.get_by_role("button", name="Save", exact=True).click()
-        row = page.get_by_test_id("bar-drink").filter(has_text="Enzoni")
-        expect(row).to_contain_text("11.00")
-        page.get_by_role("link", name="Edit Enzoni").click()
+        expect(page.get_by_label("Price of Enzoni")).to_have_value("11.00")
+        expect(page.get_by_label("Find a drink")).to_have_value("n")
+        page.wait_for_function("top => Math.abs(scrollY - top) < 2", arg=top)
+        link.click()
+        expect(page.get_by_role("combobox", name="Garnish")).to_have_value("Grapes")
+        expect(page.get_by_label("fruity")).to_be_checked()
         page.get_by_role("button", name="Recipe history").click()
         expect(page.get_by_test_id("earlier-recipe")).to_contain_text("3 cl Campari")
 

@@ -313,6 +313,13 @@ class Scenario:
         await self.ask("PUT", f"{BAR}/menu-order", {"sections": sections})
         await self.ask("PATCH", f"/api/v1/products/{cola['id']}", {"section": "Sodas"})
         await self.ask("PATCH", f"/api/v1/products/{cola['id']}", {"garnish": "Lime wheel"})
+        moved = {"product_ids": [cola["id"]], "section": "Soft drinks", "status": "active"}
+        await self.ask("PATCH", f"{BAR}/products", moved)
+        await self.ask("PATCH", f"{BAR}/products", moved | {"status": "hidden"})
+        await self.ask(
+            "PATCH", f"{BAR}/products", {"product_ids": [cola["id"]], "status": "active"}
+        )
+        await self.ask("POST", f"{BAR}/classics/details")
         await self.ask("PUT", f"/api/v1/me/favourites/{cola['id']}", token=self.guest)
         daiquiri = {"name": "Daiquiri", "recipeIngredient": ["60 ml Rum", "20 ml Lime"]}
         await self._import({"@context": "https://schema.org", "@type": "Recipe"} | daiquiri)

@@ -890,6 +890,19 @@ export type ClassicAnswer = {
 };
 
 /**
+ * ClassicDetailsAnswer
+ *
+ * The names of drinks that are named like a classic, have no taste tag, and lack its glass or
+ * garnish.
+ */
+export type ClassicDetailsAnswer = {
+    /**
+     * Drinks
+     */
+    drinks: Array<string>;
+};
+
+/**
  * ClassicRequest
  *
  * A classic and its price, which is required.
@@ -3411,7 +3424,7 @@ export type MembershipAnswer = {
  * MenuAnswer
  *
  * The menu. `ingredient_translations` lists each translated name once, covering ingredients,
- * choices and the ingredients that choices add. `edition` changes with everything except
+ * glasses, choices and the ingredients that choices add. `edition` changes with everything except
  * availability and personal prices; the `menu` topic of `/live` names the current one.
  */
 export type MenuAnswer = {
@@ -5799,6 +5812,26 @@ export type ProductSalesAnswer = {
      * Write Offs Minor
      */
     write_offs_minor: number;
+};
+
+/**
+ * ProductsPatch
+ *
+ * The products to change, and their new `status`, `section` or both.
+ */
+export type ProductsPatch = {
+    /**
+     * Product Ids
+     */
+    product_ids: Array<string>;
+    /**
+     * Section
+     */
+    section?: string | null;
+    /**
+     * Status
+     */
+    status?: 'active' | 'hidden' | 'archived' | null;
 };
 
 /**
@@ -9915,6 +9948,18 @@ export type UnsizedMeasureAnswer = {
 };
 
 /**
+ * UpdatedProductsAnswer
+ *
+ * The products that the request named, in the order of the menu.
+ */
+export type UpdatedProductsAnswer = {
+    /**
+     * Items
+     */
+    items: Array<ProductAnswer>;
+};
+
+/**
  * UpkeepAnswer
  *
  * Redundancy and backup status. `may_fail`: how many more machine failures the bar can tolerate
@@ -12441,6 +12486,156 @@ export type AddClassicsResponses = {
 };
 
 export type AddClassicsResponse = AddClassicsResponses[keyof AddClassicsResponses];
+
+export type ListClassicsWithoutDetailsData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/classics/details';
+};
+
+export type ListClassicsWithoutDetailsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type ListClassicsWithoutDetailsError = ListClassicsWithoutDetailsErrors[keyof ListClassicsWithoutDetailsErrors];
+
+export type ListClassicsWithoutDetailsResponses = {
+    /**
+     * The drinks
+     */
+    200: ClassicDetailsAnswer;
+};
+
+export type ListClassicsWithoutDetailsResponse = ListClassicsWithoutDetailsResponses[keyof ListClassicsWithoutDetailsResponses];
+
+export type FillInClassicDetailsData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/classics/details';
+};
+
+export type FillInClassicDetailsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type FillInClassicDetailsError = FillInClassicDetailsErrors[keyof FillInClassicDetailsErrors];
+
+export type FillInClassicDetailsResponses = {
+    /**
+     * The changed drinks
+     */
+    200: ClassicDetailsAnswer;
+};
+
+export type FillInClassicDetailsResponse = FillInClassicDetailsResponses[keyof FillInClassicDetailsResponses];
 
 export type ListClubMembersData = {
     body?: never;
@@ -15805,6 +16000,89 @@ export type ListProductsResponses = {
 };
 
 export type ListProductsResponse = ListProductsResponses[keyof ListProductsResponses];
+
+export type UpdateProductsData = {
+    body: ProductsPatch;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/bars/{bar}/products';
+};
+
+export type UpdateProductsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type UpdateProductsError = UpdateProductsErrors[keyof UpdateProductsErrors];
+
+export type UpdateProductsResponses = {
+    /**
+     * The updated products
+     */
+    200: UpdatedProductsAnswer;
+};
+
+export type UpdateProductsResponse = UpdateProductsResponses[keyof UpdateProductsResponses];
 
 export type CreateProductData = {
     body: ProductRequest;

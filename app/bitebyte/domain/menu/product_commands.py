@@ -147,7 +147,7 @@ def update_product(view: View, command: UpdateProduct) -> Applied[Product]:
         section=command.section,
         description=command.description,
         price_minor=command.price_minor,
-        status=_wanted_status(before, command),
+        status=status_after(before, command.status, is_priced=command.price_minor is not None),
         recipe=None if command.recipe is None else _recipe(command.recipe),
         is_eighty_sixed=command.is_eighty_sixed,
         details=command.details,
@@ -216,16 +216,16 @@ def revise(
     )
 
 
-def _wanted_status(before: Product, command: UpdateProduct) -> str | None:
+def status_after(before: Product, status: str | None, *, is_priced: bool = False) -> str | None:
     """Returns the new status, if any. A product keeps an unpriced status until it gets a price."""
     if not before.needs_price:
-        return command.status
-    if command.price_minor is not None:
+        return status
+    if is_priced:
         is_away = before.status == ProductStatus.UNPRICED_ARCHIVED.value
-        return command.status or (ProductStatus.ARCHIVED if is_away else ProductStatus.ACTIVE).value
-    if command.status is None:
+        return status or (ProductStatus.ARCHIVED if is_away else ProductStatus.ACTIVE).value
+    if status is None:
         return None
-    is_away = command.status == ProductStatus.ARCHIVED.value
+    is_away = status == ProductStatus.ARCHIVED.value
     return (ProductStatus.UNPRICED_ARCHIVED if is_away else ProductStatus.UNPRICED).value
 
 

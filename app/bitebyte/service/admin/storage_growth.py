@@ -19,6 +19,7 @@ from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.menu.allergen_commands import DeclareContents
 from bitebyte.domain.menu.arrangement import ArrangeMenu, LayOutMenu
 from bitebyte.domain.menu.branding_commands import ChangeBarLook, SetBarPicture
+from bitebyte.domain.menu.bulk_commands import FillInDetails, UpdateProducts
 from bitebyte.domain.menu.choice_commands import SetChoices
 from bitebyte.domain.menu.image_commands import SetProductImage
 from bitebyte.domain.menu.price_commands import AddToClub, RemoveFromClub, SetPriceRules
@@ -47,6 +48,7 @@ _EDITS: Final = (
     ArrangeMenu,
     ChangeBarLook,
     DeclareContents,
+    FillInDetails,
     LayOutMenu,
     MergeIngredient,
     RemoveBatchRecipe,
@@ -59,6 +61,7 @@ _EDITS: Final = (
     TranslateMenu,
     UpdateIngredient,
     UpdateProduct,
+    UpdateProducts,
 )
 _LIMITED: Final = frozenset(
     kind

@@ -14,6 +14,7 @@ from bitebyte.domain.menu.product import Product
 from bitebyte.domain.menu.translations import TextTranslations
 from bitebyte.read_models.search_exclusions import parse_search_query
 from bitebyte.read_models.search_index import SearchIndex, SearchText, count_values, search_words
+from bitebyte.read_models.tastes import taste_words
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.bars.business_days import minute_of_week
 from bitebyte.service.kernel.backend import Backend
@@ -34,7 +35,8 @@ take about 20 MB."""
 FACET_VALUES_MAX: Final = 50
 """Each facet returns only its most frequent values."""
 
-_NAME, _INGREDIENT, _REST = 4, 2, 1
+_NAME, _TASTE, _INGREDIENT, _REST = 4, 3, 2, 1
+"""A taste outranks an ingredient, because sweet vermouth does not make a drink sweet."""
 
 
 class MenuQuery(msgspec.Struct, frozen=True, kw_only=True):
@@ -164,6 +166,8 @@ def _texts_of(
             SearchText(name, _INGREDIENT, is_ingredient=True)
             for name in (*ingredient_names, *foreign, *kinds)
         ),
+        # Tastes count as ingredients, so that "not sweet" excludes them.
+        *(SearchText(word, _TASTE, is_ingredient=True) for word in taste_words(details.tags)),
         *(SearchText(tag, _INGREDIENT) for tag in (*details.tags, *details.allergens)),
         SearchText(f"{heading} {details.glass}", _REST),
         SearchText(product.description, _REST, is_prose=True),

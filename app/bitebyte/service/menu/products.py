@@ -14,6 +14,7 @@ from bitebyte.domain.inventory.ingredient_commands import CreateIngredient
 from bitebyte.domain.kernel.optional_fields import to_json
 from bitebyte.domain.kernel.preconditions import field_read
 from bitebyte.domain.menu.arrangement import ArrangeMenu, LayOutMenu
+from bitebyte.domain.menu.bulk_commands import UpdateProducts
 from bitebyte.domain.menu.choices import Groups, ProductChoices, ingredients_of
 from bitebyte.domain.menu.product import Product, ProductStatus, RecipeRevision
 from bitebyte.domain.menu.product_commands import CreateProduct, UpdateProduct
@@ -150,6 +151,38 @@ class Products:
             request,
         )
         return await self._saved(updated, before.currency)
+
+    async def update_many(
+        self,
+        caller: Caller,
+        bar_ref: str,
+        intent: ReadIntent,
+        product_ids: tuple[str, ...],
+        *,
+        status: str | None,
+        section: str | None,
+    ) -> At[tuple[SoldProduct, ...]]:
+        """Shows, hides or moves products atomically, and returns them. Raises Denied
+        `bar_not_found`, `owner_required`, `product_not_found` or `invalid_product`."""
+        bar_id = (await self._bars.find_as_staff(caller, bar_ref, intent)).value.id
+        update = UpdateProducts(
+            bar_id=bar_id, product_ids=product_ids, status=status, section=section
+        )
+        places = dict.fromkeys(product_ids, section)
+
+        async def attempt() -> Done[Bar]:
+            # The wrapper is older than this command, so alone it would pass the level check.
+            if section is None or not self._backend.supports(UpdateProducts):
+                return await self._backend.propose(caller, update)
+            moves = replace(update, unchanged=await watch_menu(self._backend, bar_id))
+            renaming = await with_section_renames(
+                self._backend, bar_id, moves, lambda one: places.get(one.id)
+            )
+            return await self._backend.propose(caller, renaming)
+
+        done = await until_unchanged(self._backend, attempt)
+        after = await self.all_of_bar(caller, bar_id, ReadIntent(min_index=done.index))
+        return after.to(lambda sold: tuple(one for one in sold if one.product.id in places))
 
     async def arrange(
         self, caller: Caller, bar_ref: str, intent: ReadIntent, order: tuple[SectionOrder, ...]

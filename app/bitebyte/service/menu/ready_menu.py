@@ -94,7 +94,8 @@ def prepare_menu(
         intern(tuple(dict.fromkeys(names.get(line.ingredient_id, "") for line in product.recipe)))
         for product in products
     )
-    translations = translations_of(chain(sections, *of_products, of_choices), said)
+    glasses = (one.details.glass for one in products)
+    translations = translations_of(chain(sections, *of_products, of_choices, glasses), said)
     if moved:
         translations = {**translations, other: other_translations}
     return ReadyMenu(

@@ -36,6 +36,7 @@ from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.results import FieldError
 from bitebyte.domain.kernel.units import UNITS
 from bitebyte.domain.menu.product import ProductStatus
+from bitebyte.domain.menu.product_details import GARNISH_LEVEL
 from bitebyte.domain.menu.translations import NameTranslation, TranslatedText
 from bitebyte.read_models.drink_labels import Label
 from bitebyte.service.bars.bars import Bars
@@ -293,6 +294,7 @@ class Shelves:
                     language=language,
                     volume_unit=volume_unit,
                     is_declared=is_declared,
+                    has_garnish=self._backend.node.cluster.cluster_version >= GARNISH_LEVEL,
                 ),
             )
             for one, price_minor in wanted
@@ -588,11 +590,12 @@ def _makeable(stocked: Stocked, prices: Sequence[tuple[str, int | str]]) -> list
 
 
 def _texts(matches: Iterable[Match], language: Language) -> list[TranslatedText]:
-    """Returns translations of the section and ingredient names. Brands are not translated."""
+    """Returns translations of the section, glass and ingredient names, except for brands."""
     known = library()
     english = dict[str, str]()
     for found in matches:
         english[known.name_in(language, found.classic.section)] = found.classic.section
+        english[known.name_in(language, found.classic.glass)] = found.classic.glass
         for bottle in (bottle for pour in found.pours for bottle in pour.bottles):
             kind = kind_of(bottle.name) or bottle.kind  # A lime is also poured as lime juice.
             if fold(bottle.name) in map(fold, known.spellings(kind.name)):

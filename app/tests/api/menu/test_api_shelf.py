@@ -75,9 +75,11 @@ async def test_allergens_are_warned_of_at_once_but_ruled_out_only_after_a_check(
         drinks = (await menu(owner, bar)).values()
         return [(one["allergens"], one["allergens_incomplete"]) for one in drinks]
 
-    assert await labels() == [(["sulphites"], True), ([], True), ([], True)]
+    # The Black Manhattan's sulphites are those of its cherry.
+    assert await labels() == [(["sulphites"], True), (["sulphites"], True), ([], True)]
     await patch(owner, f"{bar}/shelf", allergens_checked=kinds)
-    assert await labels() == [(["sulphites"], False), ([], True), ([], False)], "amaro varies"
+    checked = [(["sulphites"], False), (["sulphites"], True), ([], False)]
+    assert await labels() == checked, "amaro varies"
 
 
 async def test_recipes_use_the_bars_own_brands_and_their_stock_and_declarations(http: Http) -> None:
@@ -342,3 +344,43 @@ async def test_typical_allergens_are_only_for_a_name_that_is_certainly_its_kind(
     found = {one["id"]: one for one in shelf["kinds"]}
     assert [found[kind]["typical_allergens"] for kind in kinds] == [None, [], None]
     assert [found[kind]["allergens_declared"] for kind in kinds] == [False, True, False]
+
+
+async def test_classics_come_with_glass_garnish_and_tastes_that_guests_can_search(
+    http: Http,
+) -> None:
+    owner, bar = await empty_bar(http)
+    await owner.post(
+        f"{bar}/ingredients", {"name": "Sweet vermouth", "unit": "ml", "tracking": "ample"}
+    )
+    kinds = ["Gin", "Campari", "Vodka", "Orange juice", "Cola", "Grenadine"]
+    await patch(owner, f"{bar}/shelf", add=kinds)
+    await add(owner, bar, "Negroni", "Screwdriver", "Roy Rogers")
+    negroni, _, roy = (await owner.get(f"{bar}/products"))["items"]
+    assert (negroni["glass"], negroni["garnish"]) == ("Rocks glass", "Orange twist")
+    assert (roy["garnish"], roy["allergens"]) == ("Maraschino cherry", ["sulphites"])
+
+    async def search(words: str) -> list[str]:
+        found = await owner.get(f"{bar}/menu/search", params={"q": words})
+        return [one["name"] for one in found["items"]]
+
+    for words in ("fruity", "fruchtig", "afrutado", "fruité", "果味"):
+        assert await search(words) == ["Screwdriver"], words
+    assert (await search("sweet"))[0] == "Roy Rogers"
+    assert await search("not bitter") == ["Screwdriver", "Roy Rogers"]
+
+
+async def test_an_owner_fills_in_the_details_of_classics_that_have_none(http: Http) -> None:
+    owner, bar = await empty_bar(http)
+    await patch(owner, bar, language="de")
+    for name in ("negroni", "House special"):
+        await owner.post(f"{bar}/products", {"name": name, "section": "A", "price": "9"})
+    path = f"{bar}/classics/details"
+    assert await owner.get(path) == await owner.post(path, status=200) == {"drinks": ["negroni"]}
+    negroni = (await owner.get(f"{bar}/products"))["items"][0]
+    assert (negroni["glass"], negroni["garnish"]) == ("Tumbler", "Orangenzeste")
+    assert negroni["tags"] == ["bitter", "strong", "herbal"]
+    translated = (await owner.get(f"{bar}/menu"))["ingredient_translations"]
+    assert [one["text"] for one in translated] == ["Tumbler"]
+    await patch(owner, f"/products/{negroni['id']}", tags=[])
+    assert await owner.get(path) == {"drinks": []}

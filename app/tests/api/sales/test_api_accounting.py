@@ -90,7 +90,7 @@ async def rate_and_total(at: Counter) -> tuple[int, int]:
     return tab["taxes"][0]["rate_ppm"], tab["total_minor"]
 
 
-@pytest.mark.parametrize("way", ["arrange", "case", "swap", "form", "import", "hidden"])
+@pytest.mark.parametrize("way", ["arrange", "case", "swap", "form", "list", "import", "hidden"])
 async def test_a_renamed_section_keeps_its_tax_deposit_and_price_rule(
     scene: BarScene, way: str
 ) -> None:
@@ -98,6 +98,8 @@ async def test_a_renamed_section_keeps_its_tax_deposit_and_price_rule(
     drink, martini = at.bar.gin_and_tonic, at.bar.martini
     if way == "form":
         await change(at, f"PATCH /products/{drink}", {"section": "Tall"})
+    elif way == "list":
+        await at.do("PATCH /products", {"product_ids": [drink], "section": "Tall"})
     elif way == "import":
         await rename_by_import(at, "Long", "Tall")
     elif way == "hidden":

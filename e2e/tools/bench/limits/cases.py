@@ -87,6 +87,7 @@ from bitebyte.domain.menu import (
     allergen_commands,
     arrangement,
     branding_commands,
+    bulk_commands,
     choice_commands,
     favourite_commands,
     image_commands,
@@ -370,6 +371,12 @@ def _import(bar: FullBar, drinks: int, *, is_new: bool = False) -> Steps:
         edit=arrangement.LayOutMenu(bar_id=bar.id, sections=plans),
         sections=tuple(Rename(text("", 80), plan.name) for plan in plans),
     )
+    many = ids[: bulk_commands.BULK_PRODUCTS_MAX]
+    yield bar.say(bulk_commands.UpdateProducts, product_ids=many, section=text("Moved", 80))
+    suggested = tuple(
+        bulk_commands.SuggestedDetails(one, "Coupe", "Olive", (), ("dry",)) for one in many
+    )
+    yield bar.say(bulk_commands.FillInDetails, products=suggested)
 
 
 def _till(bar: FullBar) -> Callable[..., AnyCommand]:

@@ -54,6 +54,7 @@ interface TableProps<Row> extends HTMLAttributes<HTMLDivElement> {
   /** Makes the whole row a link or a button. */
   targetOf?(row: Row): RowTarget | false | undefined;
   dataOf?(row: Row): Record<`data-${string}`, string | boolean | undefined>;
+  initialSorting?: Sorting | null;
   onSort?(sorting: Sorting): void;
 }
 
@@ -62,8 +63,8 @@ interface TableProps<Row> extends HTMLAttributes<HTMLDivElement> {
  * each row. Columns that still do not fit scroll sideways.
  */
 export function Table<Row>(props: TableProps<Row>) {
-  const { caption, columns: offered, rows, keyOf, targetOf, dataOf, onSort, ...rest } = props;
-  const [sorting, setSorting] = useState<Sorting | null>(null);
+  const { caption, columns: offered, rows, keyOf, targetOf, dataOf, initialSorting = null, onSort, ...rest } = props;
+  const [sorting, setSorting] = useState(initialSorting);
   const columns = offered.filter((column) => column !== false);
   const sort = ({ label, isNumeric = false }: Column<Row>) => {
     const next = { by: label, isDescending: sorting?.by === label ? !sorting.isDescending : isNumeric };

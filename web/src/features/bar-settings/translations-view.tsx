@@ -28,7 +28,8 @@ export function TranslationsView({ bar }: { bar: string }) {
     const ingredients = sections.flatMap(({ products }) => products.flatMap((drink) => drink.ingredients));
     const groups = sections.flatMap(({ products }) => products.flatMap((drink) => drink.choices?.groups ?? []));
     const choices = [...groups, ...groups.flatMap(({ options }) => options)].map(({ name }) => name);
-    return [...new Set([...sections.map(({ name }) => name), ...ingredients, ...choices])];
+    const glasses = sections.flatMap(({ products }) => products.flatMap(({ glass }) => glass || []));
+    return [...new Set([...sections.map(({ name }) => name), ...ingredients, ...choices, ...glasses])];
   }, [menu.data]);
   if (menu.isPending || translations.isPending) return <Skeleton rows={6} label={t`Loading translations`} />;
   if (menu.data === undefined) return <ErrorState error={menu.error} onRetry={() => void menu.refetch()} />;

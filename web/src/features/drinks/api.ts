@@ -7,8 +7,15 @@ import {
   putProductImage,
   removeProductImage,
   updateProduct,
+  updateProducts,
 } from "~/client/sdk.gen";
-import type { MenuReportAnswer, MovedDrinkAnswer, ProductAnswer, ProductPatch } from "~/client/types.gen";
+import type {
+  MenuReportAnswer,
+  MovedDrinkAnswer,
+  ProductAnswer,
+  ProductPatch,
+  ProductsPatch,
+} from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { photoUpload } from "~/lib/photo";
@@ -55,6 +62,36 @@ export function useChangeDrink(bar: string) {
         write: (body, version) => unwrap(updateProduct({ path, headers: { "If-Match": `"${version}"` }, body })),
       });
     },
+    onSettled: () => queryClient.invalidateQueries({ queryKey: ["drinks", bar] }),
+  });
+}
+
+/** Saves a typed price, which the server reads in the bar's currency. `product` is as in `useChangeDrink`. */
+export function useChangePrice(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: ({ product, price }: { product: Product; price: string }) => {
+      const path = { product_id: product.id };
+      // The response's name for the field lets `saveChange` notice a colleague's new price.
+      return saveChange(
+        product,
+        { price_minor: price },
+        {
+          read: () => unwrap(getProduct({ path, query: { consistency: "linearizable" } })),
+          write: (_, version) =>
+            unwrap(updateProduct({ path, headers: { "If-Match": `"${version}"` }, body: { price } })),
+        },
+      );
+    },
+    onSettled: () => queryClient.invalidateQueries({ queryKey: ["drinks", bar] }),
+  });
+}
+
+/** Shows, hides or moves many drinks with one command. */
+export function useChangeDrinks(bar: string) {
+  const queryClient = useQueryClient();
+  return useMutation({
+    mutationFn: (body: ProductsPatch) => unwrap(updateProducts({ path: { bar }, body })),
     onSettled: () => queryClient.invalidateQueries({ queryKey: ["drinks", bar] }),
   });
 }

@@ -111,10 +111,10 @@ it.each(["before the list shows it", "after the list shows it"])(
     const dialog = await open();
     save({ allergens: ["eggs", "nuts"] });
     if (when.startsWith("after")) void dialog.refresh();
-    void dialog.type("Glass", "rocks");
+    void dialog.type("ABV (%)", "20");
     void dialog.submit();
     await waitFor(() => expect(onClose).toHaveBeenCalled());
-    expect(stored).toMatchObject({ glass: "rocks", allergens: ["eggs", "nuts"] });
+    expect(stored).toMatchObject({ abv_permille: 200, allergens: ["eggs", "nuts"] });
   },
 );
 

@@ -5,7 +5,7 @@ import { ConfirmButton } from "~/components/confirm-button";
 import { Dialog } from "~/components/dialog";
 import { Field } from "~/components/field";
 import { FileField } from "~/components/file-field";
-import { FieldRow, Form } from "~/components/staff/form";
+import { Form } from "~/components/staff/form";
 import { Hint } from "~/components/staff/section";
 import { Notice } from "~/components/states";
 import { showToast } from "~/components/toasts";
@@ -66,46 +66,18 @@ export function DetailsDialog({ bar, product, onClose }: DetailsDialogProps) {
         }
       >
         <PictureField bar={bar} product={product} />
-        <FieldRow>
-          <Field
-            label={t`Glass`}
-            maxLength={80}
-            value={typed.glass}
-            placeholder={t`coupe`}
-            error={problem?.messageAt("/glass")}
-            onChange={(event) => edit({ glass: event.currentTarget.value })}
-          />
-          <Field
-            label={t`Method`}
-            maxLength={80}
-            value={typed.method}
-            placeholder={t`shake, strain`}
-            error={problem?.messageAt("/method")}
-            onChange={(event) => edit({ method: event.currentTarget.value })}
-          />
-        </FieldRow>
-        <FieldRow>
-          <Field
-            label={t`ABV (%)`}
-            inputMode="decimal"
-            pattern="\d{1,3}([.,]\d+)?"
-            value={typed.abv}
-            hint={t`Leave empty to calculate it from the ingredients`}
-            error={
-              // The server's bound is in thousandths.
-              problem?.messageAt("/abv_permille") === undefined ? undefined : t`Enter a value from 0 to 100.`
-            }
-            onChange={(event) => edit({ abv: event.currentTarget.value })}
-          />
-          <Field
-            label={t`Tags`}
-            value={typed.tags}
-            placeholder={t`sour, classic`}
-            hint={t`Separate with commas`}
-            error={problem?.errors.find(({ pointer }) => pointer.startsWith("/tags"))?.message}
-            onChange={(event) => edit({ tags: event.currentTarget.value })}
-          />
-        </FieldRow>
+        <Field
+          label={t`ABV (%)`}
+          inputMode="decimal"
+          pattern="\d{1,3}([.,]\d+)?"
+          value={typed.abv}
+          hint={t`Leave empty to calculate it from the ingredients`}
+          error={
+            // The server's bound is in thousandths.
+            problem?.messageAt("/abv_permille") === undefined ? undefined : t`Enter a value from 0 to 100.`
+          }
+          onChange={(event) => edit({ abv: event.currentTarget.value })}
+        />
         <ManyOf
           legend={t`Additional allergens`}
           value={typed.allergens}

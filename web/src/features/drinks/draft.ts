@@ -2,6 +2,7 @@ import { useRef, useState } from "react";
 import { readStored, writeStored } from "~/lib/storage";
 import type { Product } from "./api";
 import type { TypedDrink } from "./typed";
+import { typedServing } from "./typed-serving";
 
 /** What was typed and not saved yet, and what the drink was when somebody began. */
 export interface Draft {
@@ -16,8 +17,14 @@ function parseDraft(value: unknown): Draft | null {
   return typeof draft?.typed?.price === "string" &&
     Array.isArray(draft.typed.lines) &&
     Array.isArray(draft.start?.lines)
-    ? (draft as Draft)
+    ? withServing(draft as Draft)
     : null;
+}
+
+/** A draft from an older version has no glass, garnish, method or tags. */
+function withServing({ typed, start, opened }: Draft): Draft {
+  const serving = typedServing(opened);
+  return { typed: { ...serving, ...typed }, start: { ...serving, ...start }, opened };
 }
 
 const isChanged = ({ typed, start }: Draft) => typed !== start && JSON.stringify(typed) !== JSON.stringify(start);

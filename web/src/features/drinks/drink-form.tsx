@@ -16,30 +16,11 @@ import { Earnings, errorBelow, SaveFailure } from "./drink-news";
 import { useReading, useSaveDrink, type Kept } from "./editor-api";
 import { goOnWithEnter } from "./enter-key";
 import { MovedDrinks } from "./moved-drinks";
+import { newDrink } from "./new-drink";
 import { RecipeHistory } from "./recipe-history";
 import { RecipeFields, type LineNews } from "./recipe-fields";
-import {
-  BLANK,
-  changedDrink,
-  filledLines,
-  knownSection,
-  typedOf,
-  typedRecipe,
-  withBlankLine,
-  type TypedDrink,
-  type TypedLine,
-} from "./typed";
-
-function newDrink({ products, alcoholFreeSections }: Kept): TypedDrink {
-  const last = products.findLast(
-    ({ status, section }) => status === "active" && !alcoholFreeSections.includes(section),
-  );
-  return {
-    ...BLANK,
-    section: last?.section ?? t`Cocktails`,
-    lines: withBlankLine([]),
-  };
-}
+import { ServingFields } from "./serving-fields";
+import { changedDrink, filledLines, knownSection, typedOf, typedRecipe, type TypedLine } from "./typed";
 
 interface DrinkFormProps {
   bar: string;
@@ -177,6 +158,7 @@ export function DrinkForm({ bar, kept, product, onSaved, children }: DrinkFormPr
           onTake={(recipe) => edit({ lines: typedRecipe(recipe, names) })}
         />
       )}
+      <ServingFields typed={typed} products={products} problem={problem} onChange={edit} />
       <TextArea
         label={t`Description`}
         rows={3}

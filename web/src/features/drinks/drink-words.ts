@@ -2,6 +2,7 @@ import { joinNames } from "~/lib/lists";
 import { t } from "@lingui/core/macro";
 import { formatMoney } from "~/lib/money";
 import { formatQuantity } from "~/lib/quantity";
+import { nameTag } from "~/lib/tastes";
 import type { Product } from "./api";
 import type { Names } from "./typed";
 
@@ -18,11 +19,17 @@ export function describeRecipe(recipe: Product["recipe"], names: Names): string 
 
 /** "Price: €11.00": what the drink says in each of these fields of the API. */
 export function describeDrink(product: Product, fields: readonly string[], names: Names): string[] {
+  const { glass, garnish, method } = product;
+  const tags = product.tags.map(nameTag).join(", ");
   const texts = new Map([
     ["name", t`Name: ${product.name}`],
     ["section", t`Section: ${product.section}`],
     ["price_minor", t`Price: ${formatMoney(product.price_minor, product.currency)}`],
     ["description", t`Description: ${product.description || t`nothing`}`],
+    ["glass", t`Glass: ${glass || t`none`}`],
+    ["garnish", t`Garnish: ${garnish || t`none`}`],
+    ["method", t`Method: ${method || t`not set`}`],
+    ["tags", t`Tags: ${tags || t`none`}`],
     ["status", t`Visibility: ${describeStatus(product.status)}`],
     ["recipe", t`Recipe: ${describeRecipe(product.recipe, names)}`],
   ]);

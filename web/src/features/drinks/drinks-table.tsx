@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Glass } from "~/components/glass";
 import { ActionMenu } from "~/components/staff/actions";
 import { Hint } from "~/components/staff/section";
-import { Table } from "~/components/staff/table";
+import { Table, type Sorting } from "~/components/staff/table";
 import { Pill } from "~/components/states";
 import { showToast } from "~/components/toasts";
 import { usePartyMode } from "~/lib/bar";
@@ -13,6 +13,7 @@ import { describeError } from "~/lib/problem";
 import { useChangeDrink, type Product, type Report } from "./api";
 import styles from "./drinks.module.css";
 import { useIngredientNames } from "./editor-api";
+import { MenuSwitch, PriceInput } from "./row-controls";
 import type { SelectionState } from "./use-selection";
 
 const PICTURE_PX = 36;
@@ -26,10 +27,13 @@ interface DrinksTableProps {
   /** Only owners can edit a drink. All staff can mark one as sold out. */
   isOwner: boolean;
   selection: SelectionState;
+  sorting: Sorting | null;
+  onSort(sorting: Sorting): void;
 }
 
-export function DrinksTable({ bar, products, report, isOwner, selection }: DrinksTableProps) {
+export function DrinksTable({ bar, products, report, isOwner, selection, sorting, onSort }: DrinksTableProps) {
   const isSelecting = selection.ids !== null;
+  const isEditable = isOwner && !isSelecting;
   const isParty = usePartyMode(bar);
   const names = useIngredientNames(bar);
   const reports = new Map(report.products.map((one) => [one.product_id, one]));
@@ -43,15 +47,19 @@ export function DrinksTable({ bar, products, report, isOwner, selection }: Drink
       ingredients={one.recipe.flatMap(({ ingredient_id: id }) => names?.get(id) ?? [])}
     />
   );
+  const { currency } = report;
+  const showPrice = (one: Product) => (isEditable ? <PriceInput bar={bar} product={one} /> : money(price(one)));
+  const showSwitch = (one: Product) => one.status !== "archived" && <MenuSwitch bar={bar} product={one} />;
   const showActions = (one: Product) => <DrinkActions bar={bar} product={one} isOwner={isOwner} />;
   return (
     <Table
       caption={t`Drinks`}
       rows={products}
+      initialSorting={sorting}
+      onSort={onSort}
       keyOf={({ id }) => id}
       targetOf={({ id, name }) =>
-        isOwner &&
-        !isSelecting && {
+        isEditable && {
           label: t`Edit ${name}`,
           link: { to: "/work/$bar/drinks/$productId", params: { bar, productId: id } },
         }
@@ -74,7 +82,13 @@ export function DrinksTable({ bar, products, report, isOwner, selection }: Drink
           isNumeric: true,
           isOptional: true,
         },
-        !isParty && { label: t`Price`, value: price, show: (one) => money(price(one)), isNumeric: true },
+        !isParty && {
+          label: isEditable ? t`Price (${currency})` : t`Price`,
+          value: price,
+          show: showPrice,
+          isNumeric: true,
+        },
+        isEditable && { label: t`On menu`, show: showSwitch, isNumeric: true },
         !isSelecting && { label: t`More actions`, show: showActions, isControl: true },
       ]}
     />

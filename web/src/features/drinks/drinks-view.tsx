@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { useState, type ReactNode } from "react";
+import type { ReactNode } from "react";
 import { Button } from "~/components/button";
 import { FilterBar, Search, Segments } from "~/components/staff/filter-bar";
 import { Hint, Loaded } from "~/components/staff/section";
@@ -9,11 +9,14 @@ import { useIsHome } from "~/lib/bar-kind";
 import { fold } from "~/lib/fold";
 import { joinNames } from "~/lib/lists";
 import { useDrinks, type Moved, type Product, type Report } from "./api";
+import { BulkActions } from "./bulk-actions";
+import { ClassicDetailsOffer } from "./classic-details-offer";
 import { DrinksTable } from "./drinks-table";
 import { MovedDrinks } from "./moved-drinks";
 import { groupBySection } from "./order";
 import { PartyNotice, PlanPartyButton } from "./party-planning";
-import { SelectionBar, type Selection } from "./selection-bar";
+import { SelectionBar } from "./selection-bar";
+import { useListPlace } from "./use-list-place";
 import { useSelection } from "./use-selection";
 
 const UNLOCKS_SHOWN_MAX = 3;
@@ -23,8 +26,6 @@ interface DrinksViewProps {
   isOwner: boolean;
   /** What a bar without drinks shows. */
   empty: ReactNode;
-  /** Further buttons for the selection bar, from other features. */
-  selectionActions?(selection: Selection): ReactNode;
 }
 
 /** Everything that the bar sells, in the order in which guests read it. */
@@ -42,10 +43,8 @@ function FilteredDrinks({
   products,
   report,
   moved,
-  selectionActions,
 }: Omit<DrinksViewProps, "empty"> & { products: Product[]; report: Report; moved: Moved[] }) {
-  const [query, setQuery] = useState("");
-  const [filter, setFilter] = useState<"all" | "unavailable" | "archived">("all");
+  const [{ query, filter, sorting }, changeView] = useListPlace(bar);
   const selection = useSelection();
   const isParty = usePartyMode(bar);
   const isHome = useIsHome(bar);
@@ -63,13 +62,14 @@ function FilteredDrinks({
     <>
       <MovedDrinks bar={bar} products={products} moved={moved} />
       <PartyNotice bar={bar} isOwner={isOwner} selection={selection} />
+      {isOwner && <ClassicDetailsOffer bar={bar} />}
       <FilterBar>
-        <Search label={t`Find a drink`} value={query} onChange={setQuery} />
+        <Search label={t`Find a drink`} value={query} onChange={(text) => changeView({ query: text })} />
         {isOwner && <Button onClick={ids ? close : selection.open}>{ids ? t`Cancel` : t`Select`}</Button>}
         <Segments
           label={t`Show`}
           value={filter}
-          onChange={setFilter}
+          onChange={(chosen) => changeView({ filter: chosen })}
           options={[
             ["all", t`All`, all.length],
             ["unavailable", t`Unavailable`, unavailable.length],
@@ -80,7 +80,15 @@ function FilteredDrinks({
       {isParty && !isHome && <Hint>{t`Party mode is on: drinks are free, and no prices are shown.`}</Hint>}
       {filter === "unavailable" && <Hint>{t`Sold-out drinks stay on the menu but can’t be ordered.`}</Hint>}
       {shown.length > 0 ? (
-        <DrinksTable bar={bar} products={shown} report={report} isOwner={isOwner} selection={selection} />
+        <DrinksTable
+          bar={bar}
+          products={shown}
+          report={report}
+          isOwner={isOwner}
+          selection={selection}
+          sorting={sorting}
+          onSort={(next) => changeView({ sorting: next })}
+        />
       ) : (
         <p className="aside">{t`No results.`}</p>
       )}
@@ -95,8 +103,12 @@ function FilteredDrinks({
             )
           }
         >
+          <BulkActions
+            bar={bar}
+            selection={{ products: selected, close }}
+            sections={[...new Set(all.map(({ section }) => section))]}
+          />
           <PlanPartyButton bar={bar} productIds={selected.map(({ id }) => id)} />
-          {selectionActions?.({ products: selected, close })}
         </SelectionBar>
       )}
       <Unlocks report={report} />

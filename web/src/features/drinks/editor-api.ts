@@ -119,8 +119,11 @@ export function useSaveDrink(bar: string) {
   const queryClient = useQueryClient();
   return useIdempotentMutation({
     mutationFn: async ({ typed, names, change }: Saving, headers): Promise<Product> => {
-      if (change === undefined)
-        return unwrap(createProduct({ path: { bar }, headers, body: drinkRequest(typed, names) }));
+      if (change === undefined) {
+        // A cluster that is being upgraded refuses any garnish, even an empty one.
+        const { garnish, ...drink } = drinkRequest(typed, names);
+        return unwrap(createProduct({ path: { bar }, headers, body: { ...drink, ...(garnish && { garnish }) } }));
+      }
       const path = { product_id: change.known.id };
       const { price, ...patch } = change.patch;
       // Under the name that the answer has for it, so that it is seen if others have changed it, too.

@@ -18,6 +18,7 @@ const NEGRONI = {
   currency: "EUR",
   status: "active",
   recipe_version: 1,
+  tags: [],
   recipe: [
     {
       ingredient_id: GIN,

@@ -52,7 +52,7 @@ function More({ bar, product }: { bar: string; product: Product }) {
   return (
     <div>
       <Button aria-haspopup="dialog" onClick={() => setIsOpen(true)}>
-        {t`Photo, glass and allergens`}
+        {t`Photo, ABV and allergens`}
       </Button>
       {isOpen && <DetailsDialog bar={bar} product={product} onClose={() => setIsOpen(false)} />}
     </div>

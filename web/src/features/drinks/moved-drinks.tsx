@@ -47,5 +47,5 @@ function describeReason(reason: Moved): string {
   if (alcoholic !== "") return t`It can contain alcohol: ${alcoholic}. Change its section, recipe or modifiers.`;
   if (reason.has_alcohol) return t`Its ABV is above 0%. Change its section or its ABV.`;
   if (unknown !== "") return t`The ABV is missing for ${unknown}. Enter it under Stock: 0 if there is no alcohol.`;
-  return t`It has no recipe and no ABV. If it has no alcohol, enter 0 under “Photo, glass and allergens”.`;
+  return t`It has no recipe and no ABV. If it has no alcohol, enter 0 under “Photo, ABV and allergens”.`;
 }

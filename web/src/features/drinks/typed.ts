@@ -2,6 +2,7 @@ import type { RecipeLineRequest } from "~/client/types.gen";
 import { fold } from "~/lib/fold";
 import { quantityForField } from "~/lib/quantity";
 import type { Product } from "./api";
+import { servingRequest, typedServing, type Serving, type TypedServing } from "./typed-serving";
 
 type KeptLine = Product["recipe"][number];
 
@@ -20,7 +21,7 @@ export interface TypedLine {
 }
 
 /** A drink as it stands in the form. What it means is for the server to read. */
-export interface TypedDrink {
+export interface TypedDrink extends TypedServing {
   name: string;
   section: string;
   price: string;
@@ -49,7 +50,14 @@ export function withBlankLine(lines: readonly TypedLine[]): TypedLine[] {
   return last !== undefined && isBlank(last) ? [...lines] : [...lines, blankLine()];
 }
 
-export const BLANK: Omit<TypedDrink, "lines"> = { name: "", section: "", price: "", description: "", status: "active" };
+export const BLANK: Omit<TypedDrink, "lines"> = {
+  name: "",
+  section: "",
+  price: "",
+  description: "",
+  status: "active",
+  ...typedServing(),
+};
 
 /** A recipe of the drink, of today or earlier, as it stands in the form. */
 export function typedRecipe(recipe: readonly KeptLine[], names: Names): TypedLine[] {
@@ -71,7 +79,7 @@ function typedLine(line: KeptLine, names: Names): TypedLine {
 /** The drink as its form begins. `price` is written by the caller, who knows its currency. */
 export function typedOf(product: Product, names: Names, price: string): TypedDrink {
   const { name, section, description, recipe, status } = product;
-  return { name, section, price, description, status, lines: typedRecipe(recipe, names) };
+  return { name, section, price, description, status, lines: typedRecipe(recipe, names), ...typedServing(product) };
 }
 
 function lineRequest(line: TypedLine, names: Names): RecipeLineRequest {
@@ -106,7 +114,7 @@ export function recipeRequest(typed: TypedDrink, names: Names): RecipeLineReques
 }
 
 /** A drink as it is sent. */
-export interface DrinkRequest {
+export interface DrinkRequest extends Serving {
   name: string;
   section: string;
   price: string;
@@ -122,6 +130,7 @@ export function drinkRequest(typed: TypedDrink, names: Names): DrinkRequest {
     price: typed.price.trim(),
     description: typed.description.trim(),
     recipe: recipeRequest(typed, names),
+    ...servingRequest(typed),
   };
 }
 

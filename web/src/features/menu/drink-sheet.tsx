@@ -11,6 +11,7 @@ import type { Wanted } from "~/lib/choices";
 import { afterPaint } from "~/lib/after-paint";
 import { describeAlcohol, describeLabel } from "~/lib/label";
 import { formatPrice } from "~/lib/money";
+import { nameTag } from "~/lib/tastes";
 import type { MenuWords } from "~/lib/translations";
 import type { Drink } from "./api";
 import { ChoiceGroup } from "./choice-group";
@@ -92,7 +93,7 @@ export default function DrinkSheet({ barId, drink: listed, words, onAdd, onClose
         </p>
         <Reduced price={choosing.price} currency={drink.currency} />
         {description.text !== "" && <p lang={description.lang}>{description.text}</p>}
-        <Facts drink={drink} />
+        <Facts words={words} drink={drink} />
         {drink.ingredients.length > 0 && (
           <>
             <h3 className={styles.heading}>{t`What’s in it`}</h3>
@@ -144,9 +145,10 @@ function describeHindrance({ lacking }: Choosing, words: MenuWords): string {
   return t`Choose: ${group}`;
 }
 
-function Facts({ drink }: { drink: Drink }) {
-  const { abv_permille: abv, allergens, glass, tags } = drink;
-  const facts = [describeAlcohol(abv), glass === "" ? "" : t`Served in: ${glass}`, ...tags];
+function Facts({ drink, words }: { drink: Drink; words: MenuWords }) {
+  const { abv_permille: abv, allergens, tags } = drink;
+  const glass = words.ingredient(drink.glass).text;
+  const facts = [describeAlcohol(abv), glass === "" ? "" : t`Served in: ${glass}`, ...tags.map(nameTag)];
   return (
     <>
       <p>{facts.filter(Boolean).join(" · ")}</p>

@@ -1,24 +1,35 @@
 import { t } from "@lingui/core/macro";
 import type { ReactNode } from "react";
 import { nameAllergen, type Allergen } from "~/lib/allergens";
+import { ALL_TASTES, isTaste, nameTag } from "~/lib/tastes";
+import type { Menu } from "./api";
 import type { Search } from "./search";
 import { useMenuSearch } from "./search-api";
+import { searchHere } from "./search-here";
+import { otherNamesOf } from "./search-texts";
 import styles from "./filters.module.css";
 
 const TAGS_SHOWN_MAX = 12;
 
 interface FiltersProps {
   bar: string;
+  menu: Menu;
   search: Search;
   onChange(search: Search): void;
 }
 
 /** What a search can be narrowed down by: as much as the drinks that were found have to say. */
-export default function Filters({ bar, search, onChange }: FiltersProps) {
-  const facets = useMenuSearch(bar, search, true).data?.facets;
+export default function Filters({ bar, menu, search, onChange }: FiltersProps) {
+  const answer = useMenuSearch(bar, search, true);
+  const isAnswered = answer.data !== undefined && !answer.isError && !answer.isPaused;
+  const facets = isAnswered ? answer.data.facets : facetsHere(menu, search);
   // What is chosen stays in sight, whatever is left of it.
-  const tags = valuesOf(search.tags, facets?.tag).slice(0, Math.max(TAGS_SHOWN_MAX, search.tags.length));
-  const allergens = valuesOf(search.without, facets?.allergen) as Allergen[];
+  const offered = valuesOf(search.tags, facets.tag);
+  const tags = [
+    ...ALL_TASTES.filter((taste) => offered.includes(taste)),
+    ...offered.filter((tag) => !isTaste(tag)).slice(0, Math.max(TAGS_SHOWN_MAX, search.tags.length)),
+  ];
+  const allergens = valuesOf(search.without, facets.allergen) as Allergen[];
   return (
     <div id="menu-filters" role="group" aria-label={t`Show only`} className={styles.filters}>
       <Chip isOn={search.isAlcoholFree} onToggle={() => onChange({ ...search, isAlcoholFree: !search.isAlcoholFree })}>
@@ -33,7 +44,7 @@ export default function Filters({ bar, search, onChange }: FiltersProps) {
           isOn={search.tags.includes(tag)}
           onToggle={() => onChange({ ...search, tags: toggled(search.tags, tag) })}
         >
-          {tag}
+          {nameTag(tag)}
         </Chip>
       ))}
       {allergens.map((one) => (
@@ -47,6 +58,17 @@ export default function Filters({ bar, search, onChange }: FiltersProps) {
       ))}
     </div>
   );
+}
+
+const asFacet = (values: readonly string[]) => values.map((value) => ({ value }));
+
+/** The filter values in the menu on this device, for use while no node answers. */
+function facetsHere(menu: Menu, search: Search) {
+  const drinks = searchHere(menu.sections, search, otherNamesOf(menu));
+  return {
+    tag: asFacet(drinks.flatMap(({ tags }) => tags)),
+    allergen: asFacet(drinks.flatMap(({ allergens }) => allergens)),
+  };
 }
 
 function describeAvoided(allergen: Allergen): string {

@@ -168,7 +168,7 @@ export function MenuView({ bar, menu, tableName, InCart, onAdd }: MenuViewProps)
           </div>
           {isChoosing && (
             <Suspense>
-              <Filters bar={bar} search={typed} onChange={setSearch} />
+              <Filters bar={bar} menu={menu.data} search={typed} onChange={setSearch} />
             </Suspense>
           )}
           {isWhole && <SectionNav sections={shown} words={words} />}

@@ -1,8 +1,10 @@
 import type { MenuAnswer as Menu, MenuProductAnswer as Drink } from "~/client/types.gen";
 import { foldedWords } from "~/lib/fold";
+import { tasteWords } from "~/lib/tastes";
 
 // Match weights, as at the node. A name outranks an ingredient, but a whole word in either outranks part of a word.
 const NAME = 4;
+const TASTE = 3;
 const INGREDIENT = 2;
 const REST = 1;
 const SAME = 8;
@@ -51,6 +53,7 @@ function textsOf(drink: Drink, otherNames: OtherNames): readonly SearchText[] {
     const { name, description, glass, ingredients, tags, translations } = drink;
     texts = [
       { words: join([name, ...translations.map((said) => said.name)]), weight: NAME },
+      { words: join(tasteWords(tags)), weight: TASTE },
       {
         words: join([...ingredients, ...ingredients.flatMap((one) => otherNames.get(one) ?? []), ...tags]),
         weight: INGREDIENT,

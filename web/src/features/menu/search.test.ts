@@ -178,3 +178,13 @@ it.each([
   ];
   expect(unexpectedlyAlcoholic([{ name, translations: [], products }])).toEqual(warned);
 });
+
+it.each(["sweet", "süß", "dulce", "sucré", "甜"])("finds a taste offline, ahead of other matches: %s", (words) => {
+  const products = [
+    drink("Negroni", [`${words} vermouth`], { tags: ["bitter"] }),
+    drink("Colada", ["Rum"], { tags: ["sweet"] }),
+    drink("Gimlet", ["Gin"], { tags: ["sour"] }),
+  ];
+  const found = searchHere([{ name: "All", translations: [], products }], { ...WHOLE_MENU, words }, new Map());
+  expect(found.map(({ name }) => name)).toEqual(["Colada", "Negroni"]);
+});

@@ -12,6 +12,8 @@ const nameActions = (): Readonly<Record<string, string>> => ({
   set_day_begin: t`changed the business day`,
   create_product: t`added a drink`,
   update_product: t`changed a drink`,
+  update_products: t`changed drinks`,
+  fill_in_details: t`added tastes, glasses and garnishes`,
   save_product: t`changed a drink`,
   set_choices: t`changed a drink’s modifiers`,
   set_price_rules: t`changed happy hour and pricing`,

@@ -93,7 +93,7 @@ class MenuSectionAnswer(TypedDict):
 
 class MenuAnswer(TypedDict):
     """The menu. `ingredient_translations` lists each translated name once, covering ingredients,
-    choices and the ingredients that choices add. `edition` changes with everything except
+    glasses, choices and the ingredients that choices add. `edition` changes with everything except
     availability and personal prices; the `menu` topic of `/live` names the current one."""
 
     bar: BarAnswer
@@ -171,7 +171,7 @@ def menu_answer(menu: Menu) -> MenuAnswer:
                 name
                 for section in menu.sections
                 for item in section.products
-                for name in (*item.ingredient_names, *item.choice_texts)
+                for name in (*item.ingredient_names, *item.choice_texts, item.product.details.glass)
             ),
             menu.translations,
         ),

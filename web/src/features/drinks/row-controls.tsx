@@ -1,0 +1,119 @@
+import { t } from "@lingui/core/macro";
+import { useId, useRef, useState, type KeyboardEvent } from "react";
+import { barcodeDoubt } from "~/components/amount-check";
+import { showToast } from "~/components/toasts";
+import { moneyForField } from "~/lib/money";
+import { ChangedMeanwhile, describeError } from "~/lib/problem";
+import { useChangeDrink, useChangePrice, type Product } from "./api";
+import { describeDrink } from "./drink-words";
+import { describeFailure } from "./list-parts";
+import styles from "./row-controls.module.css";
+
+interface ControlProps {
+  bar: string;
+  product: Product;
+}
+
+/** Puts a drink on the guests' menu or hides it. */
+export function MenuSwitch({ bar, product }: ControlProps) {
+  const change = useChangeDrink(bar);
+  const { name } = product;
+  const isOn = (change.isPending ? change.variables.change.status : product.status) === "active";
+  const toggle = () => {
+    if (change.isPending) return;
+    change.mutate(
+      { product, change: { status: isOn ? "hidden" : "active" } },
+      { onError: (error) => showToast(describeError(error), { isBad: true }) },
+    );
+  };
+  return (
+    <button
+      type="button"
+      role="switch"
+      className={styles.switch}
+      aria-label={t`${name} on the menu`}
+      aria-checked={isOn}
+      aria-busy={change.isPending}
+      disabled={product.needs_price}
+      onClick={toggle}
+    />
+  );
+}
+
+/** Focuses the price below or above. Returns false at the end of the list. */
+function focusNextPrice(input: HTMLInputElement, step: number): boolean {
+  const inputs = [...(input.closest("table")?.querySelectorAll<HTMLInputElement>("[data-price]") ?? [])];
+  const next = inputs[inputs.indexOf(input) + step];
+  next?.focus();
+  return next !== undefined;
+}
+
+function describePriceError(error: Error): string {
+  if (!(error instanceof ChangedMeanwhile)) return describeFailure(error);
+  return [describeError(error), ...describeDrink(error.current as Product, error.fields, new Map())].join(" ");
+}
+
+/** A price that is saved when the field loses the focus. Enter and the arrow keys move on, and Escape reverts. */
+export function PriceInput({ bar, product }: ControlProps) {
+  const change = useChangePrice(bar);
+  // `seen` is the drink when typing began, so that a colleague's new price is noticed and not overwritten.
+  const [draft, setDraft] = useState<{ text: string; seen: Product } | null>(null);
+  const sent = useRef<typeof draft>(null);
+  const errorId = useId();
+  const { name } = product;
+  const saved = product.needs_price ? "" : moneyForField(product.price_minor, product.currency);
+  const error = barcodeDoubt(draft?.text ?? "") || (change.error ? describePriceError(change.error) : "");
+
+  const revert = () => {
+    setDraft(null);
+    change.reset();
+  };
+  const save = () => {
+    if (draft === null || barcodeDoubt(draft.text) !== "") return;
+    if (draft === sent.current && change.isPending) return;
+    const price = draft.text.trim();
+    if (price === "" || price === saved) return revert();
+    sent.current = draft;
+    const known = change.error instanceof ChangedMeanwhile ? (change.error.current as Product) : draft.seen;
+    // The promise also settles if a search has removed this row in the meantime.
+    change.mutateAsync({ product: known, price }).then(
+      (seen) => setDraft((now) => (now === null || now === draft ? null : { ...now, seen })),
+      () => showToast(t`The price of ${name} was not saved.`, { isBad: true }),
+    );
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
+    if (event.key === "Escape") return revert();
+    const step = { Enter: event.shiftKey ? -1 : 1, ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step === undefined) return;
+    event.preventDefault();
+    if (!focusNextPrice(event.currentTarget, step)) save();
+  };
+
+  return (
+    <>
+      <input
+        data-price
+        className={styles.price}
+        aria-label={t`Price of ${name}`}
+        aria-invalid={error === "" ? undefined : true}
+        aria-describedby={error === "" ? undefined : errorId}
+        aria-busy={change.isPending}
+        inputMode="decimal"
+        enterKeyHint="next"
+        autoComplete="off"
+        maxLength={32}
+        style={{ width: `${Math.max(5, saved.length) + 0.5}ch` }}
+        value={draft?.text ?? saved}
+        onChange={(event) => setDraft({ text: event.currentTarget.value, seen: draft?.seen ?? product })}
+        onFocus={(event) => event.currentTarget.select()}
+        onBlur={save}
+        onKeyDown={onKeyDown}
+      />
+      {error !== "" && (
+        <p id={errorId} role="alert" className={styles.error}>
+          {error}
+        </p>
+      )}
+    </>
+  );
+}
