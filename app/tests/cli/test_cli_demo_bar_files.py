@@ -8,6 +8,7 @@ from decimal import Decimal
 
 import msgspec
 
+from bitebyte.classics.library import library
 from bitebyte.demo.bar_loader import CURRENCY
 from bitebyte.demo.choices import CHOICE_NAMES, CHOICES
 from bitebyte.demo.menu import LANGUAGES, menu_document, menu_words, text_translations
@@ -56,7 +57,8 @@ def test_all_that_the_menu_says_has_words_in_every_language_and_nothing_else_has
     words, rows = menu_words(), menu_rows()
     drinks = {row["product"] for row in rows}
     texts = {row["section"] for row in rows} | {row["ingredient"] for row in rows}
-    assert set(words.names) == drinks | texts
+    glasses = {library().classics[drink].glass for drink in drinks}
+    assert set(words.names) == drinks | texts | glasses
     assert set(words.descriptions) == drinks
     for drink, descriptions in words.descriptions.items():
         assert tuple(descriptions) == LANGUAGES, drink
@@ -67,7 +69,7 @@ def test_all_that_the_menu_says_has_words_in_every_language_and_nothing_else_has
     )
     items = text_translations(words)["items"]
     assert isinstance(items, list)
-    assert {item["text"] for item in items} == texts | CHOICE_NAMES.keys()
+    assert {item["text"] for item in items} == texts | glasses | CHOICE_NAMES.keys()
     groups = [group for of_drink in CHOICES.values() for group in of_drink]
     chosen = {one["name"] for group in groups for one in (group, *group["options"])}
     assert chosen - texts == CHOICE_NAMES.keys()

@@ -49,6 +49,7 @@ def edit_in_list(owner: Person) -> None:
     page.keyboard.type("7,5\nfree\n")
     expect(prices.first).to_have_value("7.50")
     expect(prices.nth(1)).to_have_attribute("aria-invalid", "true")
+    assert "422" in owner.complaints.pop(), "the browser logs the refusal"
     owner.shoot("drinks-list")
     assert not owner.overflows_sideways()
     assert owner.small_targets() == []
@@ -68,7 +69,8 @@ def edit_in_list(owner: Person) -> None:
     page.get_by_role("checkbox", name="Enzoni").check()
     page.get_by_role("button", name="Move", exact=True).click()
     page.get_by_role("combobox", name="Section").fill("Specials")
-    page.keyboard.press("Enter")
+    page.keyboard.press("Tab")
+    page.get_by_role("dialog").get_by_role("button", name="Move", exact=True).click()
     expect(page.get_by_text("Moved to Specials.")).to_be_visible()
 
 
@@ -135,6 +137,7 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         edit_in_list(owner)
         page.get_by_label("Find a drink").fill("n")
         link = page.get_by_role("link", name="Edit Enzoni")
+        page.set_viewport_size({"width": PHONE[0], "height": 400})  # So that the list scrolls.
         link.hover()
         top = page.evaluate("scrollY")
         assert top > 0
@@ -150,7 +153,12 @@ def test_a_drink_is_typed_in_ordered_and_changed_and_its_bottle_is_followed(
         expect(page.get_by_label("Price of Enzoni")).to_have_value("11.00")
         expect(page.get_by_label("Find a drink")).to_have_value("n")
         page.wait_for_function("top => Math.abs(scrollY - top) < 2", arg=top)
+        page.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})
+        page.get_by_label("Price of Enzoni").fill("12")
+        page.keyboard.press("Enter")
+        expect(page.get_by_label("Price of Enzoni")).to_have_value("12.00")
         link.click()
+        expect(page.get_by_label("Price (EUR)")).to_have_value("12.00")
         expect(page.get_by_role("combobox", name="Garnish")).to_have_value("Grapes")
         expect(page.get_by_label("fruity")).to_be_checked()
         page.get_by_role("button", name="Recipe history").click()

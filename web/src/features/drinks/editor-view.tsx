@@ -19,7 +19,9 @@ interface EditorProps {
 export function DrinkEditor({ bar, productId, onSaved }: EditorProps) {
   const kept = useKept(bar);
   const [added, setAdded] = useState<{ saved: Product; ids: string[] } | null>(null);
-  if (kept.isPending) return <Skeleton rows={5} label={t`Loading menu and stock`} />;
+  // The form copies the drink once, so it must not start from a copy that an edit in the list has outdated.
+  const isOutdated = kept.isFetching && !kept.isFetchedAfterMount;
+  if (kept.isPending || isOutdated) return <Skeleton rows={5} label={t`Loading menu and stock`} />;
   if (kept.data === undefined) return <ErrorState error={kept.error} onRetry={() => void kept.refetch()} />;
   const product = kept.data.products.find(({ id }) => id === productId);
   if (productId !== undefined && product === undefined)

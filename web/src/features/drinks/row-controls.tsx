@@ -59,6 +59,7 @@ export function PriceInput({ bar, product }: ControlProps) {
   // `seen` is the drink when typing began, so that a colleague's new price is noticed and not overwritten.
   const [draft, setDraft] = useState<{ text: string; seen: Product } | null>(null);
   const sent = useRef<typeof draft>(null);
+  const input = useRef<HTMLInputElement>(null);
   const errorId = useId();
   const { name } = product;
   const saved = product.needs_price ? "" : moneyForField(product.price_minor, product.currency);
@@ -78,7 +79,7 @@ export function PriceInput({ bar, product }: ControlProps) {
     // The promise also settles if a search has removed this row in the meantime.
     change.mutateAsync({ product: known, price }).then(
       (seen) => setDraft((now) => (now === null || now === draft ? null : { ...now, seen })),
-      () => showToast(t`The price of ${name} was not saved.`, { isBad: true }),
+      () => input.current === null && showToast(t`The price of ${name} was not saved.`, { isBad: true }),
     );
   };
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -92,6 +93,7 @@ export function PriceInput({ bar, product }: ControlProps) {
   return (
     <>
       <input
+        ref={input}
         data-price
         className={styles.price}
         aria-label={t`Price of ${name}`}
