@@ -69,8 +69,7 @@ class Ordering:
     async def named(self, orders: Iterable[Order]) -> tuple[SeenOrder, ...]:
         """Adds labels and customer names for staff. A deleted account has an empty name."""
         orders = tuple(orders)
-        rows = await self._backend.rows({Account.at(order.customer_id) for order in orders})
-        names = {row.id: row.display_name for row in rows.values() if isinstance(row, Account)}
+        names = await self.customer_names(orders)
         labels = await labels_of_orders(self._backend, orders)
         left_over = await self.left_over_ids(orders)
         return tuple(
@@ -87,6 +86,12 @@ class Ordering:
     async def left_over_ids(self, orders: Iterable[Order]) -> set[str]:
         """Returns the ids of the orders that are left over from an earlier business day."""
         return await left_over_ids(self._backend, orders)
+
+    async def customer_names(self, orders: Iterable[Order]) -> dict[str, str]:
+        """Returns the current names by customer id, except those of deleted accounts."""
+        customer_ids = {order.customer_id for order in orders}
+        rows = await self._backend.rows([Account.at(one) for one in customer_ids])
+        return {row.id: row.display_name for row in rows.values() if isinstance(row, Account)}
 
     async def _seen_by_customer(self, order: Order) -> SeenOrder:
         (labels,) = await labels_of_orders(self._backend, (order,))

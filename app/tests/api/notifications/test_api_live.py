@@ -39,6 +39,16 @@ async def test_the_board_is_sent_only_what_changed_and_agrees_with_reads(scene: 
             assert later.items == board.items
 
 
+async def test_a_busy_board_shows_a_customers_new_name(scene: BarScene, http: Http) -> None:
+    bar, guest = await open_bar(scene.merchant), await sign_up(http, "customer")
+    own = await order(guest, bar.slug, bar.martini)
+    async with follow(scene.merchant, f"board:{bar.slug}") as board:
+        assert (await guest.send("PATCH", "/me", {"display_name": "Noor"})).status_code == 200
+        other = await order(scene.customer, bar.slug, bar.martini)
+        await board.shows("sequence", [own["id"], other["id"]])
+        assert board.items[own["id"]]["customer_name"] == "Noor"
+
+
 async def test_a_full_board_takes_the_next_order_from_the_database(
     scene: BarScene, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -187,7 +187,14 @@ class BoardView(View):
         queue, deadlines = await self._services.queueing.arrange(self._bar_id, working.open)
         # An order that moved between two queries is in both lists.
         orders = {one.id: one for one in (*queue, *working.ready)}
-        for seen in await self._services.ordering.named(set(orders.values()) - shown.keys()):
+        # A name changes without an event, so every read checks the names of the cached orders.
+        names = await self._services.ordering.customer_names(shown)
+        current = {
+            one
+            for one, answer in shown.items()
+            if answer.get("customer_name") == names.get(one.customer_id, "")
+        }
+        for seen in await self._services.ordering.named(set(orders.values()) - current):
             shown[seen.order] = seen_order_answer(seen)
         self._shown = {one: shown[one] for one in orders.values()}
         shortfalls = await self._services.queueing.shortfalls(queue)
