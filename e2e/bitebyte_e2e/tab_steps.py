@@ -12,7 +12,7 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from bitebyte_e2e.bar import open_bar, register_customers
 from bitebyte_e2e.browser import PHONE, Person, Scheme
 from bitebyte_e2e.busy_bar import keep_tabs
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.client import Client, Json
 from bitebyte_e2e.site_steps import open_session
 
 BARTENDER = "guest-2"
@@ -52,6 +52,11 @@ class Evening:
             {"product_id": self.bar.products[name], "quantity": n} for name, n in drinks.items()
         ]
         self.ask("POST /orders", {"lines": lines}, by=by)
+
+    def move(self, order: Json, status: str) -> Json:
+        """Moves the order to `status` as the owner, and returns it."""
+        self._client.token = self._tokens["owner"]
+        return self._client.transition(order, status).body
 
     def receipts(self) -> list[tuple[str, int]]:
         """Method and total of each, the oldest first."""

@@ -69,7 +69,7 @@ def test_an_invited_host_opens_a_bar_and_the_administrator_removes_it(
         sign_in(admin, email)
         admin.goto("/admin")
         settings = admin.get_by_role("navigation", name="In this section")
-        for name in ("Notifications", "Administration"):
+        for name in ("Notification settings", "Administration"):
             settings.get_by_role("link", name=name).click()
             expect(settings.get_by_role("link", name=name)).to_have_attribute(
                 "aria-current", "page"

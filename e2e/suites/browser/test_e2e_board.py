@@ -10,10 +10,10 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.browser import DESKTOP, TABLET, Person
+from bitebyte_e2e.browser import DESKTOP, PHONE, TABLET, Person
 from bitebyte_e2e.client import Client, Json
 from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.tab_steps import BARTENDER, an_evening
+from bitebyte_e2e.tab_steps import BARTENDER, an_evening, tap
 
 pytestmark = pytest.mark.shared_cluster
 
@@ -54,6 +54,20 @@ DOUBLE_TAP = """async (button) => {
 }"""
 """Taps a button. Once its ticket has left, returns the button that is drawn in its place and the
 one that a second tap would hit. It runs in the page, so that a slow machine cannot delay it."""
+
+AUDIO = """{
+  let isAllowed = false;
+  addEventListener("click", () => { isAllowed = true; }, true);
+  let notes = 0;
+  window.AudioContext = class extends AudioContext {
+    get state() { return isAllowed ? "running" : "suspended"; }
+    async resume() {}
+  };
+  window.OscillatorNode = class extends OscillatorNode {
+    start(at) { super.start(at); document.body.dataset.chimes = ++notes / 2; }
+  };
+}"""
+"""Blocks sound until the first click, as a phone does, and counts chimes of two notes each."""
 
 
 @pytest.fixture(scope="module")
@@ -197,6 +211,74 @@ def test_a_double_tap_does_not_advance_the_next_order(
         assert first.evaluate(DOUBLE_TAP) == {"below": "Start order 2", "hit": None}
         page.get_by_role("button", name="Start order 2").tap()
         expect(page.locator('[data-status="preparing"]')).to_have_count(2)
+
+
+def test_every_staff_page_announces_new_orders_and_requested_bills(
+    chromium: Browser, cluster: Cluster, artifacts_dir: Path
+) -> None:
+    with an_evening(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
+        evening.keep_tabs()
+        owner = evening.device("owner", "about:blank", TABLET)
+        page = owner.page
+        page.add_init_script(AUDIO)
+        page.goto(f"{evening.work}/classics")
+        tasks = page.get_by_role("navigation", name="Main")
+        blocked = page.get_by_text("Tap to turn on sound")
+        expect(blocked).to_be_visible()
+        tap(tasks, "Stock")
+        expect(blocked).to_have_count(0)
+        body = page.locator("body")
+
+        evening.order("guest-0", Negroni=1)
+        expect(page).to_have_title("(1) Stock · BiteByte")
+        expect(body).to_have_attribute("data-chimes", "1")
+        tab = evening.ask("GET /my-tabs", by="guest-0")["items"][0]
+        evening.ask(f"PUT /tabs/{tab['id']}/bill-request", by="guest-0")
+        for name, description in (("Orders", "1 new order"), ("Tabs", "1 bill requested")):
+            link = tasks.get_by_role("link", name=name)
+            expect(link).to_have_accessible_description(description)
+        expect(body).to_have_attribute("data-chimes", "2")
+        for name in ("Register", "Tabs", "Menu", "Reports", "Orders"):
+            tap(tasks, name)
+            expect(page).to_have_title(f"(2) {name} · BiteByte")
+        evening.order("guest-1", Negroni=1)
+        expect(page).to_have_title("(3) Orders · BiteByte")
+        expect(body).to_have_attribute("data-chimes", "3")
+
+        page.get_by_role("link", name="Profile").tap()
+        expect(page.get_by_role("link", name="2 new orders")).to_be_visible()
+        evening.order("guest-1", Gimlet=1)
+        tap(page, "3 new orders")
+        expect(cards(page)).to_have_count(3)
+        expect(body).to_have_attribute("data-chimes", "4")
+        assert owner.complaints == []
+
+
+def test_at_home_done_keeps_the_top_of_the_next_ticket_in_view(
+    chromium: Browser, cluster: Cluster, artifacts_dir: Path
+) -> None:
+    with an_evening(chromium, cluster.urls["node-1"], artifacts_dir) as evening:
+        evening.ask("PATCH ", {"kind": "home"})
+        evening.order("guest-0", Negroni=1)
+        for guest in ("guest-1", BARTENDER):  # Their tickets are taller than the screen.
+            evening.order(guest, Aviation=1, Mojito=1, Daiquiri=1, Americano=1, Gimlet=1)
+        page = evening.device("owner", evening.work, PHONE).page
+        expect(page.get_by_test_id("ticket-recipe")).to_have_count(11)
+        slowed = page.context.new_cdp_session(page)
+        slowed.send("Emulation.setCPUThrottlingRate", {"rate": 4})
+        for number in (1, 2):
+            page.get_by_role("button", name=f"Done: order {number}").tap()
+            expect(page.get_by_text(f"Order {number}: Done")).to_be_attached()
+            expect(page.get_by_role("button", name=f"Done: order {number + 1}")).to_be_focused()
+            top = cards(page).first.evaluate("(card) => card.getBoundingClientRect().top")
+            assert 60 <= top < PHONE[1] / 2, "the ticket starts below the site's header"
+
+        (order,) = evening.ask("GET /queue")["items"]
+        for status in WAY[WAY.index(order["status"]) + 1 : -1]:
+            order = evening.move(order, status)
+        expect(cards(page)).to_contain_text("Ready for pickup")
+        expect(page.get_by_test_id("ticket-recipe")).to_have_count(0)
+        expect(page.get_by_role("heading", name="To make 0")).to_be_attached()
 
 
 def test_two_bartenders_share_a_board_whose_node_dies(

@@ -2,7 +2,7 @@
 
 A guest goes from MENU through CART to ORDER. Staff stay at BOARD, and on another device go from
 TABS to one TAB and back. `test_e2e_served_order.py` compares these with a browser. Release 3's site
-sends the same. Paths are below `/api/v1`.
+sends the same, except that its TABS does not follow the board. Paths are below `/api/v1`.
 """
 
 from dataclasses import dataclass
@@ -23,7 +23,7 @@ MENU: Final = Page(
 CART: Final = Page(MENU.stream, ("/bars/{slug}/tab-terms",))
 ORDER: Final = Page("/live?topics=me,order:{order}&heartbeat_s=4")
 BOARD: Final = Page("/live?topics=bar:{slug},board:{slug},cluster,me,tabs:{slug}&heartbeat_s=2")
-TABS: Final = Page("/live?topics=bar:{slug},me,tabs:{slug}&heartbeat_s=10")
+TABS: Final = Page("/live?topics=bar:{slug},board:{slug},me,tabs:{slug}&heartbeat_s=10")
 TAB: Final = TABS
 
 AFTER_PAYMENT: Final = ("/bars/{slug}/tabs/{tab}",)

@@ -43,8 +43,22 @@ export function Page({ title, eyebrow, actions, width = "middle", children }: Pa
   );
 }
 
+let pageTitle = "";
+let decorate: ((title: string) => string) | undefined;
+
+function showTitle(): void {
+  document.title = `${decorate?.(pageTitle) ?? pageTitle} · BiteByte`;
+}
+
 export function useDocumentTitle(title: string): void {
   useEffect(() => {
-    document.title = `${title} · BiteByte`;
+    pageTitle = title;
+    showTitle();
   }, [title]);
+}
+
+/** Passes the title of this page and all later ones through `next`, until it is called without one. */
+export function decorateTitle(next?: typeof decorate): void {
+  decorate = next;
+  showTitle();
 }

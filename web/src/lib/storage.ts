@@ -13,10 +13,11 @@ export function readStored<T>(name: string, parse: (value: unknown) => T | null)
 }
 
 /** Calls `listener` whenever another page of this browser changes the value under `name`. */
-export function onStoredElsewhere(name: string, listener: () => void): void {
-  addEventListener("storage", ({ key }) => {
+export function onStoredElsewhere(name: string, listener: () => void, signal?: AbortSignal): void {
+  const onStorage = ({ key }: StorageEvent) => {
     if (key === PREFIX + name) listener();
-  });
+  };
+  addEventListener("storage", onStorage, signal && { signal });
 }
 
 /** Whether anything is kept at all. */

@@ -2,6 +2,7 @@ import { t } from "@lingui/core/macro";
 import { Trans } from "@lingui/react/macro";
 import { getRouteApi, Link, useLocation, useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
+import { AnnouncerIfStaff } from "~/app/announcer-if-staff";
 import { RequireSession } from "~/app/require-session";
 import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
@@ -135,6 +136,7 @@ export function ProfileRoute() {
             isAdministrator && { label: t`Administration`, link: { to: "/admin" } },
           ]}
         >
+          <AnnouncerIfStaff />
           <ProfileForm account={account} />
           {account.role !== "guest" && <SecurityView />}
         </StaffPage>

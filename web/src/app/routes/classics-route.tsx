@@ -25,7 +25,7 @@ export function ClassicsRoute() {
   const levels = <ShelfLevels bar={bar} Corrections={Corrections} />;
   return (
     <StaffPage
-      title={t`Your shelf`}
+      title={t`Shelf`}
       menu={[
         { label: t`Shopping list`, link: { to: "/work/$bar/shopping", params } },
         { label: t`View stock`, link: { to: "/work/$bar/stock", params } },

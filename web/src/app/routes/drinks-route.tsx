@@ -27,7 +27,7 @@ export function DrinksRoute() {
   ];
   return (
     <StaffPage
-      title={t`Drinks`}
+      title={t`Menu`}
       primary={
         canEdit && <ButtonLink look="primary" to="/work/$bar/drinks/new" params={params}>{t`New drink`}</ButtonLink>
       }

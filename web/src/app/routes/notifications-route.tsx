@@ -1,4 +1,5 @@
 import { t } from "@lingui/core/macro";
+import { AnnouncerIfStaff } from "~/app/announcer-if-staff";
 import { RequireSession } from "~/app/require-session";
 import { ButtonLink } from "~/components/button";
 import { Page } from "~/components/page";
@@ -9,6 +10,7 @@ export function NotificationsRoute() {
     <RequireSession>
       {(account) => (
         <Page title={t`Notifications`} width="middle">
+          <AnnouncerIfStaff />
           {account.role === "merchant" && (
             <p>
               <ButtonLink to="/notifications/settings" aria-label={t`Notification settings`}>{t`Settings`}</ButtonLink>

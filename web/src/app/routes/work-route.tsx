@@ -1,9 +1,12 @@
 import { t } from "@lingui/core/macro";
 import { getRouteApi, Outlet, useMatchRoute } from "@tanstack/react-router";
-import { lazy, Suspense, useState } from "react";
+import { lazy, Suspense, useEffect, useState } from "react";
 import { RequireSession } from "~/app/require-session";
+import { Announcer } from "~/app/staff/announcer";
+import { rememberWorkBar } from "~/app/staff/last-bar";
 import { StaffNavigation } from "~/app/staff/navigation";
 import { RegisterChoices } from "~/app/staff/register-choices";
+import { OwnBarAnnouncer } from "~/app/staff/own-bar-announcer";
 import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
@@ -24,6 +27,8 @@ import { useBar } from "~/lib/bar";
 import { useBarTimezone } from "~/lib/bar-timezone";
 import { useIsOwner, useProfile } from "~/lib/session";
 import { tellProblemsInOwnWords } from "~/features/problems/words";
+
+export { OwnBarAnnouncer };
 
 tellProblemsInOwnWords();
 
@@ -50,6 +55,7 @@ function OwnBars() {
       {profile.isError && bars === undefined && (
         <ErrorState error={profile.error} onRetry={() => void profile.refetch()} />
       )}
+      <OwnBarAnnouncer />
       {bars?.length === 0 && <CreateBarForm />}
       {bars !== undefined && bars.length > 1 && <BarsToday bars={bars} />}
     </Page>
@@ -67,6 +73,10 @@ function StaffOnly() {
   const isAtRegister = useMatchRoute()({ to: "/work/$bar/register" }) !== false;
   const place = useBar(bar);
   useBarTimezone(place.data);
+  const isStaff = profile.data?.bars.some(({ id, slug }) => bar === slug || bar === id) === true;
+  useEffect(() => {
+    if (isStaff) rememberWorkBar(bar);
+  }, [bar, isStaff]);
   // Pages wait for the bar's time zone, except during an outage.
   if (profile.isPending || (place.isLoading && place.failureCount === 0 && place.errorUpdateCount === 0))
     return (
@@ -81,7 +91,7 @@ function StaffOnly() {
       </Page>
     );
   const { bars, is_pin_session } = profile.data;
-  if (bars.some(({ id, slug }) => bar === slug || bar === id)) {
+  if (isStaff) {
     const pages = (
       <>
         {bars.length > 1 && (
@@ -89,6 +99,7 @@ function StaffOnly() {
             <BarSwitch bar={bar} bars={bars} />
           </Suspense>
         )}
+        <Announcer bar={bar} />
         <StaffNavigation bar={bar} />
         <OutboxStrip bar={bar} />
         {!isAtRegister && <UnsentStrip bar={bar} />}

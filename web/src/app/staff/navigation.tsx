@@ -1,6 +1,6 @@
 import { t } from "@lingui/core/macro";
 import { Link, useLocation } from "@tanstack/react-router";
-import { useLayoutEffect, useState } from "react";
+import { useState } from "react";
 import { createPortal } from "react-dom";
 import { Dialog } from "~/components/dialog";
 import { Icon } from "~/components/icon";
@@ -10,8 +10,11 @@ import { useCharges } from "~/lib/charging";
 import { useIsOwner, useProfile } from "~/lib/session";
 import styles from "./navigation.module.css";
 import { isAt, sectionsFor, type Section } from "./sections";
+import { useHeaderSlot } from "./use-header-slot";
+import { describeWaiting, useWaiting } from "./waiting";
 
 const ON_A_PHONE_MAX = 5; // With "More". Further labels would not fit in German or French.
+const COUNT_MAX = 99;
 
 /** The tasks, in the header or at the thumb, and the pages of the current one. */
 export function StaffNavigation({ bar }: { bar: string }) {
@@ -28,10 +31,7 @@ export function StaffNavigation({ bar }: { bar: string }) {
   });
   const listing = sections.find(({ pages }) => pages.some(([to]) => isAt(to, pathname)));
   const current = listing ?? sections.find(({ unlisted }) => unlisted?.some((to) => isAt(to, pathname)));
-  // The header only has a slot for it, so that guests load none of this.
-  const [slot, setSlot] = useState<HTMLElement | null>(null);
-  // oxlint-disable-next-line react/set-state-in-effect -- the slot may be mounted in the same commit
-  useLayoutEffect(() => setSlot(document.getElementById("staff-nav")), []);
+  const slot = useHeaderSlot();
   if (charges === undefined) return null; // Or the links would move under a finger.
   return (
     <>
@@ -60,7 +60,23 @@ interface TasksProps {
 function Tasks({ bar, sections, current, isHome }: TasksProps) {
   const [showsMore, setShowsMore] = useState(false);
   const more = sections.length > ON_A_PHONE_MAX ? sections.slice(ON_A_PHONE_MAX - 1) : [];
+  const waiting = useWaiting(bar);
+  /** The badge and the description of a control that leads to `among`. */
+  const waitingIn = (among: Section[]) => {
+    const kinds = among.flatMap(({ counts }) => (counts !== undefined && waiting[counts]?.length ? [counts] : []));
+    const count = kinds.reduce((sum, kind) => sum + (waiting[kind]?.length ?? 0), 0);
+    return {
+      title: kinds.map((kind) => describeWaiting(kind, waiting[kind]?.length ?? 0)).join(", ") || undefined,
+      badge: count > 0 && (
+        <b className={styles.count} aria-hidden="true">
+          {count > COUNT_MAX ? `${COUNT_MAX}+` : count}
+        </b>
+      ),
+    };
+  };
+  const underMore = waitingIn(more);
   const linkTo = (section: Section) => {
+    const { title, badge } = waitingIn([section]);
     const to = section.pages[0]?.[0] ?? "/work";
     return (
       <Link
@@ -70,11 +86,13 @@ function Tasks({ bar, sections, current, isHome }: TasksProps) {
         activeOptions={{ exact: true }}
         preload={to === "/work/$bar/tabs" ? "render" : "intent"}
         aria-current={section === current || undefined}
+        title={title}
         data-more={more.includes(section)}
         onClick={() => setShowsMore(false)}
       >
         <Icon name={section.icon} sizePx={22} />
         <span>{section.label}</span>
+        {badge}
       </Link>
     );
   };
@@ -86,11 +104,13 @@ function Tasks({ bar, sections, current, isHome }: TasksProps) {
           <button
             type="button"
             aria-haspopup="dialog"
+            title={underMore.title}
             aria-current={more.some((one) => one === current) || undefined}
             onClick={() => setShowsMore(true)}
           >
             <Icon name="more" sizePx={22} />
             <span>{t`More`}</span>
+            {underMore.badge}
           </button>
         )}
       </nav>

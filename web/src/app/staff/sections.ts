@@ -1,6 +1,7 @@
 import { t } from "@lingui/core/macro";
 import type { LinkProps } from "@tanstack/react-router";
 import type { IconName } from "~/components/icon";
+import type { Waiting } from "./waiting";
 
 type Path = NonNullable<LinkProps["to"]>;
 export type StaffPage = readonly [to: Path, label: string];
@@ -12,6 +13,8 @@ export interface Section {
   pages: StaffPage[];
   /** Pages that belong to it without being listed. */
   unlisted?: Path[];
+  /** The kind of waiting work that its link counts. */
+  counts?: keyof Waiting;
 }
 
 export interface Viewer {
@@ -29,16 +32,17 @@ const when = (isShown: boolean, ...pages: StaffPage[]) => (isShown ? pages : [])
 export function sectionsFor({ isOwner, isAdministrator, isHome, charges, hasOpenTabs }: Viewer): Section[] {
   const register = t({ message: "Register", context: "point of sale" });
   const sales: Section = { label: register, icon: "store", pages: when(charges, ["/work/$bar/register", register]) };
-  const orders: Section = { label: t`Orders`, icon: "board", pages: [["/work/$bar", t`Orders`]] };
+  const orders: Section = { label: t`Orders`, icon: "board", counts: "orders", pages: [["/work/$bar", t`Orders`]] };
   const tabs: Section = {
     label: t({ message: "Tabs", context: "what guests owe" }),
     icon: "receipt",
+    counts: "bills",
     pages: when(charges || hasOpenTabs, ["/work/$bar/tabs", t`All tabs`], ["/work/$bar/till", t`Till`]),
   };
   const menu: Section = {
     label: t`Menu`,
     icon: "glass",
-    pages: [["/work/$bar/drinks", t`Drinks`]],
+    pages: [["/work/$bar/drinks", t`Menu`]],
     unlisted: ["/work/$bar/menu", "/work/$bar/classics"],
   };
   const shelf: Section = { label: t`Shelf`, icon: "stock", pages: [["/work/$bar/classics", t`Shelf`]] };
@@ -49,7 +53,7 @@ export function sectionsFor({ isOwner, isAdministrator, isHome, charges, hasOpen
       label: t`Stock`,
       icon: isHome ? "table" : "stock",
       pages: [
-        ["/work/$bar/stock", t`Ingredients`],
+        ["/work/$bar/stock", t`Stock`],
         ["/work/$bar/alerts", t`Alerts`],
       ],
       unlisted: ["/work/$bar/stocktake", "/work/$bar/shopping", "/work/$bar/past-stock", "/work/$bar/import/$kind"],
@@ -65,7 +69,7 @@ export function sectionsFor({ isOwner, isAdministrator, isHome, charges, hasOpen
         ["/work/$bar/staff", t`Staff`],
         ...when(isOwner && charges, ["/work/$bar/tab-settings", t`Tabs and till`]),
         ...when(isOwner, ["/work/$bar/webhooks", t`Webhooks`], ["/work/$bar/audit", t`Activity log`]),
-        ["/work/$bar/notifications", t`Notifications`],
+        ["/work/$bar/notifications", t`Notification settings`],
         ...when(isAdministrator, ["/work/$bar/admin", t`Administration`]),
       ],
       unlisted: ["/work/$bar/translations"],

@@ -5,7 +5,7 @@ import { createRoot } from "react-dom/client";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import { startLive } from "~/lib/live-stream";
-import { useWorkingOrders } from "./api";
+import { useLiveOrders, useWorkingOrders } from "./api";
 
 let orders: string[] = [];
 let askedCount = 0;
@@ -41,6 +41,7 @@ async function answer(request: Request | string, init?: RequestInit): Promise<Re
 }
 
 function Board() {
+  useLiveOrders("bar");
   return (
     <p>
       {useWorkingOrders("bar")

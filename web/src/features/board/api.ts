@@ -49,14 +49,17 @@ function readOrders(bar: string): Promise<Order[]> {
   });
 }
 
-/** What is to be made, the next one first, then what waits to be picked up; kept true by the bar's
-    live stream. */
+/** What is to be made, the next one first, then what waits to be picked up. */
 export function useWorkingOrders(bar: string) {
+  return useQuery({ queryKey: ["board", bar], queryFn: () => readOrders(bar) });
+}
+
+/** Keeps `useWorkingOrders` current from the page's stream. The staff shell calls it once for all pages. */
+export function useLiveOrders(bar: string, isOn = true): void {
   const queryClient = useQueryClient();
   const queryKey = ["board", bar];
   const refresh = () => void refreshQueries(queryClient, queryKey);
-  useRefreshOn(bar, /^menu\./, ["recipes", bar]);
-  useTopic<BoardItems>(`board:${bar}`, {
+  useTopic<BoardItems>(isOn ? `board:${bar}` : null, {
     onState: ({ items, index, updates }) => {
       noteNews(bar, index);
       for (const { id, version } of ahead.values())
@@ -74,7 +77,6 @@ export function useWorkingOrders(bar: string) {
     },
     staysInBackground: true,
   });
-  return useQuery({ queryKey, queryFn: () => readOrders(bar) });
 }
 
 export interface Move {

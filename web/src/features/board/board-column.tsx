@@ -17,11 +17,12 @@ export function BoardColumn({ column, orders, board, isStale }: BoardColumnProps
   // A ticket that is being finished passes through "ready", which would make it jump to the end of a single list.
   const isLeaving = ({ id, status }: Order) => column.phase === "open" && status === "ready" && board.movingIds.has(id);
   const cards = orders.filter((order) => isIn(column, order) && !isLeaving(order));
+  const count = cards.filter(({ status }) => column.phase !== "open" || status !== "ready").length;
   const title = titleOf(column);
   return (
     <section className={styles.column} aria-label={title} data-testid={`board-column-${column.phase}`}>
       <h2 className={styles.columnTitle}>
-        {title} <span className={`${styles.count} number`}>{isStale ? "?" : cards.length}</span>
+        {title} <span className={`${styles.count} number`}>{isStale ? "?" : count}</span>
       </h2>
       {cards.length === 0 && (
         <p className={styles.empty}>{isStale ? t`Unknown until reconnected.` : emptyTextOf(column)}</p>

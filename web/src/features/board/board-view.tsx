@@ -1,18 +1,18 @@
-import { plural, t } from "@lingui/core/macro";
-import { useEffect, useRef, useState, type ReactNode } from "react";
-import { ORDER_STATES } from "~/client/order-states.gen";
+import { t } from "@lingui/core/macro";
+import { useRef, useState, type ReactNode } from "react";
 import { Button } from "~/components/button";
-import { Main } from "~/components/page";
+import { Main, useDocumentTitle } from "~/components/page";
 import { PageHeader } from "~/components/staff/staff-page";
 import { StaleNotice, staleClass } from "~/components/stale-notice";
 import { ErrorState, Skeleton } from "~/components/states";
 import { useIsHome } from "~/lib/bar-kind";
 import { useNow } from "~/lib/time";
 import { SCREEN_HEARTBEAT_MS, useIsStale } from "~/lib/use-is-stale";
+import { useWakeLock } from "~/lib/wake-lock";
 import { useWorkingOrders, type Order } from "./api";
 import { BoardColumn } from "./board-column";
 import { ColumnLinks } from "./column-links";
-import { COLUMNS, HOME_COLUMN } from "./columns";
+import { COLUMNS, HOME_COLUMN, isNew } from "./columns";
 import { densityFor, isWaitingWide, type Density } from "./density";
 import { useDeviceSettings } from "./device-settings";
 import { ExpiredOrders, ExpiryWarning } from "./expiry";
@@ -33,7 +33,6 @@ import { useBatch } from "./use-batch";
 import { useBoardKeys } from "./use-board-keys";
 import { useKeptFocus } from "./use-kept-focus";
 import { useMoves } from "./use-moves";
-import { useSignals } from "./use-signals";
 import { useTickets } from "./use-tickets";
 import styles from "./board.module.css";
 
@@ -44,13 +43,14 @@ const AGES_MS = 5_000; // Ages are in minutes.
 export function BoardView({ bar, notices }: { bar: string; notices: ReactNode }) {
   const orders = useWorkingOrders(bar);
   const isStale = useIsStale(orders, SCREEN_HEARTBEAT_MS);
-  const { isMuted, signal } = useSignals();
-  const arrivals = useArrivals(orders.data, signal);
+  useDocumentTitle(t`Orders`);
+  useWakeLock(useDeviceSettings().staysAwake);
+  const arrivals = useArrivals(orders.data);
   const now = useNow(AGES_MS);
   const isHome = useIsHome(bar);
   const { move, undo, news, movingIds } = useMoves(bar, isHome);
   const { printTicket, printer } = useTickets(bar, orders.data ?? NOTHING);
-  const newCount = orders.data?.filter(({ status }) => ORDER_STATES[status].phase === "waiting").length ?? 0;
+  const newCount = orders.data?.filter(isNew).length ?? 0;
   const { density, isWide } = useRoom(orders.data?.length ?? 0, newCount);
   const names = useBoardNames(bar);
   const recipes = useRecipes(bar).data;
@@ -69,11 +69,6 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
     if (next !== null && !movingIds.has(next.order.id)) move(next);
   });
 
-  useEffect(() => {
-    const title = isStale ? t`Not connected` : t`Board`;
-    document.title = newCount > 0 ? `(${newCount}) ${title} · BiteByte` : `${title} · BiteByte`;
-  }, [newCount, isStale]);
-
   const board: OnBoard = {
     arrivals,
     movingIds,
@@ -81,7 +76,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
     heldBack: findHeldBack(orders.data ?? NOTHING),
     isTight: density === "tight" && !isHome,
     isHome,
-    recipes: isHome ? recipes : undefined,
+    recipes,
     names,
     now,
     onMove: move,
@@ -92,11 +87,11 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
     <Main width="full">
       <div ref={root} className={styles.page}>
         <PageHeader
-          title={isHome ? t`Orders` : t`Board`}
+          title={t`Orders`}
           primary={
             <>
               <p role="status" className={styles.news}>
-                {isMuted ? t`Tap to turn on sound` : news}
+                {news}
               </p>
               <Button data-key="Backspace" onClick={undo}>{t`Undo`}</Button>
             </>
@@ -117,9 +112,6 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
           {ordering?.isPaused && <PausedNotice {...ordering} />}
           {notices}
         </div>
-        <p role="status" aria-live="polite" className="visually-hidden">
-          {arrivals.size > 0 ? plural(arrivals.size, { one: "# new order", other: "# new orders" }) : ""}
-        </p>
         {isStale && (
           <StaleNotice>{t`New orders may be waiting. This board is out of date until it reconnects.`}</StaleNotice>
         )}

@@ -40,6 +40,9 @@ export function isIn(column: Column, { status }: Pick<Order, "status">): boolean
   return column.phase === "open" || ORDER_STATES[status].phase === column.phase;
 }
 
+/** Whether nobody has started the order yet. */
+export const isNew = ({ status }: Pick<Order, "status">) => ORDER_STATES[status].phase === "waiting";
+
 /** How long an order has waited, in the words of the board. */
 export type Urgency = "fresh" | "waiting" | "late";
 
@@ -71,6 +74,6 @@ export function formatWait(order: Pick<Order, "placed_at">, nowMs: number): stri
 /** The ids of the waiting orders that `seen` does not know. The first look at a board finds nothing new, and
  * a drink that comes back from the counter is not news either. */
 export function findArrivals(orders: readonly Order[], seen: ReadonlySet<string> | null): string[] {
-  const waiting = orders.filter(({ status }) => ORDER_STATES[status].phase === "waiting");
+  const waiting = orders.filter(isNew);
   return seen === null ? [] : waiting.map(({ id }) => id).filter((id) => !seen.has(id));
 }

@@ -50,6 +50,7 @@ export function OptionsDialog({ bar, orders, onClose }: OptionsDialogProps) {
         <PedalChoice />
         <Switch
           label={t`Play a sound for new orders`}
+          hint={t`On an iPhone, silent mode mutes the sound for new orders.`}
           isOn={chimes}
           onChange={(isOn) => {
             changeDeviceSettings({ chimes: isOn });

@@ -1,19 +1,16 @@
 import { t } from "@lingui/core/macro";
-import { useState, type MouseEvent } from "react";
+import { useState } from "react";
 import { Button } from "~/components/button";
 import { Icon, type IconName } from "~/components/icon";
-import { describeChoices } from "~/lib/choices";
 import type { OrderNames } from "~/lib/order-names";
 import { nextOf, textsOf } from "~/lib/order-status";
-import { describeLabel } from "~/lib/label";
-import { describeSubstitutions } from "~/lib/substitutions";
 import { formatClock } from "~/lib/time";
 import type { Move, Order } from "./api";
 import { formatWait, urgencyOf, type Column, type Urgency } from "./columns";
 import { OrderDialog } from "./order-dialog";
 import type { Recipes } from "./recipes-api";
 import { Shortfall } from "./shortfall";
-import { TicketRecipe } from "./ticket-recipe";
+import { TicketDrinks } from "./ticket-drinks";
 import styles from "./card.module.css";
 
 /** What all cards of the board know of it. */
@@ -26,7 +23,6 @@ export interface OnBoard {
   heldBack: ReadonlyMap<Order, Order>;
   isTight: boolean;
   isHome: boolean;
-  /** Set where tickets show how their drinks are made. */
   recipes: Recipes | undefined;
   names: OrderNames;
   now: number;
@@ -47,7 +43,9 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
   const [dialog, setDialog] = useState<"details" | "cancel" | null>(null);
   const { id, number, status } = order;
   const { arrivals, marked, isTight, now, onMove, onPrint } = board;
-  const urgency = urgencyOf(order, now);
+  // A home bar has no Ready column, but the API can still leave an order there.
+  const isMadeAtHome = board.isHome && status === "ready";
+  const urgency = isMadeAtHome ? "fresh" : urgencyOf(order, now);
   return (
     <li
       className={`${styles.card} ${isTight ? styles.tight : ""}`}
@@ -78,8 +76,9 @@ export function OrderCard({ order, column, board }: OrderCardProps) {
         </div>
       </header>
       {order.expires_at !== undefined && <Expiry at={order.expires_at} now={now} />}
+      {isMadeAtHome && <p className={styles.made}>{textsOf(status).headline}</p>}
       <Round order={order} heldBack={board.heldBack} />
-      <Drinks order={order} board={board} />
+      <TicketDrinks order={order} board={board} />
       <Shortfall order={order} names={board.names} onCancel={() => setDialog("cancel")} />
       <Steps order={order} column={column} board={board} />
       {/* A key without a button in sight: the dialog has it. */}
@@ -164,50 +163,5 @@ function Wait({ urgency, time }: { urgency: Urgency; time: string }) {
         {urgency !== "fresh" && <span className={styles.urgency}>{t`Waiting`}</span>} <span>{time}</span>
       </span>
     </span>
-  );
-}
-
-/** One target for a wet finger, however many drinks there are; it opens at the drink that was touched. There is
- * room for one name of each, the reader's; the recipe has the bar's own, too. */
-function Drinks({ order, board: { names, recipes, onRecipe } }: { order: Order; board: OnBoard }) {
-  const open = ({ target }: MouseEvent) => {
-    const line = target instanceof Element ? target.closest<HTMLElement>("[data-line]")?.dataset.line : undefined;
-    onRecipe(order, Number(line ?? 0));
-  };
-  return (
-    <button type="button" className={styles.drinks} aria-haspopup="dialog" data-key="r" onClick={open}>
-      {order.lines.map((line, index) => {
-        const {
-          product_id: id,
-          name,
-          note,
-          quantity,
-          served_quantity: served = 0,
-          substitutions,
-          choices,
-          label,
-        } = line;
-        return (
-          <span key={index} className={styles.drink} data-line={index}>
-            <span className={`${styles.quantity} number`}>{quantity - served}</span>{" "}
-            <span className={styles.words}>
-              {names.drink(id, name).text}
-              {describeChoices(choices) !== "" && (
-                <strong className={styles.note}>{describeChoices(choices, names)}</strong>
-              )}
-              {substitutions !== undefined && substitutions.length > 0 && (
-                <strong className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</strong>
-              )}
-              {served > 0 && <strong className={styles.note}>{t`${served} served`}</strong>}
-              {note !== "" && <strong className={styles.note}>{note}</strong>}
-              {recipes !== undefined && <TicketRecipe line={line} recipes={recipes} names={names} />}
-              <small className={styles.label} data-has-allergens={Boolean(label?.allergens.length)}>
-                {describeLabel(label)}
-              </small>
-            </span>
-          </span>
-        );
-      })}
-    </button>
   );
 }

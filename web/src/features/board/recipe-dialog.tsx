@@ -97,7 +97,7 @@ interface RecipeProps {
 
 function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
   const say = (name: string) => names.ingredient(name).text;
-  const { glass, method } = product;
+  const { glass, garnish, method } = product;
   return (
     <>
       <ul className={styles.ingredients}>
@@ -113,6 +113,7 @@ function Recipe({ product, quantity, ingredients, names }: RecipeProps) {
       </ul>
       {product.recipe.length === 0 && <p>{t`This drink has no recipe yet.`}</p>}
       {glass !== "" && <p>{t`Glass: ${glass}`}</p>}
+      {garnish && <p>{t`Garnish: ${garnish}`}</p>}
       {method !== "" && <p className={styles.method}>{method}</p>}
     </>
   );

@@ -5,6 +5,7 @@ import type { ProductAnswer } from "~/client/types.gen";
 import { collectPages, unwrap } from "~/lib/api";
 import { useBar } from "~/lib/bar";
 import { orderNamesOf, type OrderNames } from "~/lib/order-names";
+import { useRefreshOn } from "~/lib/refresh-on";
 import { saveChange } from "~/lib/save-change";
 
 export type Product = ProductAnswer;
@@ -21,6 +22,7 @@ const FRESH_MS = 5 * 60_000; // The bar's stream tells of changes; this is for a
 
 /** How the bar makes its drinks, kept true by the board's stream. */
 export function useRecipes(bar: string) {
+  useRefreshOn(bar, /^menu\./, ["recipes", bar]);
   return useQuery({
     queryKey: ["recipes", bar],
     staleTime: FRESH_MS,

@@ -8,6 +8,8 @@ import { describeSubstitutions } from "~/lib/substitutions";
 import { formatClock } from "~/lib/time";
 import type { Order } from "./api";
 import type { PaperWidth } from "./device-settings";
+import { useRecipes } from "./recipes-api";
+import { describeServing } from "./serving";
 import styles from "./ticket.module.css";
 
 const PX_PER_MM = 96 / 25.4;
@@ -26,6 +28,8 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
   const ticket = useRef<HTMLDivElement>(null);
   const finish = useRef(() => onPrinted(order));
   const barName = useBar(bar).data?.name ?? "";
+  const recipes = useRecipes(bar).data;
+  const servings = order.lines.map((line) => describeServing(line, recipes));
   useEffect(() => {
     finish.current = () => onPrinted(order);
   });
@@ -64,6 +68,7 @@ export function TicketPrinter({ bar, order, paper, onPrinted }: TicketPrinterPro
               <span>{describeSubstitutions(substitutions, quantity)}</span>
             )}
             {note !== "" && <span>{note}</span>}
+            {servings[index] !== "" && <small>{servings[index]}</small>}
             <small>{describeContents(label)}</small>
           </li>
         ))}

@@ -16,7 +16,7 @@ interface TicketRecipeProps {
 export function TicketRecipe({ line, recipes, names }: TicketRecipeProps) {
   const product = recipes.products.get(line.product_id);
   if (product === undefined || unservedOf(line) === 0) return null;
-  const { glass, method } = product;
+  const { glass, garnish, method } = product;
   const say = (name: string) => names.ingredient(name).text;
   const ingredients = scaledRecipe(line.recipe ?? product.recipe, 1, recipes.names, say);
   return (
@@ -28,6 +28,7 @@ export function TicketRecipe({ line, recipes, names }: TicketRecipeProps) {
         </span>
       ))}
       {glass !== "" && <small>{t`Glass: ${glass}`}</small>}
+      {garnish && <small>{t`Garnish: ${garnish}`}</small>}
       {method !== "" && <small>{method}</small>}
     </span>
   );

@@ -1,6 +1,6 @@
 import { useEffect, useRef, type RefObject } from "react";
 import { useDeviceSettings } from "./device-settings";
-import { placesIn } from "./use-kept-focus";
+import { focusPlace, placesIn } from "./use-kept-focus";
 
 /** Whose keys are their own: what is typed, and what a dialog does with them. */
 const OTHERS = "input, select, textarea, [role=dialog], [role=alertdialog], [role=menu]";
@@ -60,7 +60,8 @@ const STEPS: Readonly<Record<string, number>> = { j: 1, ArrowDown: 1, k: -1, Arr
 function focusBeside(from: Element | null | undefined, places: readonly HTMLElement[], step: number): boolean {
   const index = places.findIndex((place) => place === from);
   const next = index === -1 ? places[0] : places[index + step];
-  next?.focus();
+  if (next?.matches(TOTALS) === true) next.focus();
+  else focusPlace(next);
   return places.length > 0;
 }
 
@@ -70,6 +71,6 @@ function focusColumn(card: Element | null, root: HTMLElement, step: 1 | -1): boo
   const index = columns.findIndex((column) => card !== null && column.contains(card));
   const isMirrored = getComputedStyle(root).direction === "rtl";
   const next = index === -1 ? columns[0] : columns[index + (isMirrored ? -step : step)];
-  placesIn(next ?? null)[0]?.focus();
+  focusPlace(placesIn(next ?? null)[0]);
   return columns.length > 0;
 }

@@ -39,8 +39,7 @@ interface IdleLockProps {
   children: ReactNode;
 }
 
-/** For a session that was opened by PIN: shows the lock screen instead of `children` once the server has locked it. */
-export function IdleLock({ bar, signOut, children }: IdleLockProps) {
+function useLock(bar: string) {
   const { data, dataUpdatedAt, isLoading, failureCount, refetch } = useRegisterSetup(bar);
   const leftS = data?.locks_in_s ?? null;
   useActivityReports(bar, leftS !== null && leftS > 0);
@@ -50,13 +49,25 @@ export function IdleLock({ bar, signOut, children }: IdleLockProps) {
     return () => clearTimeout(timer);
   }, [leftS, dataUpdatedAt, refetch]);
   // Without a connection no PIN can be checked, so the pages stay usable.
-  if (isLoading && failureCount === 0)
+  return { isUnknown: isLoading && failureCount === 0, isLocked: leftS === 0 };
+}
+
+/** For a session that was opened by PIN: shows `children` until the server locks it. */
+export function WhileUnlocked({ bar, children }: Omit<IdleLockProps, "signOut">) {
+  const { isUnknown, isLocked } = useLock(bar);
+  return isUnknown || isLocked ? null : children;
+}
+
+/** For a session that was opened by PIN: shows the lock screen instead of `children` once the server has locked it. */
+export function IdleLock({ bar, signOut, children }: IdleLockProps) {
+  const { isUnknown, isLocked } = useLock(bar);
+  if (isUnknown)
     return (
       <Page title={t`My bar`}>
         <Skeleton rows={4} label={t`Loading your bar`} />
       </Page>
     );
-  if (leftS !== 0) return children;
+  if (!isLocked) return children;
   return (
     <Page title={t`Locked`} width="narrow">
       <div className="stack">

@@ -1,0 +1,22 @@
+import { lazy, Suspense } from "react";
+import { withWords } from "~/lib/language";
+import { useAccount } from "~/lib/session";
+
+const load = withWords(async () => (await import("~/app/staff-chunks")).staffChunks.work());
+// If it cannot load, the connection banner already says that the page is out of date.
+const Announcer = lazy(() =>
+  load().then(
+    ({ OwnBarAnnouncer }) => ({ default: OwnBarAnnouncer }),
+    () => ({ default: () => null }),
+  ),
+);
+
+/** Tells staff about new orders on a page that guests use too. Guests load none of it. */
+export function AnnouncerIfStaff() {
+  if (useAccount()?.role !== "merchant") return null;
+  return (
+    <Suspense>
+      <Announcer />
+    </Suspense>
+  );
+}

@@ -1,0 +1,72 @@
+import { t } from "@lingui/core/macro";
+import type { MouseEvent } from "react";
+import { nameAllergen } from "~/lib/allergens";
+import { describeChoices } from "~/lib/choices";
+import { describeLabel, type Label } from "~/lib/label";
+import { describeSubstitutions } from "~/lib/substitutions";
+import type { Order } from "./api";
+import { isNew } from "./columns";
+import type { OnBoard } from "./order-card";
+import { describeServing } from "./serving";
+import { TicketRecipe } from "./ticket-recipe";
+import styles from "./card.module.css";
+
+/** One target for a wet finger, however many drinks there are; it opens at the drink that was touched. There is
+ * room for one name of each, the reader's; the recipe has the bar's own, too. */
+export function TicketDrinks({ order, board }: { order: Order; board: OnBoard }) {
+  const { names, recipes, isHome, isTight, onRecipe } = board;
+  const open = ({ target }: MouseEvent) => {
+    const line = target instanceof Element ? target.closest<HTMLElement>("[data-line]")?.dataset.line : undefined;
+    onRecipe(order, Number(line ?? 0));
+  };
+  const isMade = order.status === "ready";
+  // Any note may name an allergy, so its ticket keeps the full labels to check it against.
+  const hasShortLabels = isTight && order.lines.every(({ note }) => note === "");
+  const showsServing = !isHome && !isMade && !(isTight && isNew(order));
+  return (
+    <button type="button" className={styles.drinks} aria-haspopup="dialog" data-key="r" onClick={open}>
+      {order.lines.map((line, index) => {
+        const { name, note, quantity, served_quantity: served = 0, substitutions, choices, label } = line;
+        const serving = showsServing ? describeServing(line, recipes, (one) => names.ingredient(one).text) : "";
+        return (
+          <span key={index} className={styles.drink} data-line={index}>
+            <span className={`${styles.quantity} number`}>{quantity - served}</span>{" "}
+            <span className={styles.words}>
+              <span className={styles.name}>
+                {names.drink(line.product_id, name).text} {hasShortLabels && <ShortLabel label={label} />}
+              </span>
+              {note !== "" && <strong className={styles.guestNote}>{note}</strong>}
+              {describeChoices(choices) !== "" && (
+                <strong className={styles.note}>{describeChoices(choices, names)}</strong>
+              )}
+              {substitutions !== undefined && substitutions.length > 0 && (
+                <strong className={styles.note}>{describeSubstitutions(substitutions, quantity, names)}</strong>
+              )}
+              {served > 0 && <strong className={styles.note}>{t`${served} served`}</strong>}
+              {isHome && !isMade && recipes !== undefined && (
+                <TicketRecipe line={line} recipes={recipes} names={names} />
+              )}
+              {serving !== "" && <small className={styles.label}>{serving}</small>}
+              {!hasShortLabels && (
+                <small className={styles.label} data-has-allergens={Boolean(label?.allergens.length)}>
+                  {describeLabel(label)}
+                </small>
+              )}
+            </span>
+          </span>
+        );
+      })}
+    </button>
+  );
+}
+
+/** Only the allergens' names, for a crowded board. "+?" stands for others that are not declared. */
+function ShortLabel({ label }: { label: Label | undefined }) {
+  if (label === undefined || label.allergens.length === 0) return null;
+  return (
+    <small className={styles.shortLabel} title={describeLabel(label)}>
+      {label.allergens.map(nameAllergen).join(", ")}
+      {label.allergens_incomplete !== false && "\u00a0+?"}
+    </small>
+  );
+}
