@@ -15,7 +15,12 @@ from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.bars.tables import FloorPlan
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.level_commands import CorrectStockLevel
-from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent
+from bitebyte.domain.kernel.audit_event import (
+    NAMED_ITEMS_LEVEL,
+    AuditChange,
+    AuditEvent,
+    name_items,
+)
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.kernel.handlers import HandlerSpec
@@ -65,7 +70,7 @@ _OF_EVERY_BAR: Final = (
 )
 """Settings rows that are absent until first changed. A new one is compared with the defaults."""
 
-ABOUT_A_PERSON: Final = frozenset({BarMember.KIND, OrderingRules.KIND})
+ABOUT_A_PERSON: Final = frozenset({BarMember.KIND, OrderingRules.KIND, Club.KIND})
 """Target kinds whose id is an account id. The name is looked up on read, so it can be deleted."""
 
 
@@ -92,6 +97,13 @@ def audited(
     if isinstance(row, Ingredient) and row.removed_at_ms:
         into = find(view, Ingredient, row.merged_into_id) if row.merged_into_id else None
         changes = () if into is None else (AuditChange("name", row.name, into.name),)
+    if isinstance(before, Order):
+        lines = [(line.full_name, before.unserved_count(n)) for n, line in enumerate(before.lines)]
+        if named := name_items(view, (one for one in lines if one[1])):
+            changes += (AuditChange("lines", "", named),)
+    target_name = _target_name(row, command)
+    if not target_name and isinstance(before, FloorPlan) and has_level(view, NAMED_ITEMS_LEVEL):
+        target_name = _target_name(before, command)  # The table has been removed.
     event = AuditEvent(
         id=command.id,
         bar_id=row.id if isinstance(row, Bar) else row.bar_id,  # pyright: ignore[reportAttributeAccessIssue]  all others of AUDITED have one
@@ -100,7 +112,7 @@ def audited(
         action=handling.action,
         target_kind=row.KIND,
         target_id=_target_id(row, command),
-        target_name=_target_name(row, command),
+        target_name=target_name,
         changes=changes,
     )
     if isinstance(command, BulkCommand):

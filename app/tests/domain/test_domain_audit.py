@@ -6,12 +6,13 @@ from pathlib import Path
 import pytest
 from bar_scene import BarScene, take_over, takes
 
-from bitebyte.domain.bars.tables import CreateTable
+from bitebyte.domain.bars.tables import CreateTable, RemoveTable
 from bitebyte.domain.commands import HANDLERS
 from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent
 from bitebyte.domain.legacy.commands import RotateTableCode
 from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.files.menus.table_menu import parse_csv
+from bitebyte.read_models.audit_topics import TARGET_KINDS
 
 SITE_WORDS = Path(__file__).parents[3] / "web/src/features/staff/audit-words.ts"
 
@@ -97,3 +98,25 @@ def test_no_secret_of_a_table_is_told(scene: BarScene) -> None:
     assert [one.target_name for one in told] == ["Table 1", "Table 1"]
     assert "seekrit" not in repr(told)
     assert "hidden" not in repr(told)
+
+
+def test_entries_name_their_drinks_and_a_removed_table_from_level_12_on(scene: BarScene) -> None:
+    drink = scene.product(name="Negroni")
+
+    def logged() -> tuple[list[str], str]:
+        scene.move(scene.order((drink, 2)).id, "rejected")
+        drinks = [one.after for one in log(scene)[-1].changes if one.field == "lines"]
+        create = scene.say(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
+        scene.accepted(create)
+        scene.accepted(scene.say(RemoveTable, bar_id=scene.bar_id, table_id=create.id))
+        return drinks, log(scene)[-1].target_name
+
+    scene.upgrade(11)
+    assert logged() == ([], "")
+    scene.upgrade()
+    assert logged() == (["2 × Negroni"], "Window")
+
+
+def test_every_audited_kind_of_row_has_a_topic() -> None:
+    kinds = {spec.audit.KIND for spec in HANDLERS.values() if not isinstance(spec.audit, str)}
+    assert kinds - {kind for topic in TARGET_KINDS.values() for kind in topic} == set()

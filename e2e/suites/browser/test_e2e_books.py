@@ -37,23 +37,31 @@ def settle_a_tab(evening: Evening) -> str:
 
 def test_report_export_and_till_show_the_same_net_sales(evening: Evening) -> None:
     settle_a_tab(evening)
+    evening.order("guest-1", Negroni=2)
     lines = ("Gross sales €37.50", "Discounts -€5.00", "Voids -€11.50", "Net sales €21.00")
     owner = evening.phone("owner", f"{evening.work}/till", "light")
     page = owner.page
-    expect_words(page.get_by_role("main"), *lines)
+    expect_words(page.get_by_role("main"), *lines, "1 tab, not in net sales €23.00")
     owner.shoot("books-till")
     page.goto(f"{evening.work}/reports")
     expect_words(page.get_by_test_id("sales-summary"), *lines, "Total collected €23.00")
+    expect_words(page.get_by_test_id("sales-money"), "€21.00", "On open tabs", "€23.00")
     page.get_by_role("region", name="Best sellers").get_by_text("View data").click()
     with page.expect_download() as download:
         tap(page, "Export CSV: Sales by drink")
     rows = list(csv.DictReader(Path(download.value.path()).read_text("utf-8-sig").splitlines()))
-    for column, total in {"Net sales (EUR)": 21, "Total collected (EUR)": 23}.items():
+    totals = {"Net sales (EUR)": 21, "On open tabs (EUR)": 23, "Total collected (EUR)": 23}
+    for column, total in totals.items():
         assert sum(Decimal(row[column]) for row in rows) == total
     for width in (390, 1024):
         page.set_viewport_size({"width": width, "height": 1400})
         owner.shoot(f"books-report-{width}")
         assert not owner.overflows_sideways()
+    page.goto(f"{evening.work}/audit")
+    page.get_by_role("searchbox", name="Search activity").fill("voided")
+    expect(page.get_by_test_id("audit-event")).to_have_count(1)
+    expect_words(page.get_by_test_id("audit-event"), "voided items on tab #1", "1 × Negroni")
+    owner.shoot("books-activity")
 
 
 @pytest.mark.parametrize("languages", [("de",), ("en", "es", "fr", "zh-CN")], ids=["de", "others"])

@@ -9,6 +9,7 @@ from playwright.sync_api import Browser, expect
 
 from bitebyte_e2e.bar import PASSWORD, IngredientPlan, ProductPlan
 from bitebyte_e2e.browser import DESKTOP, PHONE, Person
+from bitebyte_e2e.site_steps import open_session
 from bitebyte_soak.devices import new_key
 from bitebyte_soak.fast_cluster import fast_cluster
 
@@ -88,3 +89,28 @@ def test_board_and_guest_see_expiry_coming_and_staff_restore_the_order(
             board.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})
             assert not staff.overflows_sideways()
             staff.shoot("expiry-restore-narrow")
+
+            # Orders that staff have started never expire, and are still open the next day.
+            board.get_by_role("button", name="Start").last.click()
+            expect(board.get_by_role("button", name="Ready")).to_have_count(1)
+            fast.skip_to(fast.now() + timedelta(days=1))
+            for person, email, path in (
+                (staff, bar.merchant_email, f"/work/{bar.slug}"),
+                (guest, "ada@example.org", f"/orders/{first['id']}"),
+            ):
+                open_session(person.page, email)
+                person.page.goto(path)
+            expect(status).to_contain_text("This order is from an earlier day")
+            question = board.get_by_test_id("left-over-orders")
+            expect(question).to_contain_text("2 orders are left from earlier days")
+            expect(cards).to_have_count(0)
+            question.get_by_role("button", name="One by one").click()
+            for width in (PHONE[0], 1024):
+                board.set_viewport_size({"width": width, "height": PHONE[1]})
+                assert not staff.overflows_sideways()
+                staff.shoot(f"left-over-{width}")
+            guest.shoot("left-over")
+            question.get_by_role("button", name="Made: Order 1", exact=True).click()
+            expect(status).to_have_attribute("data-status", "completed")
+            question.get_by_role("button", name="Not made: Order 21").click()
+            expect(question).to_have_count(0)

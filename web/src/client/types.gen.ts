@@ -1226,6 +1226,53 @@ export type CorrectedLevelAnswer = {
 };
 
 /**
+ * CostReportAnswer
+ *
+ * The ingredient cost of the drinks that the sales report counts as `sold`, by their recipes.
+ * `revenue_excl_tax_minor` is the same drinks at the prices ordered, less today's tax rates. The
+ * pour cost is the cost per thousand of that. Both costs are null if no ingredient has a cost, and
+ * too low if either list has names.
+ */
+export type CostReportAnswer = {
+    /**
+     * Cost Minor
+     */
+    cost_minor: number | null;
+    /**
+     * Currency
+     */
+    currency: string;
+    /**
+     * Drinks Without Recipe
+     */
+    drinks_without_recipe: Array<string>;
+    /**
+     * First Day
+     */
+    first_day: string;
+    /**
+     * Ingredients Without Cost
+     */
+    ingredients_without_cost: Array<string>;
+    /**
+     * Last Day
+     */
+    last_day: string;
+    /**
+     * Pour Cost Permille
+     */
+    pour_cost_permille: number | null;
+    /**
+     * Revenue Excl Tax Minor
+     */
+    revenue_excl_tax_minor: number;
+    /**
+     * Sold
+     */
+    sold: number;
+};
+
+/**
  * CountRequest
  *
  * The count of one ingredient: `full` packs and `tenths` of the open one, or `amount` and
@@ -1331,6 +1378,10 @@ export type DaySalesAnswer = {
      * Open
      */
     open: number;
+    /**
+     * Open Tabs Minor
+     */
+    open_tabs_minor: number;
     /**
      * Orders
      */
@@ -5761,6 +5812,10 @@ export type ProductSalesAnswer = {
      */
     open: number;
     /**
+     * Open Tabs Minor
+     */
+    open_tabs_minor: number;
+    /**
      * Outside Till Minor
      */
     outside_till_minor: number;
@@ -7020,6 +7075,8 @@ export type SalesFiguresAnswer = {
  *
  * Sales by day, by section and by product. Days without orders or payments are omitted.
  * `other` belongs to no product or section: custom items, deposits, tips and rounding.
+ * `other_open_tabs_minor` is the unpaid custom items. `open_tabs_of_other_days_minor` is unpaid
+ * too, but was ordered outside the period.
  */
 export type SalesReportAnswer = {
     /**
@@ -7038,7 +7095,15 @@ export type SalesReportAnswer = {
      * Last Day
      */
     last_day: string;
+    /**
+     * Open Tabs Of Other Days Minor
+     */
+    open_tabs_of_other_days_minor: number;
     other: SalesFiguresAnswer;
+    /**
+     * Other Open Tabs Minor
+     */
+    other_open_tabs_minor: number;
     /**
      * Products
      */
@@ -7171,6 +7236,10 @@ export type SectionSalesAnswer = {
      * Open
      */
     open: number;
+    /**
+     * Open Tabs Minor
+     */
+    open_tabs_minor: number;
     /**
      * Outside Till Minor
      */
@@ -9680,6 +9749,10 @@ export type TotalSalesAnswer = {
      */
     open: number;
     /**
+     * Open Tabs Minor
+     */
+    open_tabs_minor: number;
+    /**
      * Orders
      */
     orders: number;
@@ -12152,6 +12225,24 @@ export type ListAuditEventsData = {
         bar: string;
     };
     query?: {
+        /**
+         * Topic
+         *
+         * `adjustments` are comps, voids, discounts, refunds and ended orders.
+         */
+        topic?: 'adjustments' | 'tabs' | 'menu' | 'stock' | 'staff' | 'settings' | null;
+        /**
+         * Q
+         *
+         * Text in a person's name, the target's name or a changed value, any case.
+         */
+        q?: string;
+        /**
+         * Q Means
+         *
+         * Comma-separated actions, or values of the field `kind`, that also match `q`. A client uses this to search its own words for them.
+         */
+        q_means?: string;
         /**
          * Consistency
          *
@@ -17492,6 +17583,89 @@ export type GetChoicesReportResponses = {
 };
 
 export type GetChoicesReportResponse = GetChoicesReportResponses[keyof GetChoicesReportResponses];
+
+export type GetCostOfGoodsData = {
+    body?: never;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path: {
+        /**
+         * Bar
+         *
+         * Id or slug of the bar.
+         */
+        bar: string;
+    };
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+        /**
+         * From
+         *
+         * First business day. Requires `to`.
+         */
+        from?: string | null;
+        /**
+         * To
+         *
+         * Last business day, for a period of at most 366 days. Default period: the last seven days.
+         */
+        to?: string | null;
+    };
+    url: '/api/v1/bars/{bar}/reports/cost-of-goods';
+};
+
+export type GetCostOfGoodsErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * Not found, or not visible to you
+     */
+    404: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type GetCostOfGoodsError = GetCostOfGoodsErrors[keyof GetCostOfGoodsErrors];
+
+export type GetCostOfGoodsResponses = {
+    /**
+     * The ingredient cost of the drinks sold
+     */
+    200: CostReportAnswer;
+};
+
+export type GetCostOfGoodsResponse = GetCostOfGoodsResponses[keyof GetCostOfGoodsResponses];
 
 export type GetMenuReportData = {
     body?: never;

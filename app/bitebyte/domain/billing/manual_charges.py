@@ -22,6 +22,7 @@ from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
     TillRequest,
     audit,
+    name_lines,
     reads_tab,
     till_handler,
 )
@@ -156,7 +157,7 @@ def correct_tab(books: TabWriter, command: CorrectTab) -> Tab:
     else:
         expect(not command.amount_minor, "/amount_minor", "is for a discount only")
     said = {"kind": kind, "amount_minor": total_of(amounts), "reason": command.reason}
-    audit(books, command, tab, tab.number, **said)
+    audit(books, command, tab, tab.number, **said, lines=name_lines(books, tab, amounts))
     return books.put_tab(books.corrected(tab, kind, amounts, command.reason))
 
 

@@ -21,6 +21,7 @@ from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
     TillRequest,
     audit,
+    name_lines,
     reads_tab,
     till_handler,
 )
@@ -187,7 +188,8 @@ def issue(
     told = {"receipt_id": receipt.id, "number": receipt.number, "tab_id": tab.id}
     books.changes.emit("receipt.issued", books.bar_id, told)
     said = {"method": receipt.method, "amount_minor": receipt.total_minor, "reason": receipt.reason}
-    audit(books, command, tab, tab.number, receipt=f"#{receipt.number}", **said)
+    refunded = name_lines(books, tab, (one.number for one in receipt.lines if refund_of))
+    audit(books, command, tab, tab.number, receipt=f"#{receipt.number}", **said, lines=refunded)
     return printed
 
 

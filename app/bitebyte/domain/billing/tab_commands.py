@@ -32,6 +32,7 @@ from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
     TillRequest,
     audit,
+    name_lines,
     reads_tab,
     till_handler,
 )
@@ -155,7 +156,8 @@ def move_tab_lines(books: TabWriter, command: MoveTabLines) -> Tab:
         for holder_id in (tab.table_id, *tab.customer_ids):
             books.hand_over(holder_id, tab.id, to.id)
     books.put_tab(move_amounts(books, tab, to, amounts))
-    audit(books, command, tab, tab.number, to=f"#{to.number}", amount_minor=total_of(amounts))
+    said = {"to": f"#{to.number}", "amount_minor": total_of(amounts)}
+    audit(books, command, tab, tab.number, **said, lines=name_lines(books, tab, amounts))
     return books.tab(to.id)
 
 

@@ -4,7 +4,7 @@ Idempotency keys are kept forever and scoped to the bar, because a device may re
 offline, with a different user signed in. Refusals are not stored, since they change nothing.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any, ClassVar, Final, Literal, TypeVar
 
 import msgspec
@@ -17,7 +17,7 @@ from bitebyte.domain.billing.tab import OrderTabs, Tab, TabHolder
 from bitebyte.domain.billing.tab_storage import find_tab, reads_tabs
 from bitebyte.domain.billing.tab_writer import Refusal, TabWriter
 from bitebyte.domain.billing.till import Till
-from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent
+from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent, name_items
 from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.currencies import format_signed
@@ -90,6 +90,11 @@ def audit(
         changes=tuple(changes),
     )
     books.changes.put(event)
+
+
+def name_lines(books: TabWriter, tab: Tab, numbers: Iterable[int]) -> str:
+    """Returns the `name_items` of the tab's charges with these numbers."""
+    return name_items(books.changes, ((tab.line(number).name, 1) for number in numbers))
 
 
 def till_handler(

@@ -5,7 +5,7 @@ from bisect import bisect_right
 from collections import defaultdict
 from collections.abc import Collection, Iterator
 from operator import attrgetter
-from typing import Any, ClassVar
+from typing import Any, ClassVar, Final
 
 from bitebyte.domain.inventory.batch_recipe import BatchRecipe, BatchRecipes
 from bitebyte.domain.inventory.costs import UnitCost, cost_as_bought, costs_from
@@ -20,6 +20,9 @@ from bitebyte.domain.kernel.handlers import ReadSet
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.roster import CLUSTER_KEY
 from bitebyte.domain.kernel.view import Rows, View, find_or, require
+
+_TODAY_MS: Final = 2**62
+"""A time after every change of cost."""
 
 
 class FormerCost(Entity, frozen=True, array_like=True, gc=False):
@@ -107,6 +110,13 @@ class CostHistory:
                 recipes[one] = recipe
                 pending += (line.ingredient_id for line in recipe.lines)
         return costs_from(recipes, bought, (ingredient_id,)).get(ingredient_id)
+
+    def first_cost_from(self, ingredient_id: str, at_ms: int) -> UnitCost | None:
+        """Returns the cost at `at_ms` or, if that was unknown, the next one that was entered. A
+        batch without any cost of its own gets today's."""
+        later = (row.until_ms for row in self._former.get((ingredient_id, False), ()))
+        times = (at_ms, *(one for one in later if one > at_ms), _TODAY_MS)
+        return next(filter(None, (self.cost_at(ingredient_id, one) for one in times)), None)
 
     def _in_force(self, ingredient_id: str, at_ms: int, *, is_of_recipe: bool) -> FormerCost | None:
         rows = self._former.get((ingredient_id, is_of_recipe), [])

@@ -1,10 +1,20 @@
 """The rows of the audit log."""
 
-from typing import ClassVar
+from collections import Counter
+from collections.abc import Iterable
+from typing import ClassVar, Final
 
 import msgspec
 
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.roster import has_level
+from bitebyte.domain.kernel.view import View
+
+NAMED_ITEMS_LEVEL: Final = 12
+"""The command level from which entries name the drinks that they concern, and a removed table."""
+
+ITEMS_NAMED_MAX: Final = 10
+"""More would not be read in a line of the log, and the tab or order has them all."""
 
 
 class AuditChange(msgspec.Struct, frozen=True, array_like=True, gc=False):
@@ -34,3 +44,14 @@ class AuditEvent(Entity, frozen=True, array_like=True, gc=False):
     @property
     def key(self) -> Key:
         return Key(self.KIND, (self.id,))
+
+
+def name_items(view: View, items: Iterable[tuple[str, int]]) -> str:
+    """Returns names and quantities as `2 × Negroni, 1 × Gimlet`, or "" below its level."""
+    if not has_level(view, NAMED_ITEMS_LEVEL):
+        return ""
+    counts = Counter[str]()
+    for name, quantity in items:
+        counts[name] += quantity
+    named = [f"{count} × {name}" for name, count in counts.items()]
+    return ", ".join([*named[:ITEMS_NAMED_MAX], *(["…"] if named[ITEMS_NAMED_MAX:] else [])])

@@ -21,6 +21,7 @@ from bitebyte.domain.inventory.batch_returns import earlier_batch_keys, restore_
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
 from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, open_alert_keys, set_stock
+from bitebyte.domain.kernel.audit_event import name_items
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, with_extra_reads
@@ -80,7 +81,8 @@ def undo_sale(books: TabWriter, command: UndoSale) -> Order:
         f"order.{undone.status}", order.bar_id, order_event_payload(undone), account_id=guest_id
     )
     said = {"amount_minor": order.total_minor, "reason": command.reason}
-    audit(books, command, order, order.number, **said)
+    lines = name_items(changes, ((line.full_name, line.quantity) for line in order.lines))
+    audit(books, command, order, order.number, **said, lines=lines)
     return undone
 
 

@@ -32,6 +32,7 @@ from bitebyte.domain.orders.order import Order
 from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.reads.access_queries import AccessQueries
+from bitebyte.repository.reads.audit_search import AuditSearch
 from bitebyte.repository.reads.bar_rows import BarRows
 from bitebyte.repository.reads.cursors import NameCursor, TimeCursor, decode_cursor, encode_cursor
 from bitebyte.repository.reads.future_rows import FutureRows
@@ -260,6 +261,7 @@ class Queries:
     def __init__(self, pool: asyncpg.Pool) -> None:
         self._pool = pool
         self.access = AccessQueries(pool)
+        self.audit_search = AuditSearch(pool)
         self.shifts = ShiftQueries(pool)
         self.tabs = TabQueries(pool)
         self.bar_rows = BarRows(pool)

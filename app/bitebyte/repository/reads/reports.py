@@ -20,6 +20,7 @@ from bitebyte.domain.kernel.entity import Entity
 from bitebyte.domain.orders.status import SOLD, OrderStatus, statuses_in
 from bitebyte.repository.availability import reaching_the_database
 from bitebyte.repository.errors import ReportTooLarge
+from bitebyte.repository.reads.open_tab_sales import OPEN_TAB_SALES, OpenTabRow
 from bitebyte.repository.reads.reversal_queries import NET_MOVEMENTS
 from bitebyte.repository.reads.sales_ledger import BY_DAY_AND_PRODUCT, BY_REPORT_AND_DAY, LedgerRow
 from bitebyte.repository.tables import TABLES
@@ -100,6 +101,31 @@ SELECT '', '', '', terms ->> 4, sum(drinks)::bigint, sum(total_minor)::bigint,
        sum(total_minor - drinks * (terms ->> 3)::bigint)::bigint
 FROM sold WHERE terms ->> 4 <> '' GROUP BY 4
 ORDER BY 2, 3, 4
+"""
+# Orders are dated at the latest change of any cost before them, so that they sum up in few rows.
+_SOLD_RECIPES: Final = """
+WITH changes AS MATERIALIZED (
+    SELECT ARRAY(
+        SELECT until_ms FROM former_costs WHERE bar_id = $1 AND until_ms > $5
+        UNION SELECT $5 ORDER BY 1
+    ) AS times
+), sold AS (
+    SELECT (line ->> 0)::uuid AS product_id,
+           coalesce(line -> 6 ->> 0, line ->> 6)::bigint AS version,
+           line -> 6 ->> 2 AS chosen, times[width_bucket(placed_at_ms, times)] AS at_ms,
+           sum((line ->> 2)::bigint)::bigint AS drinks, sum((line ->> 4)::bigint) AS total_minor
+    FROM changes, orders, json_array_elements(lines) AS line
+    WHERE bar_id = $1 AND status = ANY ($2::text[])
+    AND business_day BETWEEN $3 AND $4 AND placed_at_ms >= $5 AND placed_at_ms < $6
+    GROUP BY 1, 2, 3, 4
+)
+SELECT sold.product_id::text, name, section,
+       coalesce(chosen, revision.recipe::text, products.recipe::text) AS recipe,
+       sum(total_minor)::bigint AS total_minor, array_agg(ARRAY[sold.at_ms, drinks]) AS servings
+FROM sold JOIN products ON products.id = sold.product_id
+LEFT JOIN recipe_revisions AS revision
+ON revision.product_id = sold.product_id AND revision.recipe_version = sold.version
+GROUP BY 1, 2, 3, 4
 """
 _STOCK_USE: Final = f"""
 SELECT ingredients.id::text AS ingredient_id, name, unit, base_unit,
@@ -218,6 +244,19 @@ class TermsRow(msgspec.Struct, frozen=True, gc=False):
     """The total difference from the regular prices. Negative for a price rule."""
 
 
+class SoldRecipeRow(msgspec.Struct, frozen=True, gc=False):
+    """Totals for a product's drinks that were sold with one recipe, including any choices."""
+
+    product_id: str
+    name: str
+    section: str
+    recipe: str
+    """The `RecipeLine`s of one serving, as JSON."""
+    total_minor: int
+    servings: Sequence[Sequence[int]]
+    """Pairs of the time whose costs apply and a number of drinks."""
+
+
 class StockUseRow(msgspec.Struct, frozen=True, gc=False):
     """An ingredient's stock movements over a period, in base units. The opening stock is `closing`
     minus the inflows plus the outflows."""
@@ -282,12 +321,26 @@ class ReportQueries:
         self, bar_id: str, span: DaySpan
     ) -> tuple[int, tuple[list[SalesRow], list[LedgerRow]]]:
         """Returns the rows of `sales` and the sales ledger for `span`, by day and by product."""
-        days = (span.first_day, span.last_day)
-        times_ms = (span.from_ms - CLOCKS_APART_MS_MAX, span.to_ms + CLOCKS_APART_MS_MAX)
         async with self._snapshot() as connection:
-            orders = await _rows(connection, SalesRow, _SALES, bar_id, _STATUSES, *days, *times_ms)
-            ledger = await _rows(connection, LedgerRow, BY_DAY_AND_PRODUCT, bar_id, *days)
-            return await connection.fetchval(_INDEX), (orders, ledger)
+            return await connection.fetchval(_INDEX), await _sales(connection, bar_id, span)
+
+    async def sales_with_open_tabs(
+        self, bar_id: str, span: DaySpan, days_ms: Sequence[int]
+    ) -> tuple[int, tuple[list[SalesRow], list[LedgerRow], list[OpenTabRow]]]:
+        """Returns the rows of `sales_and_ledger`, and what is unpaid on open tabs. `days_ms` holds
+        each day's start and the last day's end."""
+        days = (span.first_day, span.last_day)
+        async with self._snapshot() as connection:
+            orders, ledger = await _sales(connection, bar_id, span)
+            unpaid = await _rows(connection, OpenTabRow, OPEN_TAB_SALES, bar_id, *days, days_ms)
+            return await connection.fetchval(_INDEX), (orders, ledger, unpaid)
+
+    async def sold_recipes(self, bar_id: str, span: DaySpan) -> tuple[int, list[SoldRecipeRow]]:
+        """Returns the drinks that `sales` counts as sold, by product and recipe."""
+        times_ms = (span.from_ms - CLOCKS_APART_MS_MAX, span.to_ms + CLOCKS_APART_MS_MAX)
+        return await self._read(
+            SoldRecipeRow, _SOLD_RECIPES, bar_id, _SOLD, span.first_day, span.last_day, *times_ms
+        )
 
     async def shifts(self, bar_id: str, first: int, last: int) -> tuple[int, list[LedgerRow]]:
         """Returns the sales ledger for daily reports `first` to `last`, by report and day."""
@@ -370,6 +423,15 @@ class ReportQueries:
                         yield connection
                 except asyncpg.QueryCanceledError as error:
                     raise ReportTooLarge(f"summing up took longer than {REPORT_S_MAX} s") from error
+
+
+async def _sales(
+    connection: Any, bar_id: str, span: DaySpan
+) -> tuple[list[SalesRow], list[LedgerRow]]:
+    days = (span.first_day, span.last_day)
+    times_ms = (span.from_ms - CLOCKS_APART_MS_MAX, span.to_ms + CLOCKS_APART_MS_MAX)
+    orders = await _rows(connection, SalesRow, _SALES, bar_id, _STATUSES, *days, *times_ms)
+    return orders, await _rows(connection, LedgerRow, BY_DAY_AND_PRODUCT, bar_id, *days)
 
 
 async def _rows(connection: Any, kind: type[RowT], query: str, *values: Any) -> list[RowT]:

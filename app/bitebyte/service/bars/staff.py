@@ -18,6 +18,8 @@ from bitebyte.domain.bars.staff import (
 )
 from bitebyte.domain.kernel.audit_event import AuditEvent
 from bitebyte.domain.kernel.entity import Key
+from bitebyte.read_models.audit_topics import ADJUSTMENT_ACTIONS, TARGET_KINDS, AuditTopic
+from bitebyte.repository.reads.audit_search import AuditFilter
 from bitebyte.repository.types import Page
 from bitebyte.service.accounts.grants import grants_of
 from bitebyte.service.bars.bars import Bars
@@ -77,13 +79,24 @@ class Staffing:
         return At(colleagues, bar.index)
 
     async def audit(
-        self, caller: Caller, bar_ref: str, intent: ReadIntent, *, limit: int, cursor: str | None
+        self,
+        caller: Caller,
+        bar_ref: str,
+        intent: ReadIntent,
+        *,
+        limit: int,
+        cursor: str | None,
+        topic: AuditTopic | None = None,
+        text: str = "",
+        text_means: tuple[str, ...] = (),
     ) -> At[AuditPage]:
         """Lists the audit log, newest first. Raises Denied `bar_not_found` or `owner_required`, or
-        InvalidCursor."""
+        InvalidCursor. `AuditFilter` explains the text."""
         bar = await self._bars.find_as_owner(caller, bar_ref, intent)
         index = await self._backend.settle_flushed(intent)
-        page = await self._backend.queries.audit_of_bar(bar.value.id, limit, cursor)
+        actions = ADJUSTMENT_ACTIONS if topic == "adjustments" else None
+        wanted = AuditFilter(TARGET_KINDS.get(topic) if topic else None, actions, text, text_means)
+        page = await self._backend.queries.audit_search.page(bar.value.id, wanted, limit, cursor)
         people = {event.actor_id for event in page.items}
         people |= {event.target_id for event in page.items if event.target_kind in ABOUT_A_PERSON}
         rows = await self._backend.rows(

@@ -20,7 +20,9 @@ from bitebyte.domain.inventory.costs import cost_of, total_value_minor
 from bitebyte.domain.orders.status import HOLDING, SOLD, OrderStatus
 from bitebyte.domain.sales.ledger import NO_SALES, SalesFigures, sold_outside_till
 from bitebyte.repository.errors import ReportTooLarge
+from bitebyte.repository.reads.open_tab_sales import OpenTabRow
 from bitebyte.repository.reads.reports import (
+    CLOCKS_APART_MS_MAX,
     DaySpan,
     HourSalesRow,
     Losses,
@@ -39,6 +41,8 @@ from bitebyte.service.kernel.caller import Caller
 from bitebyte.service.kernel.errors import Denied
 from bitebyte.service.kernel.fair_queue import FairQueue
 from bitebyte.service.kernel.reads import At, ReadIntent
+from bitebyte.service.menu.margins import terms_of
+from bitebyte.service.sales.cost_of_goods import CostOfGoods, cost_of_goods
 
 PERIOD_DAYS_MAX: Final = 366
 PERIOD_DAYS_DEFAULT: Final = 7
@@ -47,6 +51,7 @@ WAITING_EACH_MAX: Final = 4
 
 T = TypeVar("T")
 RowT = TypeVar("RowT")
+_SalesRows = tuple[list[SalesRow], list[LedgerRow], list[OpenTabRow]]
 ShiftSales = dict[int, dict[str, SalesFigures]]
 """Sales figures by daily report number, and then by business day in order."""
 
@@ -73,6 +78,8 @@ class Drinks(msgspec.Struct, frozen=True, gc=False):
     """Drinks that were made but never collected or paid for."""
     figures: SalesFigures = NO_SALES
     """The money that was settled in the same period, whenever the drinks were ordered."""
+    open_tabs_minor: int = 0
+    """What is still unpaid of the period's charges. Paying it adds this much to net sales."""
 
     def __add__(self, other: "Drinks") -> "Drinks":
         return Drinks(
@@ -84,6 +91,7 @@ class Drinks(msgspec.Struct, frozen=True, gc=False):
             self.expired + other.expired,
             self.abandoned + other.abandoned,
             self.figures + other.figures,
+            self.open_tabs_minor + other.open_tabs_minor,
         )
 
 
@@ -113,6 +121,8 @@ class SalesReport(msgspec.Struct, frozen=True):
     products: tuple[ProductSales, ...]
     other: SalesFigures = NO_SALES
     """Amounts that belong to no product, such as custom items, deposits and tips."""
+    other_open_tabs_minor: int = 0
+    open_tabs_of_other_days_minor: int = 0
 
     @property
     def orders(self) -> int:
@@ -128,6 +138,12 @@ class SalesReport(msgspec.Struct, frozen=True):
         for product in self.products:
             sections[product.section] = sections.get(product.section, Drinks()) + product.drinks
         return sections
+
+
+class CostReport(msgspec.Struct, frozen=True):
+    bar: Bar
+    period: Period
+    goods: CostOfGoods
 
 
 class HourSales(msgspec.Struct, frozen=True):
@@ -215,13 +231,42 @@ class Reports:
         self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
     ) -> At[SalesReport]:
         """Counts orders by the business day of placing, and money by the day of booking."""
-        query = self._backend.queries.reports.sales_and_ledger
-        bar, period, index, (rows, ledger) = await self._ask(
-            caller, bar_ref, intent, period, lambda bar, span: query(bar.id, span)
+
+        async def query(bar: Bar, span: DaySpan) -> tuple[int, _SalesRows]:
+            days_ms = await self._days_ms(bar, span)
+            return await self._backend.queries.reports.sales_with_open_tabs(bar.id, span, days_ms)
+
+        bar, period, index, (rows, ledger, unpaid) = await self._ask(
+            caller, bar_ref, intent, period, query
         )
         others = (row.figures for row in ledger if not row.business_day and not row.product_id)
-        days, products = _days([*rows, *ledger]), _products([*rows, *ledger])
-        return At(SalesReport(bar, period, days, products, sum(others, NO_SALES)), index)
+        unnamed = [row for row in unpaid if not row.business_day and not row.product_id]
+        report = SalesReport(
+            bar,
+            period,
+            _days([*rows, *ledger, *unpaid]),
+            _products([*rows, *ledger, *unpaid]),
+            sum(others, NO_SALES),
+            sum(row.due_minor for row in unnamed if row.is_in_period),
+            sum(row.due_minor for row in unnamed if not row.is_in_period),
+        )
+        return At(report, index)
+
+    async def cost_of_goods(
+        self, caller: Caller, bar_ref: str, intent: ReadIntent, period: Period | None
+    ) -> At[CostReport]:
+        """Reports the ingredient cost of the drinks that `sales` counts as sold."""
+        backend = self._backend
+
+        async def query(bar: Bar, span: DaySpan) -> tuple[int, CostOfGoods]:
+            index, rows = await backend.queries.reports.sold_recipes(bar.id, span)
+            costs = await costs_since(backend, bar.id, span.from_ms - CLOCKS_APART_MS_MAX)
+            ever = await backend.queries.ingredients_all(bar.id, with_removed=True)
+            by_id, terms = {one.id: one for one in ever}, await terms_of(backend, bar.id)
+            return index, await asyncio.to_thread(cost_of_goods, rows, costs, by_id, terms)
+
+        bar, period, index, goods = await self._ask(caller, bar_ref, intent, period, query)
+        return At(CostReport(bar, period, goods), index)
 
     async def shift_sales(self, bar_id: str, numbers: Collection[int]) -> ShiftSales:
         """Returns the sales of the numbered shifts, without authorisation."""
@@ -294,12 +339,7 @@ class Reports:
         days_ms = list[int]()
 
         async def query(bar: Bar, span: DaySpan) -> tuple[int, list[StockStepRow]]:
-            days = await self._bars.business_days(bar.id)
-            day = datetime.date.fromisoformat(span.first_day)
-            while day.isoformat() <= span.last_day:
-                days_ms.append(day_begins_at_ms(day, bar.timezone, days))
-                day += datetime.timedelta(days=1)
-            days_ms.append(span.to_ms)
+            days_ms.extend(await self._days_ms(bar, span))
             return await self._backend.queries.reports.stock_steps(bar.id, ingredient_id, days_ms)
 
         _, _, index, rows = await self._ask(caller, bar_ref, intent, period, query)
@@ -314,6 +354,15 @@ class Reports:
         query = self._valued(self._backend.queries.reports.waste, _waste)
         bar, period, index, items = await self._ask(caller, bar_ref, intent, period, query)
         return At(WasteReport(bar, period, items), index)
+
+    async def _days_ms(self, bar: Bar, span: DaySpan) -> list[int]:
+        """Returns the start of each day of the span, and the end of the last."""
+        days, days_ms = await self._bars.business_days(bar.id), list[int]()
+        day = datetime.date.fromisoformat(span.first_day)
+        while day.isoformat() <= span.last_day:
+            days_ms.append(day_begins_at_ms(day, bar.timezone, days))
+            day += datetime.timedelta(days=1)
+        return [*days_ms, span.to_ms]
 
     def _valued(
         self,
@@ -370,7 +419,9 @@ def _span(period: Period, timezone: str, days: BusinessDays) -> DaySpan:
     )
 
 
-def _drinks(row: SalesRow | LedgerRow) -> Drinks:
+def _drinks(row: SalesRow | LedgerRow | OpenTabRow) -> Drinks:
+    if isinstance(row, OpenTabRow):
+        return Drinks(open_tabs_minor=row.due_minor)
     if isinstance(row, LedgerRow):
         return Drinks(figures=row.figures)
     status = OrderStatus(row.status)
@@ -382,7 +433,7 @@ def _drinks(row: SalesRow | LedgerRow) -> Drinks:
     return Drinks(figures=NO_SALES, **{status.value: row.drinks})
 
 
-def _days(rows: Iterable[SalesRow | LedgerRow]) -> tuple[DaySales, ...]:
+def _days(rows: Iterable[SalesRow | LedgerRow | OpenTabRow]) -> tuple[DaySales, ...]:
     days: dict[str, DaySales] = {}
     for row in rows:
         if row.business_day:
@@ -394,7 +445,7 @@ def _days(rows: Iterable[SalesRow | LedgerRow]) -> tuple[DaySales, ...]:
     return tuple(days[day] for day in sorted(days))
 
 
-def _products(rows: Iterable[SalesRow | LedgerRow]) -> tuple[ProductSales, ...]:
+def _products(rows: Iterable[SalesRow | LedgerRow | OpenTabRow]) -> tuple[ProductSales, ...]:
     products: dict[str, ProductSales] = {}
     for row in rows:
         if row.product_id:

@@ -36,7 +36,8 @@ async def test_a_table_shares_a_tab_on_which_a_guest_learns_nothing_of_others(
         word for word in ("loud", "Complained", "Ada", bo.account["id"]) if word in seen.text
     ]
     audited = (await at.do("GET /audit"))["items"][0]
-    assert [one["after"] for one in audited["changes"]] == ["treat", "9.00 EUR", "Complained"]
+    logged = ["treat", "9.00 EUR", "Complained", "1 × Gin & Tonic"]
+    assert [one["after"] for one in audited["changes"]] == logged
 
     await at.do(f"POST {path}/splits", {"by": "person", "version": tab["version"]})
     assert [(await at.drink(by=who))["number"] for who in (ada, bo)] == [1, 2]

@@ -1,6 +1,7 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
 import {
   getChoicesReport,
+  getCostOfGoods,
   getSalesByHour,
   getSalesReport,
   getStockLevels,
@@ -8,6 +9,7 @@ import {
   getWasteReport,
 } from "~/client/sdk.gen";
 import type {
+  CostReportAnswer,
   DaySalesAnswer,
   HourSalesAnswer,
   SalesReportAnswer,
@@ -18,6 +20,7 @@ import { unwrap } from "~/lib/api";
 import { queueReport } from "~/lib/report-queue";
 
 export type Sales = SalesReportAnswer;
+export type Costs = CostReportAnswer;
 export type Drinks = Omit<DaySalesAnswer, "business_day" | "orders">;
 export type HourSales = HourSalesAnswer;
 export type StockUse = StockUseReportAnswer["items"][number];
@@ -37,6 +40,15 @@ export function useSales(bar: string, period: Period | null) {
     queryKey: ["reports", bar, "sales", period],
     queryFn: ({ signal }) =>
       queueReport(signal, () => unwrap(getSalesReport({ path: { bar }, query: queryOf(period) }))),
+    placeholderData: keepPreviousData,
+  });
+}
+
+export function useCostOfGoods(bar: string, period: Period | null) {
+  return useQuery({
+    queryKey: ["reports", bar, "cost-of-goods", period],
+    queryFn: ({ signal }) =>
+      queueReport(signal, () => unwrap(getCostOfGoods({ path: { bar }, query: queryOf(period) }))),
     placeholderData: keepPreviousData,
   });
 }

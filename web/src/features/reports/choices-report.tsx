@@ -6,17 +6,21 @@ import { formatMoney, moneyForField } from "~/lib/money";
 import { useChoicesReport, type Period } from "./api";
 import { FiguresTable, type Column } from "./figures-table";
 import { Finding } from "./finding";
+import { useKindWords, type KindWords } from "./kind-words";
 import { Ranking } from "./ranking";
 import { countDrinks } from "./words";
+
+type Shown = ChoicesReportAnswer & { words: KindWords };
 
 /** What guests chose and what lower prices gave away; nothing for a bar that has neither. */
 export function ChoicesReport({ bar, period }: { bar: string; period: Period | null }) {
   const { data, error, refetch } = useChoicesReport(bar, period);
+  const words = useKindWords(bar);
   if (data === undefined) return error && <ErrorState error={error} onRetry={() => void refetch()} />;
   return (
     <>
-      {data.options.length > 0 && <ByOption {...data} />}
-      {data.price_rules.length > 0 && <ByRule {...data} />}
+      {data.options.length > 0 && <ByOption {...data} words={words} />}
+      {data.price_rules.length > 0 && <ByRule {...data} words={words} />}
     </>
   );
 }
@@ -29,7 +33,7 @@ function money<Row>(label: string, currency: string, minorOf: (row: Row) => numb
   };
 }
 
-function ByOption({ options, currency }: ChoicesReportAnswer) {
+function ByOption({ options, currency, words }: Shown) {
   const rows = options.map((row) => ({ ...row, key: `${row.product} · ${row.group}: ${row.option}` }));
   const sum = formatMoney(
     rows.reduce((all, row) => all + row.extra_minor, 0),
@@ -46,7 +50,7 @@ function ByOption({ options, currency }: ChoicesReportAnswer) {
         columns={[
           { label: t`Drink`, value: ({ product }) => product },
           { label: t`Option`, value: ({ group, option }) => `${group}: ${option}` },
-          { label: t`Drinks sold`, value: ({ sold }) => sold },
+          { label: words.sold, value: ({ sold }) => sold },
           money<(typeof rows)[number]>(t`Upcharge (${currency})`, currency, (row) => row.extra_minor),
         ]}
       />
@@ -54,7 +58,7 @@ function ByOption({ options, currency }: ChoicesReportAnswer) {
   );
 }
 
-function ByRule({ price_rules: rules, currency }: ChoicesReportAnswer) {
+function ByRule({ price_rules: rules, currency, words }: Shown) {
   const sum = formatMoney(
     rules.reduce((all, rule) => all + rule.reduction_minor, 0),
     currency,
@@ -78,7 +82,7 @@ function ByRule({ price_rules: rules, currency }: ChoicesReportAnswer) {
         keyOf={({ name }) => name}
         columns={[
           { label: t`Name`, value: ({ name }) => name },
-          { label: t`Drinks sold`, value: ({ sold }) => sold },
+          { label: words.sold, value: ({ sold }) => sold },
           money<(typeof rules)[number]>(t`Order value (${currency})`, currency, (rule) => rule.revenue_minor),
           money<(typeof rules)[number]>(t`Saved (${currency})`, currency, (rule) => rule.reduction_minor),
         ]}

@@ -5,12 +5,14 @@ import { useSalesByHour, type Period } from "./api";
 import { FiguresTable } from "./figures-table";
 import { Finding } from "./finding";
 import { addUpHours, busiestHour, openDays, openHours, type HourOfWeek } from "./hours";
+import { useKindWords } from "./kind-words";
 import { countDrinks, describeBusiestHour, formatHour, formatWeekday } from "./words";
 import styles from "./reports.module.css";
 
 /** On which evening, and at which hour, how much is sold. */
 export function HoursReport({ bar, period }: { bar: string; period: Period | null }) {
   const sales = useSalesByHour(bar, period);
+  const words = useKindWords(bar);
   if (sales.isPending) return <Skeleton rows={4} label={t`Loading hourly sales`} />;
   if (sales.data === undefined) return <ErrorState error={sales.error} onRetry={() => void sales.refetch()} />;
   const { currency } = sales.data;
@@ -20,17 +22,17 @@ export function HoursReport({ bar, period }: { bar: string; period: Period | nul
   const says = describeBusiestHour(busiest.weekday, busiest.hour);
   return (
     <Finding topic={t`By hour`} says={says}>
-      <WeekGrid hours={hours} busiest={busiest} />
+      <WeekGrid hours={hours} busiest={busiest} label={words.byDayAndHour} />
       <FiguresTable
-        caption={t`Sales by hour`}
-        fileName={t`Sales by hour`}
+        caption={words.byHour}
+        fileName={words.byHour}
         rows={hours}
         keyOf={({ weekday, hour }) => `${weekday} ${hour}`}
         columns={[
           { label: t`Day`, value: ({ weekday }) => formatWeekday(weekday) },
           { label: t`Hour`, value: ({ hour }) => hour, show: ({ hour }) => formatHour(hour) },
           { label: t`Orders`, value: ({ orders }) => orders },
-          { label: t`Drinks sold`, value: ({ sold }) => sold },
+          { label: words.sold, value: ({ sold }) => sold },
           {
             label: t`Order value (${currency})`,
             value: ({ revenueMinor }) => Number(moneyForField(revenueMinor, currency)),
@@ -43,13 +45,13 @@ export function HoursReport({ bar, period }: { bar: string; period: Period | nul
 }
 
 /** A dot for each hour of the week, as large as what was sold in it. */
-function WeekGrid({ hours, busiest }: { hours: readonly HourOfWeek[]; busiest: HourOfWeek }) {
+function WeekGrid({ hours, busiest, label }: { hours: readonly HourOfWeek[]; busiest: HourOfWeek; label: string }) {
   const columns = openHours(hours);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
-    <div className={styles.scroll} tabIndex={0} role="group" aria-label={t`Drinks sold by day and hour`}>
+    <div className={styles.scroll} tabIndex={0} role="group" aria-label={label}>
       <table className={styles.week}>
-        <caption className="visually-hidden">{t`Drinks sold by day and hour`}</caption>
+        <caption className="visually-hidden">{label}</caption>
         <thead>
           <tr>
             <th scope="col">

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { periodOf } from "./periods";
+import { periodBefore, periodOf } from "./periods";
 
 it.each([
   ["today", "2027-01-01", "2027-01-01", "2027-01-01"],
@@ -9,4 +9,10 @@ it.each([
   ["last-7-days", "2027-01-04", "2026-12-29", "2027-01-04"],
 ] as const)("takes %s on the business day %s as %s to %s", (preset, today, from, to) => {
   expect(periodOf(preset, today)).toEqual({ from, to });
+});
+
+it("compares with as many days before, and a week in progress with the same weekdays", () => {
+  const period = { from: "2027-01-04", to: "2027-01-06" };
+  expect(periodBefore(period, false)).toEqual({ from: "2027-01-01", to: "2027-01-03" });
+  expect(periodBefore(period, true)).toEqual({ from: "2026-12-28", to: "2026-12-30" });
 });

@@ -16,3 +16,10 @@ export function periodOf(preset: Preset, today: string): Period {
     "last-7-days": { from: before(6), to: today },
   }[preset];
 }
+
+/** As many days, just before. A week in progress is compared with the same weekdays of the last. */
+export function periodBefore({ from, to }: Period, isWeek: boolean): Period {
+  const shiftMs = isWeek ? 7 * DAY_MS : Date.parse(to) - Date.parse(from) + DAY_MS;
+  const shift = (day: string) => new Date(Date.parse(day) - shiftMs).toJSON()?.slice(0, 10) ?? day;
+  return { from: shift(from), to: shift(to) };
+}

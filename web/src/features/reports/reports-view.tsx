@@ -6,7 +6,7 @@ import { FieldRow } from "~/components/staff/form";
 import { Hint, Loaded } from "~/components/staff/section";
 import { HoursReport } from "./hours-report";
 import { useSales, type Period } from "./api";
-import { periodOf, type Preset } from "./periods";
+import { periodBefore, periodOf, type Preset } from "./periods";
 import { SalesReport } from "./sales-report";
 import { StockUseReport } from "./stock-use-report";
 import { WasteReport } from "./waste-report";
@@ -58,7 +58,7 @@ function Reports({ bar, today }: { bar: string; today: string }) {
           <Field label={t`To`} type="date" value={shown.to} onChange={(event) => setTo(event.currentTarget.value)} />
         </FieldRow>
       )}
-      <SalesReport bar={bar} period={period} />
+      <SalesReport bar={bar} period={period} periodBefore={periodBefore(shown, chosen === "this-week")} />
       <HoursReport bar={bar} period={period} />
       <StockUseReport bar={bar} period={period} />
       <WasteReport bar={bar} period={period} />

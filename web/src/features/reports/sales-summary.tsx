@@ -1,5 +1,4 @@
 import { t } from "@lingui/core/macro";
-import { Hint } from "~/components/staff/section";
 import { formatMoney } from "~/lib/money";
 import { collectedLines, netSalesLines } from "~/lib/sales-figures";
 import type { Sales } from "./api";
@@ -9,7 +8,12 @@ import styles from "./reports.module.css";
 /** Whether anything went through the till. Otherwise the value of the drinks says it all. */
 export function usesTill({ total }: Sales): boolean {
   const outside = total.outside_till_minor;
-  return total.revenue_minor !== outside || total.gross_sales_minor !== outside || total.collected_minor !== 0;
+  return (
+    total.revenue_minor !== outside ||
+    total.gross_sales_minor !== outside ||
+    total.collected_minor !== 0 ||
+    Boolean(total.open_tabs_minor)
+  );
 }
 
 /** From gross sales to the money collected. */
@@ -17,7 +21,6 @@ export function SalesSummary({ total, currency }: Sales) {
   const amount = formatMoney(total.collected_minor, currency);
   return (
     <Finding topic={t`Sales summary`} says={t`${amount} collected`}>
-      <Hint>{t`Drinks on open tabs count once they are paid.`}</Hint>
       <div className={styles.summary} data-testid="sales-summary">
         {[netSalesLines(total), collectedLines(total)].map((lines, index) => (
           <dl key={index}>

@@ -1,4 +1,4 @@
-import { plural, t } from "@lingui/core/macro";
+import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Select } from "~/components/field";
 import { Hint } from "~/components/staff/section";
@@ -9,6 +9,7 @@ import { formatDayAndClock, wallClockMs } from "~/lib/time";
 import { useStockLevels, useStockUse, type Period, type StockUse } from "./api";
 import { FiguresTable, type Column } from "./figures-table";
 import { Finding } from "./finding";
+import { useKindWords, type KindWords } from "./kind-words";
 import { LevelChart } from "./level-chart";
 
 interface ReportProps {
@@ -20,39 +21,35 @@ const hasMoved = ({ expected_use: used, received, wasted, adjusted, variance }: 
   variance !== null || [used, received, wasted, adjusted].some(({ base }) => base !== 0);
 
 /** What stocktakes have found, with what it had cost. */
-function describeMissing(moved: readonly StockUse[], cost: string): string {
+function describeMissing(moved: readonly StockUse[], cost: string, words: KindWords): string {
   const counted = moved.filter(({ variance }) => variance !== null);
   const missing = counted.filter(({ variance }) => (variance?.base ?? 0) < 0).length;
-  if (counted.length === 0) return t`No stocktakes in this period`;
-  if (missing === 0) return t`Stocktakes found no shortages`;
-  return plural(missing, {
-    one: `# ingredient is short, ${cost} in total`,
-    other: `# ingredients are short, ${cost} in total`,
-  });
+  if (counted.length === 0) return words.notCounted;
+  if (missing === 0) return words.nothingMissing;
+  return words.describeMissing(missing, cost);
 }
 
 /** What the recipes of made drinks say was used, what stocktakes found missing, and how the stock went. */
 export function StockUseReport({ bar, period }: ReportProps) {
   const use = useStockUse(bar, period);
+  const words = useKindWords(bar);
   if (use.isPending) return <Skeleton rows={5} label={t`Loading ingredients`} />;
   if (use.data === undefined) return <ErrorState error={use.error} onRetry={() => void use.refetch()} />;
   const { currency, variance_cost_minor: varianceMinor } = use.data;
   const moved = use.data.items.filter(hasMoved);
   if (moved.length === 0) return null;
-  const says = describeMissing(moved, formatMoney(Math.abs(varianceMinor), currency));
+  const says = describeMissing(moved, formatMoney(Math.abs(varianceMinor), currency), words);
   return (
     <>
       <LevelReport bar={bar} period={period} moved={moved} />
       <Finding topic={t`Ingredients`} says={says}>
-        <Hint>
-          {t`“Used” is based on your recipes. “Variance” is the difference found by stocktakes. A negative variance means stock is missing.`}
-        </Hint>
+        <Hint>{words.explainVariance}</Hint>
         <FiguresTable
           caption={t`Ingredient usage`}
           fileName={t`Ingredient usage`}
           rows={moved}
           keyOf={({ ingredient_id }) => ingredient_id}
-          columns={listColumns(currency)}
+          columns={listColumns(currency, words)}
         />
       </Finding>
     </>
@@ -74,19 +71,19 @@ function amountColumn(label: string, pick: (item: StockUse) => Quantity | null):
   };
 }
 
-function listColumns(currency: string): Column<StockUse>[] {
+function listColumns(currency: string, words: KindWords): Column<StockUse>[] {
   return [
     { label: t`Ingredient`, value: ({ name }) => name },
     { label: t`Unit`, value: ({ unit }) => unit },
-    amountColumn(t`Opening`, ({ opening }) => opening),
-    amountColumn(t`Received`, ({ received }) => received),
+    amountColumn(words.opening, ({ opening }) => opening),
+    amountColumn(words.received, ({ received }) => received),
     amountColumn(t`Used`, ({ expected_use }) => expected_use),
     amountColumn(t`Wasted`, ({ wasted }) => wasted),
     amountColumn(t`Adjusted`, ({ adjusted }) => adjusted),
-    amountColumn(t`Variance`, ({ variance }) => variance),
-    amountColumn(t`Closing`, ({ closing }) => closing),
+    amountColumn(words.variance, ({ variance }) => variance),
+    amountColumn(words.closing, ({ closing }) => closing),
     {
-      label: t`Variance (${currency})`,
+      label: `${words.variance} (${currency})`,
       value: ({ variance_cost_minor: minor }) => (minor === null ? null : -Number(moneyForField(minor, currency))),
       show: ({ variance_cost_minor: minor }) => (minor === null ? "–" : formatMoney(-minor, currency)),
     },

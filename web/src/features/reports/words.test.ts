@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { describeUnsold, formatBusinessDay, listDays } from "./words";
+import { describeChange, describeUnsold, formatBusinessDay, listDays } from "./words";
 
 const sold = { sold: 5, revenue_minor: 4500, open: 0, cancelled: 0, rejected: 0, expired: 0, abandoned: 0 };
 
@@ -14,4 +14,8 @@ it("keeps a business day the day that it is", () => {
 
 it("leaves out no day on which the bar was closed", () => {
   expect(listDays("2026-12-30", "2027-01-01")).toEqual(["2026-12-30", "2026-12-31", "2027-01-01"]);
+});
+
+it("gives a change in percent, and none against nothing", () => {
+  expect([describeChange(110, 100), describeChange(0, 4), describeChange(5, 0)]).toEqual(["+10%", "-100%", ""]);
 });

@@ -1,7 +1,6 @@
 import { plural, t } from "@lingui/core/macro";
 import { localized } from "~/lib/formats";
 import { joinNames } from "~/lib/lists";
-import type { SalesFigures } from "~/lib/sales-figures";
 import type { Drinks, Period } from "./api";
 
 const UNSOLD = {
@@ -24,6 +23,8 @@ const shortDay = localized(
 const weekday = localized((locale) => new Intl.DateTimeFormat(locale, { weekday: "long", timeZone: "UTC" }));
 const hourOfDay = localized((locale) => new Intl.DateTimeFormat(locale, { hour: "numeric", timeZone: "UTC" }));
 const tick = localized((locale) => new Intl.NumberFormat(locale, { notation: "compact" }));
+const change = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", signDisplay: "exceptZero" }));
+const share = localized((locale) => new Intl.NumberFormat(locale, { style: "percent", minimumFractionDigits: 1 }));
 
 const SUNDAY = Date.UTC(2023, 0, 1);
 const DAY_MS = 86_400_000;
@@ -37,7 +38,7 @@ export function listDays(first: string, last: string): string[] {
 }
 
 /** What became of the drinks that were not sold: `2 cancelled, 1 rejected`; empty if all were. */
-export function describeUnsold(drinks: Omit<Drinks, keyof SalesFigures>): string {
+export function describeUnsold(drinks: Pick<Drinks, keyof typeof UNSOLD>): string {
   const columns = Object.keys(UNSOLD) as (keyof typeof UNSOLD)[];
   return joinNames(columns.filter((column) => drinks[column] > 0).map((column) => UNSOLD[column](drinks[column])));
 }
@@ -83,4 +84,13 @@ export function countDrinks(sold: number): string {
 export function describeBusiestHour(day: number, hour: number): string {
   const [name, from, to] = [formatWeekday(day), formatHour(hour), formatHour(hour + 1)];
   return t`Busiest hour: ${name}, ${from} to ${to}`;
+}
+
+/** `+12%`, or nothing if the period before had no positive figure to compare with. */
+export function describeChange(now: number, before: number): string {
+  return before > 0 ? change().format(now / before - 1) : "";
+}
+
+export function formatPermille(permille: number): string {
+  return share().format(permille / 1000);
 }

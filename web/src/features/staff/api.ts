@@ -1,4 +1,4 @@
-import { useInfiniteQuery, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { keepPreviousData, useInfiniteQuery, useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import {
   changeStaffRole,
   inviteStaff,
@@ -9,7 +9,7 @@ import {
   removeStaff,
   withdrawInvitation,
 } from "~/client/sdk.gen";
-import type { ColleagueAnswer, InvitationAnswer } from "~/client/types.gen";
+import type { ColleagueAnswer, InvitationAnswer, ListAuditEventsData } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
 
 export type Colleague = ColleagueAnswer;
@@ -62,11 +62,14 @@ export function useRemove(bar: string) {
 }
 
 /** The newest lines of the audit log, page by page. */
-export function useAudit(bar: string) {
+export type AuditFilter = Pick<NonNullable<ListAuditEventsData["query"]>, "topic" | "q" | "q_means">;
+
+export function useAudit(bar: string, filter: AuditFilter) {
   return useInfiniteQuery({
-    queryKey: ["staff", bar, "audit"],
+    queryKey: ["staff", bar, "audit", filter],
+    placeholderData: keepPreviousData,
     queryFn: ({ pageParam }) =>
-      unwrap(listAuditEvents({ path: { bar }, query: pageParam === "" ? {} : { cursor: pageParam } })),
+      unwrap(listAuditEvents({ path: { bar }, query: pageParam === "" ? filter : { ...filter, cursor: pageParam } })),
     initialPageParam: "",
     getNextPageParam: ({ next_cursor }) => next_cursor,
   });

@@ -93,12 +93,13 @@ function listFields(currency: string): Readonly<Record<string, readonly [label: 
 const SAID_ALONE = new Set(["is_eighty_sixed", "is_out", "is_paused"]);
 
 /** "Price: €9.00 → €9.50". Internal fields and values are left out. */
-export function describeChanges({ changes }: AuditEvent, currency: string): string[] {
+export function describeChanges({ action, changes }: AuditEvent, currency: string): string[] {
   if (changes.length === 1 && SAID_ALONE.has(changes[0]?.field ?? "")) return [];
   const fields = listFields(currency);
-  return changes.flatMap(({ field, before, after }) => {
+  const itemsFirst = changes.toSorted((a, b) => Number(b.field === "lines") - Number(a.field === "lines"));
+  return itemsFirst.flatMap(({ field, before, after }) => {
     const [name, format] = fields[field] ?? [];
-    if (name === undefined) return [];
+    if (name === undefined || (action === "correct_tab" && field === "kind")) return []; // The sentence has the kind.
     if (format === undefined || before === after) return t`${name} changed`;
     const [old, now] = [before && format(before), after && format(after)];
     if (old === now) return [];

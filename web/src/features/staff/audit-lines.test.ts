@@ -43,10 +43,11 @@ it.each([
   ],
   [
     event("correct_tab", "#2", [
+      ["lines", "", "1 × Negroni"],
       ["kind", "", "treat"],
       ["amount", "", "9.00 EUR"],
     ]),
-    ["Ada adjusted tab #2", "Type: Comp", "Amount: 9.00 EUR"],
+    ["Ada gave a comp on tab #2", "Items: 1 × Negroni", "Amount: 9.00 EUR"],
   ],
   [event("do_something_new", "", [["some_field", "a", "b"]]), ["Ada made a change"]],
 ])("words event %# plainly", (one, line) => {

@@ -74,6 +74,21 @@ const nameActions = (): Readonly<Record<string, string>> => ({
   remove_webhook: t`removed a webhook`,
 });
 
+/** The words for `correct_tab`, by its kind. */
+const nameCorrections = (): Readonly<Record<string, string>> => ({
+  treat: t`gave a comp on tab`,
+  void: t`voided items on tab`,
+  discount: t`gave a discount on tab`,
+  write_off: t`wrote off items on tab`,
+});
+
+/** The actions and kinds of correction whose words contain `text`. The server knows only their codes. */
+export function findActions(text: string): string[] {
+  return Object.entries({ ...nameActions(), ...nameCorrections() })
+    .filter(([, words]) => words.toLowerCase().includes(text.toLowerCase()))
+    .map(([code]) => code);
+}
+
 /** Their target is the actor, or a shift number that nobody knows. */
 const SELF_EXPLANATORY = new Set(["join_staff", "open_till", "move_cash", "close_till"]);
 
@@ -87,6 +102,7 @@ function nameOutcome(event: AuditEvent): string | undefined {
   const only = changes.length === 1 ? `${changes[0]?.field}=${changes[0]?.after}` : "";
   const added = Number(after("drinks_added") ?? 0);
   if (added > 0) return plural(added, { one: "added # drink", other: "added # drinks" });
+  if (action === "correct_tab") return nameCorrections()[after("kind") ?? ""];
   if (action === "save_product" && isAddition(event)) return t`added a drink`;
   if (action === "save_ingredient" && isAddition(event)) return t`added an ingredient`;
   if (action === "change_staff" && after("role") === "") return t`removed a staff member`;

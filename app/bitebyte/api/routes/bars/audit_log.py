@@ -1,5 +1,8 @@
 """The route for a bar's audit log."""
 
+from typing import Annotated
+
+from fastapi import Query
 from typing_extensions import TypedDict
 
 from bitebyte.api.http.deps import OwnRead, Paging, SignedIn, WithServices
@@ -10,6 +13,7 @@ from bitebyte.api.schemas.quantities import time_answer
 from bitebyte.domain.accounts.account import Account
 from bitebyte.domain.audit import ABOUT_A_PERSON
 from bitebyte.domain.kernel.audit_event import AuditEvent
+from bitebyte.read_models.audit_topics import AuditTopic
 from bitebyte.service.kernel.reads import At
 
 router = Routes("staff")
@@ -47,11 +51,46 @@ class AuditPage(TypedDict):
 
 @router.on("GET /bars/{bar}/audit", "List audit log entries", "A page of the audit log", 403)
 async def list_audit_events(
-    bar: BarRef, caller: SignedIn, intent: OwnRead, page: Paging, services: WithServices
+    bar: BarRef,
+    caller: SignedIn,
+    intent: OwnRead,
+    page: Paging,
+    services: WithServices,
+    topic: Annotated[
+        AuditTopic | None,
+        Query(description="`adjustments` are comps, voids, discounts, refunds and ended orders."),
+    ] = None,
+    q: Annotated[
+        str,
+        Query(
+            max_length=100,
+            pattern="^[^\\x00]*$",
+            description="Text in a person's name, the target's name or a changed value, any case.",
+        ),
+    ] = "",
+    q_means: Annotated[
+        str,
+        Query(
+            max_length=2000,
+            pattern="^[a-z_,]*$",
+            description="Comma-separated actions, or values of the field `kind`, that also match "
+            "`q`. A client uses this to search its own words for them.",
+        ),
+    ] = "",
 ) -> At[AuditPage]:
     """Owners only. Orders and stock have their own histories; orders appear here only when staff
-    reject, cancel or abandon them."""
-    found = await services.staff.audit(caller, bar, intent, limit=page.limit, cursor=page.cursor)
+    reject, cancel or abandon them. A page searches at most 10,000 entries, so follow `next_cursor`
+    even if the page is short or empty."""
+    found = await services.staff.audit(
+        caller,
+        bar,
+        intent,
+        limit=page.limit,
+        cursor=page.cursor,
+        topic=topic,
+        text=q.strip(),
+        text_means=tuple(filter(None, q_means.split(","))),
+    )
     names = found.value.names
     answer = AuditPage(
         items=[event_answer(event, names) for event in found.value.page.items],

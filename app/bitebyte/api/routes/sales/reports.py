@@ -16,6 +16,7 @@ from bitebyte.api.routes.bars.bar_settings import BarRef
 from bitebyte.api.schemas.fields import Id
 from bitebyte.api.schemas.sales.reports import (
     ChoicesReportAnswer,
+    CostReportAnswer,
     HourlyReportAnswer,
     Row,
     SalesReportAnswer,
@@ -23,6 +24,7 @@ from bitebyte.api.schemas.sales.reports import (
     StockUseReportAnswer,
     WasteReportAnswer,
     choices_report_answer,
+    cost_answer,
     hourly_answer,
     other_sales_rows,
     sales_answer,
@@ -88,8 +90,21 @@ async def get_sales_report(
         "product": [*answer["products"], *other],
     }
     # New columns go after the currency, so that released columns keep their positions.
-    columns = (*SALES_COLUMNS[by], "currency", *SalesFigures.__struct_fields__)
+    columns = (*SALES_COLUMNS[by], "currency", *SalesFigures.__struct_fields__, "open_tabs_minor")
     return _file(found.value.bar, f"sales-by-{by}", rows[by], columns, found.index)
+
+
+@router.on(
+    "GET /bars/{bar}/reports/cost-of-goods",
+    "Get the cost of goods and pour cost",
+    "The ingredient cost of the drinks sold",
+    403,
+)
+async def get_cost_of_goods(
+    bar: BarRef, caller: SignedIn, intent: OwnRead, period: WithPeriod, services: WithServices
+) -> At[CostReportAnswer]:
+    """Owners only. 422 `report_too_large` if it takes too long."""
+    return (await services.reports.cost_of_goods(caller, bar, intent, period)).to(cost_answer)
 
 
 @router.on(

@@ -11,10 +11,10 @@ from bitebyte.api.schemas.copying import copy_fields
 from bitebyte.api.schemas.quantities import QuantityAnswer, quantity_answer, time_answer
 from bitebyte.api.schemas.sales.figures import SalesFiguresAnswer, figures_answer
 from bitebyte.domain.bars.bar import Bar
-from bitebyte.domain.sales.ledger import NO_SALES
 from bitebyte.files.tables.formula_escaping import escape_cell
 from bitebyte.service.sales.reports import (
     ChoicesReport,
+    CostReport,
     Drinks,
     HourlyReport,
     Period,
@@ -40,7 +40,8 @@ class PeriodAnswer(TypedDict):
 class DrinksAnswer(SalesFiguresAnswer):
     """Ordered drinks by outcome; each is counted once. `sold` were made and not abandoned, `open`
     are not made yet, and `abandoned` were made but never collected. Revenue covers `sold`, at the
-    prices ordered; the other amounts are as in `SalesFiguresAnswer`."""
+    prices ordered; the other amounts are as in `SalesFiguresAnswer`. `open_tabs_minor` is what is
+    still unpaid of the period's drinks and custom items; paying it adds that much to net sales."""
 
     sold: int
     revenue_minor: int
@@ -49,6 +50,7 @@ class DrinksAnswer(SalesFiguresAnswer):
     rejected: int
     expired: int
     abandoned: int
+    open_tabs_minor: int
 
 
 class DaySalesAnswer(DrinksAnswer):
@@ -80,13 +82,31 @@ class TotalSalesAnswer(DrinksAnswer):
 
 class SalesReportAnswer(PeriodAnswer):
     """Sales by day, by section and by product. Days without orders or payments are omitted.
-    `other` belongs to no product or section: custom items, deposits, tips and rounding."""
+    `other` belongs to no product or section: custom items, deposits, tips and rounding.
+    `other_open_tabs_minor` is the unpaid custom items. `open_tabs_of_other_days_minor` is unpaid
+    too, but was ordered outside the period."""
 
     total: TotalSalesAnswer
     days: list[DaySalesAnswer]
     sections: list[SectionSalesAnswer]
     products: list[ProductSalesAnswer]
     other: SalesFiguresAnswer
+    other_open_tabs_minor: int
+    open_tabs_of_other_days_minor: int
+
+
+class CostReportAnswer(PeriodAnswer):
+    """The ingredient cost of the drinks that the sales report counts as `sold`, by their recipes.
+    `revenue_excl_tax_minor` is the same drinks at the prices ordered, less today's tax rates. The
+    pour cost is the cost per thousand of that. Both costs are null if no ingredient has a cost, and
+    too low if either list has names."""
+
+    sold: int
+    revenue_excl_tax_minor: int
+    cost_minor: int | None
+    pour_cost_permille: int | None
+    ingredients_without_cost: list[str]
+    drinks_without_recipe: list[str]
 
 
 class OptionSalesAnswer(TypedDict):
@@ -252,13 +272,28 @@ def sales_answer(report: SalesReport) -> SalesReportAnswer:
             for product in report.products
         ],
         "other": figures_answer(report.other),
+        "other_open_tabs_minor": report.other_open_tabs_minor,
+        "open_tabs_of_other_days_minor": report.open_tabs_of_other_days_minor,
+    }
+
+
+def cost_answer(report: CostReport) -> CostReportAnswer:
+    goods = report.goods
+    return {
+        **_period_answer(report.bar, report.period),
+        "sold": goods.sold,
+        "revenue_excl_tax_minor": goods.revenue_excl_tax_minor,
+        "cost_minor": goods.cost_minor,
+        "pour_cost_permille": goods.pour_cost_permille,
+        "ingredients_without_cost": list(goods.ingredients_without_cost),
+        "drinks_without_recipe": list(goods.drinks_without_recipe),
     }
 
 
 def other_sales_rows(report: SalesReport) -> list[Row]:
     """Returns the unnamed row, if any, that makes the products or sections add up to the total."""
-    row = {"section": "", "name": "", **_drinks_answer(Drinks(figures=report.other))}
-    return [] if report.other == NO_SALES else [row]
+    other = Drinks(figures=report.other, open_tabs_minor=report.other_open_tabs_minor)
+    return [] if other == Drinks() else [{"section": "", "name": "", **_drinks_answer(other)}]
 
 
 def hourly_answer(report: HourlyReport) -> HourlyReportAnswer:

@@ -1,4 +1,4 @@
-import { t } from "@lingui/core/macro";
+import { plural, t } from "@lingui/core/macro";
 import type { TillAnswer, TillReportAnswer, TillSalesAnswer } from "~/client/types.gen";
 import { timezoneAt, type BarClock } from "~/lib/bar-timezone";
 import { formatMoney } from "~/lib/money";
@@ -77,6 +77,10 @@ export function figuresOf(till: TillAnswer): Block[] {
     ...unlessZero(t`Paid`, -totalOf(till.sales)),
     { label: t`Outstanding`, minor: till.unpaid_minor, isSum: true },
   ];
+  const openTabs = {
+    label: plural(till.open_tab_count, { one: "# tab, not in net sales", other: "# tabs, not in net sales" }),
+    minor: till.unpaid_minor,
+  };
   // A member or a stored response of the previous release has no sales summary.
   const hasSummary = Object.hasOwn(till, "days");
   const sales = netSalesLines(till).map(({ label, minorOf, isSum = false }) => ({
@@ -91,6 +95,7 @@ export function figuresOf(till: TillAnswer): Block[] {
   return [
     { heading: t`Cash drawer`, rows: drawerRows(till) },
     { heading: t`Sales summary`, rows: hasSummary ? sales : [] },
+    { heading: t`On open tabs`, rows: till.open_tab_count > 0 ? [openTabs] : [] },
     { heading: t`Net sales by business day`, rows: days.length > 1 ? days : [] },
     { heading: t`Takings`, rows: [...takings, total] },
     { heading: t`Payment methods`, rows: methods },

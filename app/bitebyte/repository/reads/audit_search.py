@@ -1,0 +1,80 @@
+"""Searches a bar's audit log, reading a bounded number of entries per page."""
+
+from typing import Any, Final
+
+import asyncpg
+import msgspec
+
+from bitebyte.domain.audit import ABOUT_A_PERSON
+from bitebyte.domain.kernel.audit_event import AuditEvent
+from bitebyte.repository.availability import reaching_the_database
+from bitebyte.repository.reads.cursors import TimeCursor, decode_cursor, encode_cursor
+from bitebyte.repository.tables import AUDIT_EVENTS
+from bitebyte.repository.types import Page
+
+ENTRIES_SCANNED_MAX: Final = 10_000
+"""About a month at a busy bar, where every payment is an entry. The next page continues."""
+
+_OLDEST: Final = (-1, "00000000-0000-0000-0000-000000000000")
+_NEWEST: Final = (2**63 - 1, "ffffffff-ffff-ffff-ffff-ffffffffffff")
+
+_LAST_SCANNED: Final = """
+SELECT at_ms, id::text FROM audit_events WHERE bar_id = $1 AND (at_ms, id) < ($2, $3)
+ORDER BY at_ms DESC, audit_events.id DESC OFFSET $4 LIMIT 1
+"""
+# People's names are not in the log, so that they can be deleted.
+_MATCHES: Final = f"""
+SELECT {AUDIT_EVENTS.select_list} FROM audit_events
+WHERE bar_id = $1 AND (at_ms, id) < ($2, $3) AND (at_ms, id) >= ($4, $5)
+AND ($7::text[] IS NULL OR target_kind = ANY ($7))
+AND ($8::text[] IS NULL OR action = ANY ($8))
+AND ($9 = '' OR action = ANY ($10::text[]) OR EXISTS (
+    SELECT FROM (
+        SELECT target_name AS text, false AS is_kind
+        UNION ALL
+        SELECT concat_ws(' ', change ->> 1, change ->> 2), change ->> 0 = 'kind'
+        FROM json_array_elements(changes) AS change
+        UNION ALL
+        SELECT display_name, false FROM accounts WHERE accounts.id = ANY (ARRAY[
+            nullif(actor_id, '')::uuid,
+            CASE WHEN target_kind = ANY ($11::text[]) THEN nullif(target_id, '')::uuid END
+        ])
+    ) AS texts
+    WHERE CASE WHEN is_kind THEN trim(text) = ANY ($10::text[]) ELSE
+        strpos(lower(text COLLATE pg_c_utf8), lower($9::text COLLATE pg_c_utf8)) > 0 END
+))
+ORDER BY at_ms DESC, audit_events.id DESC LIMIT $6
+"""
+
+
+class AuditFilter(msgspec.Struct, frozen=True):
+    """The conditions that an entry must meet. The defaults select all entries."""
+
+    target_kinds: tuple[str, ...] | None = None
+    actions: tuple[str, ...] | None = None
+    text: str = ""
+    """Occurs in the name of a person or of the target, or in a changed value, in any case."""
+    text_means: tuple[str, ...] = ()
+    """The actions, and values of the field `kind`, that also count as a match for `text`."""
+
+
+class AuditSearch:
+    def __init__(self, pool: asyncpg.Pool) -> None:
+        self._pool = pool
+
+    async def page(
+        self, bar_id: str, wanted: AuditFilter, limit: int, cursor: str | None
+    ) -> Page[AuditEvent]:
+        """Returns matches, newest first. A short or empty page may still have a next one. Raises
+        InvalidCursor or DatabaseUnavailable."""
+        mark = None if cursor is None else decode_cursor(cursor, TimeCursor, "audit")
+        after = _NEWEST if mark is None else (mark.at_ms, mark.id)
+        conditions = (*msgspec.structs.astuple(wanted), sorted(ABOUT_A_PERSON))
+        with reaching_the_database():
+            last = await self._pool.fetchrow(_LAST_SCANNED, bar_id, *after, ENTRIES_SCANNED_MAX - 1)
+            rows = await self._pool.fetch(
+                _MATCHES, bar_id, *after, *(last or _OLDEST), limit + 1, *conditions
+            )
+        items: tuple[Any, ...] = tuple(map(AUDIT_EVENTS.to_entity, rows[:limit]))
+        end = (items[-1].at_ms, items[-1].id) if len(rows) > limit else last
+        return Page(items, None if end is None else encode_cursor(TimeCursor("audit", *end)))

@@ -1,0 +1,40 @@
+import { t } from "@lingui/core/macro";
+import { formatMoney, formatPrice, moneyForField } from "~/lib/money";
+import { collectedLines, netSalesLines } from "~/lib/sales-figures";
+import type { Drinks, Sales } from "./api";
+import type { Column } from "./figures-table";
+import type { KindWords } from "./kind-words";
+import { usesTill } from "./sales-summary";
+import { describeUnsold } from "./words";
+
+/** The columns that all tables of drinks end with. The count stands beside the value of the same drinks. */
+export function drinkColumns<Row extends Drinks>(sales: Sales & { words: KindWords }): Column<Row>[] {
+  const { total, currency, words } = sales;
+  const money = (label: string, minorOf: (row: Row) => number, format = formatMoney): Column<Row> => ({
+    label: `${label} (${currency})`,
+    value: (row) => Number(moneyForField(minorOf(row), currency)),
+    show: (row) => format(minorOf(row), currency),
+  });
+  const lines = [...netSalesLines(total), ...collectedLines(total)];
+  return [
+    { label: words.sold, value: ({ sold }) => sold },
+    ...(usesTill(sales)
+      ? [
+          money(t`Order value`, (row) => row.revenue_minor),
+          money(t`On open tabs`, (row) => row.open_tabs_minor),
+          ...lines.map(({ label, minorOf }) => money(label, minorOf)),
+        ]
+      : [money(words.isHome ? t`Order value` : t`Net sales`, (row) => row.revenue_minor, formatPrice)]),
+    { label: words.unsold, value: describeUnsold },
+  ];
+}
+
+export const nameOther = () => t`Other (custom items, deposits, tips)`;
+
+/** The row with which drinks or sections add up to the total. */
+export function otherRows(sales: Sales): Sales["products"] {
+  const other = { ...sales.other, open_tabs_minor: sales.other_open_tabs_minor };
+  const name = nameOther();
+  const counts = { sold: 0, revenue_minor: 0, open: 0, cancelled: 0, rejected: 0, expired: 0, abandoned: 0 };
+  return Object.values(other).some(Boolean) ? [{ ...other, ...counts, product_id: "", name, section: "" }] : [];
+}
