@@ -9,13 +9,15 @@
     CLUSTER/log/FIRST-LAST                a LogSegment
     CLUSTER/head                          a Head: how far the log has been archived
     CLUSTER/origin                        an Origin, if the cluster was restored or recovered
+    CLUSTER/local-name                    a LocalName, if the cluster is a home install
     keys/ID                               an ArchivedKey, which decrypts secrets in the backups
     owner                                 an Owner: the cluster that claimed the empty store
 
 CLUSTER is the cluster id in 16 hex digits, TIME is in UTC, and INDEX, FIRST and LAST are log
 indexes. Everything but the header is compressed and encrypted (`cipher`). A changed format gets a
 new version number, and is written only after a program that reads it has been released. `failed`,
-`head`, `origin`, `keys` and `owner` are optional: older programs neither write nor read them.
+`head`, `origin`, `local-name`, `keys` and `owner` are optional: older programs neither write nor
+read them.
 """
 
 import re
@@ -134,6 +136,13 @@ class Owner(msgspec.Struct, frozen=True, kw_only=True):
     cluster_id: int
 
 
+class LocalName(msgspec.Struct, frozen=True, kw_only=True):
+    """The `.local` name in a home install's printed codes."""
+
+    format_version: int = FORMAT_VERSION
+    name: str
+
+
 class ArchivedKey(msgspec.Struct, frozen=True, kw_only=True):
     """A key with which members encrypt stored secrets."""
 
@@ -245,8 +254,20 @@ def origin_path(cluster_id: int) -> str:
     return f"{lineage_id(cluster_id)}/origin"
 
 
+def local_name_path(cluster_id: int) -> str:
+    return f"{lineage_id(cluster_id)}/local-name"
+
+
 def encode(
-    value: StoreHeader | Manifest | Verification | Failure | Head | Origin | Owner | ArchivedKey,
+    value: StoreHeader
+    | Manifest
+    | Verification
+    | Failure
+    | Head
+    | Origin
+    | Owner
+    | LocalName
+    | ArchivedKey,
 ) -> bytes:
     """Encodes a record as indented JSON, so that people can read it."""
     return msgspec.json.format(msgspec.json.encode(value), indent=2)

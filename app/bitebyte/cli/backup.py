@@ -26,6 +26,7 @@ from bitebyte.cli.backup_options import (
 )
 from bitebyte.cli.backup_restore import restore
 from bitebyte.cli.errors import USAGE, fail
+from bitebyte.cli.home_names import backed_up_name
 from bitebyte.cli.home_options import Data, data_folder
 from bitebyte.cli.outcome import print_json
 from bitebyte.home.backups import read_backups, remember_backups
@@ -86,6 +87,7 @@ def create(
     async def run() -> None:
         from bitebyte.backup.creation import create_backup
         from bitebyte.backup.key_archive import archive_keys
+        from bitebyte.backup.name_archive import archive_local_name, read_local_name
         from bitebyte.backup.ownership import claim_store
         from bitebyte.backup.verification import verify_backup
         from bitebyte.repository.maintenance.backup_source import BackupSource
@@ -111,6 +113,9 @@ def create(
             name = await create_backup(
                 BackupSource(dsn), place, now_ms=now_ms(), program_version=__version__
             )
+            # The running bar knows better: this shell may lack the service's BITEBYTE_LOCAL_NAME.
+            if database.home is not None and await read_local_name(place, name.cluster_id) is None:
+                await archive_local_name(place, name.cluster_id, backed_up_name(database.home))
             if with_trial:
                 await verify_backup(
                     place, name, server_dsn=dsn, now_ms=now_ms(), program_version=__version__

@@ -27,12 +27,14 @@ from bitebyte.cli.backup_options import (
     run_backup_command,
 )
 from bitebyte.cli.errors import USAGE, fail
+from bitebyte.cli.home_names import NAME_VARIABLE
 from bitebyte.cli.home_options import Data
 from bitebyte.cli.outcome import print_json
 from bitebyte.cli.recover import next_steps
 from bitebyte.home.backups import remember_backups
+from bitebyte.home.certificates import draw_authority, write_authority
+from bitebyte.home.folder import FolderError, database_dir, read_identity, write_identity
 from bitebyte.home.folder import Identity as HomeIdentity
-from bitebyte.home.folder import database_dir, read_identity, write_identity
 from bitebyte.home.names import machine_name
 
 if TYPE_CHECKING:
@@ -109,6 +111,7 @@ def restore(
 
     async def run() -> None:
         from bitebyte.backup.key_archive import read_archived_keys
+        from bitebyte.backup.name_archive import read_local_name
         from bitebyte.backup.reading import RestoreTarget
         from bitebyte.backup.restoration import restore_first_intact
         from bitebyte.main.restore_cleanup import clean_up_restore
@@ -137,12 +140,15 @@ def restore(
                 replaces_unfinished=True,
             )
             settled = await clean_up_restore(dsn, rekeying)
+            local_name = await read_local_name(place, restored.backup.cluster_id)
         if database.home is not None:
-            move_in_restored(database.home, new)
+            move_in_restored(database.home, new, local_name)
             if not no_backups:
                 remember_backups(database.home, place.place, password, os.environ)
         _tell(restored, settled, new, as_json=as_json, is_home=database.home is not None)
         _tell_of_secrets(rekeying)
+        if database.home is not None:
+            _tell_of_name(local_name)
 
     run_backup_command(run, as_json=as_json)
 
@@ -211,8 +217,14 @@ def check_no_bar(home: Path) -> None:
         )
 
 
-def move_in_restored(home: Path, new: "Identity") -> None:
-    """Writes the restored member's identity to the data folder. Raises FolderError."""
+def move_in_restored(home: Path, new: "Identity", local_name: str | None = None) -> None:
+    """Writes the restored member's identity to the data folder, and a new CA that keeps the bar's
+    `.local` name. Raises FolderError."""
+    if local_name is not None:
+        try:
+            write_authority(home, draw_authority(local_name))
+        except OSError as error:
+            raise FolderError(f"{home}/tls cannot be written: {error.strerror}") from error
     identity = HomeIdentity(
         cluster_id=new.cluster_id, member_id=new.member_id, name=new.name, has_served=True
     )
@@ -269,6 +281,20 @@ def _tell(
         "The restored bar sends webhooks and alerts. Remove them from a test copy."
     )
     typer.echo(_NEXT_AT_HOME if is_home else next_steps(ids, options=f"--name {new.name} "))
+
+
+def _tell_of_name(local_name: str | None) -> None:
+    if local_name is None:
+        text = (
+            "The backup does not record a .local name, so the bar gets a new one. If your printed "
+            f"codes have such a name, start the bar with {NAME_VARIABLE} set to it."
+        )
+    else:
+        text = (
+            f"The bar keeps its name {local_name}, so printed codes still work. If the original "
+            f"is still running, start this copy with {NAME_VARIABLE}=off, or guests may reach it."
+        )
+    typer.echo(text, err=True)
 
 
 def _tell_of_secrets(rekeying: "Rekeying") -> None:

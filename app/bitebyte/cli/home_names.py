@@ -15,7 +15,7 @@ from bitebyte.cli.home_options import ListenOptions
 from bitebyte.config import Address
 from bitebyte.config.addresses import NAME, parse_origin
 from bitebyte.demo.api_client import Unreachable, call
-from bitebyte.home.certificates import files_of
+from bitebyte.home.certificates import files_of, recorded_local_name
 from bitebyte.home.mdns import Responder
 
 NAME_VARIABLE: Final = "BITEBYTE_LOCAL_NAME"
@@ -31,10 +31,11 @@ LEADER_TIMEOUT_S: Final = 2.0
 
 
 def local_name(authority_certificate: bytes, chosen: str | None) -> str | None:
-    """Returns the chosen `.local` name, or None if it is `off`. The default is derived from the CA
+    """Returns the chosen `.local` name, or None if it is `off`. The default comes from the CA
     certificate, which all machines share and which outlives each of them. Raises ValueError."""
     if not chosen:
-        return f"bitebyte-{hashlib.sha256(authority_certificate).hexdigest()[:4]}.local"
+        derived = f"bitebyte-{hashlib.sha256(authority_certificate).hexdigest()[:4]}.local"
+        return recorded_local_name(authority_certificate) or derived
     if chosen.lower() == OFF:
         return None
     label = chosen.lower().removesuffix(".local")
@@ -54,6 +55,17 @@ def name_of(folder: Path, place: ListenOptions) -> str | None:
     except ValueError as error:
         fail(str(error), exit_code=USAGE)
     return None if place.network_address() is None else name
+
+
+def backed_up_name(folder: Path) -> str | None:
+    """Returns the `.local` name that a backup of the folder's bar records, even without a network.
+    Exits if the chosen name is invalid."""
+    try:
+        return local_name(files_of(folder).ca.read_bytes(), os.environ.get(NAME_VARIABLE))
+    except FileNotFoundError:
+        return None
+    except ValueError as error:
+        fail(str(error), exit_code=USAGE)
 
 
 def site_origins(place: ListenOptions, name: str | None, *, is_secure: bool) -> list[str]:

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Annotated, Literal, Self
+from urllib.parse import urlsplit
 
 from pydantic import (
     AliasChoices,
@@ -339,6 +340,13 @@ class NodeConfig(BaseSettings):
     [connections](../operating/security.md#connections).
     """
 
+    ntfy_server: str = "https://ntfy.sh"
+    """The ntfy server behind "Alert my phone", or `off` to disable that feature.
+
+    Nothing is sent until a staff member [sets it up](../running-a-bar/alerts.md#alert-my-phone).
+    Phones that are already set up keep their server.
+    """
+
     log_format: Literal["console", "json"] = "json"
     """Log format: human-readable or JSON."""
 
@@ -402,6 +410,11 @@ class NodeConfig(BaseSettings):
     def _parse_outbound_hosts(cls, value: str | Iterable[str]) -> tuple[str, ...]:
         texts = filter(None, value.split(",")) if isinstance(value, str) else value
         return tuple(map(parse_outbound_host, texts))
+
+    @field_validator("ntfy_server")
+    @classmethod
+    def _parse_ntfy_server(cls, value: str) -> str:
+        return value if value == "off" else parse_origin(value)
 
     @field_validator("site_origin", mode="before")
     @classmethod
@@ -537,6 +550,12 @@ class NodeConfig(BaseSettings):
         if self.site_origin:
             return self.link_origin or self.site_origin[0]
         return self.site_url if self.http_listen.is_loopback and not self.http_proxies else None
+
+    @property
+    def local_name(self) -> str | None:
+        """The host of `link_origin`, if it is a multicast DNS name."""
+        host = urlsplit(self.link_origin or "").hostname or ""
+        return host if host.endswith(".local") else None
 
     @property
     def advertised_peer_address(self) -> str:

@@ -78,16 +78,30 @@ def read_authority(folder: Path) -> Authority:
     return Authority(files_of(folder).ca.read_bytes(), _authority_key(folder).read_bytes())
 
 
-def draw_authority() -> Authority:
-    """Generates a new CA."""
+def recorded_local_name(authority_certificate: bytes) -> str | None:
+    """Returns the `local_name` that the CA was generated with, if any."""
+    try:
+        extensions = x509.load_pem_x509_certificate(authority_certificate).extensions
+        names = extensions.get_extension_for_class(x509.SubjectAlternativeName).value
+    except (ValueError, x509.ExtensionNotFound):
+        return None
+    return next(iter(names.get_values_for_type(x509.DNSName)), None)
+
+
+def draw_authority(local_name: str | None = None) -> Authority:
+    """Generates a new CA. A restored bar's `local_name` is recorded in the certificate, because
+    every machine that joins the bar receives that."""
     key = ec.generate_private_key(ec.SECP256R1())
     subject = _named("BiteByte at home")
-    certificate = (
+    builder = (
         _begun(subject, subject, key.public_key(), AUTHORITY_END)
         .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
         .add_extension(_usage(is_authority=True), critical=True)
-        .sign(key, hashes.SHA256())
     )
+    if local_name is not None:
+        names = x509.SubjectAlternativeName([x509.DNSName(local_name)])
+        builder = builder.add_extension(names, critical=False)
+    certificate = builder.sign(key, hashes.SHA256())
     return Authority(certificate.public_bytes(serialization.Encoding.PEM), _pem(key))
 
 

@@ -14,6 +14,7 @@ from bitebyte.backup.creation import create_backup
 from bitebyte.backup.errors import BackupDamaged, BackupNotFound, StoreTaken
 from bitebyte.backup.formats import BackupName, FoundBackup
 from bitebyte.backup.key_archive import archive_keys
+from bitebyte.backup.name_archive import archive_local_name
 from bitebyte.backup.ownership import claim_store
 from bitebyte.backup.retention import apply_retention
 from bitebyte.backup.store import BackupStore, is_folder
@@ -38,6 +39,8 @@ class BackupPlan(msgspec.Struct, frozen=True):
     kept_days: int
     keys: Callable[[], SealingKeys] = SealingKeys
     """Returns the member's current encryption keys."""
+    local_name: str | None = None
+    """The `.local` name in the cluster's links."""
 
 
 class BackupStatusPublisher:
@@ -124,11 +127,16 @@ class BackupMaker:
         self._store, self._is_claimed = None, False
 
     async def archive_new_keys(self, store: BackupStore) -> None:
-        """Archives the encryption keys, unless this member has already put them in that store."""
+        """Archives the encryption keys and the `.local` name, unless this member has already put
+        them in that store."""
         keys = self._plan.keys()
         if self._archived_keys != (store, keys):
             await archive_keys(store, keys)
+            await self._archive_name(store)
             self._archived_keys = (store, keys)
+
+    async def _archive_name(self, store: BackupStore) -> None:
+        await archive_local_name(store, self._node.identity.cluster_id, self._plan.local_name)
 
     async def make_once(self, request_key: str) -> FoundBackup:
         """Returns a verified backup of everything committed before the key was first requested.
@@ -159,6 +167,7 @@ class BackupMaker:
             try:
                 self._node.traffic.sender.require_all_rows()
                 await archive_keys(store, self._plan.keys())  # also repairs damaged ones
+                await self._archive_name(store)
                 name = written or await create_backup(
                     BackupSource(self._dsn),
                     store,

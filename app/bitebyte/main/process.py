@@ -471,6 +471,7 @@ def _backup_plan(config: NodeConfig, member: OpenMember) -> BackupPlan | None:
         config.backup_hour,
         config.backup_days,
         keys=lambda: member.keyring.keys,
+        local_name=config.local_name,
     )
 
 

@@ -10,7 +10,7 @@ import zeroconf
 
 from bitebyte.cli.home_names import local_name, name_of, site_origins
 from bitebyte.cli.home_options import parse_listen_options
-from bitebyte.home.certificates import files_of
+from bitebyte.home.certificates import draw_authority, files_of
 from bitebyte.home.mdns import Responder
 from bitebyte.home.messages import welcome
 
@@ -19,6 +19,12 @@ def test_the_name_follows_from_the_bars_authority() -> None:
     # Printed QR codes have it, so it must never change.
     assert local_name(b"one bar", None) == "bitebyte-d1b7.local"
     assert local_name(b"another bar", None) != local_name(b"one bar", None)
+
+
+def test_a_restored_bars_authority_carries_its_former_name() -> None:
+    certificate = draw_authority("bitebyte-d1b7.local").certificate
+    assert local_name(certificate, None) == "bitebyte-d1b7.local"
+    assert local_name(certificate, "eule") == "eule.local"
 
 
 @pytest.mark.parametrize(

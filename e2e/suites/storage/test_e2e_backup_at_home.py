@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 
+from bitebyte.cli.home_names import backed_up_name
 from bitebyte_e2e.bar import PASSWORD, open_bar
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.runbook_shell import of_message, of_page, type_line
@@ -63,6 +64,7 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
         assert placed.index is not None
         wait_until(lambda: _copied_index(disk) >= placed.index, what="its copy")
     bar.end(signal.SIGKILL)
+    name = backed_up_name(tmp_path / "counter" / "bar")
     shutil.rmtree(tmp_path / "counter" / "bar")
 
     _restore_a_damaged_copy(tmp_path / "practice", disk, before_index=placed.index)
@@ -70,6 +72,8 @@ def test_the_bar_comes_back_on_another_machine(bar: ServedBar, tmp_path: Path) -
     told = _type(tmp_path, restore.replace("/media/backups/bar", str(disk)))
     assert of_message(told, "bitebyte serve") == "bitebyte serve"
     bar.start()
+    assert name is not None
+    assert backed_up_name(tmp_path / "counter" / "bar") == name, "printed codes have the name"
     with Client(bar.url) as guest:
         guest.sign_in(email=stocked.merchant_email, password=PASSWORD)
         again = guest.place_order(stocked.id, body, key="once")
