@@ -51,6 +51,17 @@ describe("the map of the site", () => {
     expect([...pages].filter((page) => readFileSync(join(root, page), "utf8").includes("location.origin"))).toEqual([]);
   });
 
+  // The build adapts style sheets to the oldest supported browsers, but it cannot adapt strings in scripts.
+  it("has no script that writes CSS which the oldest supported browsers lack", () => {
+    const tooNew =
+      /\b(light-dark|contrast-color|calc-size|anchor(-size)?)\(|\b(rgb|hsl|hwb|(ok)?l(ab|ch)|color)\(from |@starting-style|@scope|@property/;
+    const scripts = readdirSync(root, { recursive: true, encoding: "utf8" }).filter((path) =>
+      /(?<!\.test)\.tsx?$/.test(path),
+    );
+    const files = [...scripts, "../index.html", "../public/theme.js"];
+    expect(files.filter((path) => tooNew.test(readFileSync(join(root, path), "utf8")))).toEqual([]);
+  });
+
   it.each([
     ["features", ["app"]],
     ["components", ["app", "features", "client"]],

@@ -153,8 +153,11 @@ def test_the_bars_colour_is_worn_on_its_pages_only(bar: Bar, devices: Devices) -
     page = guest.page
     page.goto(f"/bars/{bar.slug}")
     expect(page.get_by_test_id("drink").first).to_be_visible()
-    worn = "document.documentElement.style.getPropertyValue('--accent')"
-    wait_until(lambda: page.evaluate(worn).startswith("light-dark(#"), what="its colour")
+    worn = "document.documentElement.dataset.accent ?? ''"
+    wait_until(lambda: page.evaluate(worn).startswith("#"), what="its colour")
+    # The build has replaced light-dark(), which older browsers lack, with the theme's colour.
+    accent = page.evaluate("getComputedStyle(document.body).getPropertyValue('--accent')")
+    assert accent.strip().startswith("#")
     guest.shoot("menu-in-yellow")
     page.get_by_role("link", name="Sign in").click()
     wait_until(lambda: page.evaluate(worn) == "", what="the site's own colour")

@@ -111,3 +111,10 @@ export function accentOf(color: string, scheme: Scheme): Accent {
   );
   return { accent, strong: shade(strong), onAccent, wash, lamp: wash };
 }
+
+/** The custom properties that colour an element with `data-accent` in both themes. */
+export function accentProperties(color: string): [string, string][] {
+  return (["light", "dark"] as const).flatMap((theme) =>
+    Object.entries(accentOf(color, theme)).map(([part, value]): [string, string] => [`--${theme}-${part}`, value]),
+  );
+}

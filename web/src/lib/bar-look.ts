@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect } from "react";
 import type { BarAnswer } from "~/client/types.gen";
-import { accentOf, type Accent } from "~/lib/accent";
+import { accentProperties } from "~/lib/accent";
 import { useBarTimezone } from "~/lib/bar-timezone";
 import { createStore, useStore } from "~/lib/store";
 
@@ -22,22 +22,12 @@ export function useBarInSight(): BarAnswer | null {
   return useStore(worn);
 }
 
-const PROPERTIES: Readonly<Record<keyof Accent, string>> = {
-  accent: "--accent",
-  strong: "--accent-strong",
-  onAccent: "--on-accent",
-  wash: "--accent-wash",
-  lamp: "--lamp",
-};
-
-/** Colours the page; null gives it back its own colours. */
-function wear(color: string | null): void {
-  const { style } = document.documentElement;
-  const pair = color === null ? null : { light: accentOf(color, "light"), dark: accentOf(color, "dark") };
-  for (const [part, property] of Object.entries(PROPERTIES) as [keyof Accent, string][]) {
-    if (pair === null) style.removeProperty(property);
-    else style.setProperty(property, `light-dark(${pair.light[part]}, ${pair.dark[part]})`);
-  }
+/** Colours the page. Returns a function that gives it back its own colours. */
+function wear(color: string): () => void {
+  const { style, dataset } = document.documentElement;
+  for (const [property, value] of accentProperties(color)) style.setProperty(property, value);
+  dataset.accent = color;
+  return () => delete dataset.accent;
 }
 
 /** Gives the page the look and the time zone of `bar` for as long as the component is on it. */
@@ -49,8 +39,5 @@ export function useBarLook(bar: BarAnswer | undefined): void {
     return () => worn.set(null);
   }, [bar]);
   // Before the page is painted: afterwards it would flash, and be styled twice.
-  useLayoutEffect(() => {
-    wear(color);
-    return () => wear(null);
-  }, [color]);
+  useLayoutEffect(() => (color === null ? undefined : wear(color)), [color]);
 }

@@ -1,27 +1,12 @@
 import { t } from "@lingui/core/macro";
-import type { CSSProperties } from "react";
 import { Glass } from "~/components/glass";
 import { Hint } from "~/components/staff/section";
-import { accentOf } from "~/lib/accent";
+import { accentProperties } from "~/lib/accent";
 import { formatPrice } from "~/lib/money";
 import { useMenuInShort, type Bar } from "./api";
 import styles from "./look.module.css";
 
 const DRINKS_SHOWN = 3;
-
-/** The tokens of the design in the bar's colour, readable in both themes. */
-function tokensOf(color: string | null): CSSProperties {
-  if (color === null) return {};
-  const [light, dark] = [accentOf(color, "light"), accentOf(color, "dark")];
-  const both = (part: keyof typeof light) => `light-dark(${light[part]}, ${dark[part]})`;
-  return {
-    "--accent": both("accent"),
-    "--accent-strong": both("strong"),
-    "--on-accent": both("onAccent"),
-    "--accent-wash": both("wash"),
-    "--lamp": both("lamp"),
-  } as CSSProperties;
-}
 
 /** The beginning of the menu as guests see it, while the colour is still being chosen. */
 export function MenuPreview({ bar, color }: { bar: Bar; color: string | null }) {
@@ -29,7 +14,11 @@ export function MenuPreview({ bar, color }: { bar: Bar; color: string | null }) 
   const section = menu.data?.sections[0];
   const { logo, photograph } = bar.look;
   return (
-    <figure className={styles.preview} style={tokensOf(color)} data-testid="menu-preview">
+    <figure
+      className={styles.preview}
+      {...(color !== null && { "data-accent": color, style: Object.fromEntries(accentProperties(color)) })}
+      data-testid="menu-preview"
+    >
       <figcaption>
         <Hint>{t`Guest preview`}</Hint>
       </figcaption>
