@@ -56,6 +56,7 @@ def test_printed_codes_work_until_the_owner_replaces_them(
         expect(cards).to_have_count(count)
     cards.first.get_by_role("button", name="QR code").click()
     expect(page.get_by_role("dialog")).to_contain_text("Valid until you replace it.")
+    expect(page.get_by_role("dialog")).to_contain_text("Phones can\u2019t open this link.")
     link = page.get_by_test_id("menu-link").inner_text()
     table_name = page.get_by_role("dialog").get_by_role("heading").inner_text()
     owner.shoot("tables")
@@ -83,8 +84,8 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     expect(phone.get_by_test_id("history-order")).to_have_count(2)
     phone.get_by_role("link", name="Menu", exact=True).click()
     phone.wait_for_url(f"**/bars/{SLUG}")
-    phone.goto("/")
-    phone.wait_for_url(f"**/bars/{SLUG}")
+    open_from_home_screen(phone)
+    finish_order_while_at_menu(page, guest)
 
     order_again(page, link)  # The owner tries their own link, and stays signed in.
     page.goto(f"/work/{SLUG}/tables")
@@ -105,6 +106,33 @@ def test_printed_codes_work_until_the_owner_replaces_them(
     add_to_order(phone, "Negroni")
     check_out_as(phone, "Kim")
     expect(phone.get_by_text("This code is invalid or has expired.")).to_be_visible()
+
+
+def open_from_home_screen(phone: Page) -> None:
+    """An iPhone gives a home-screen app the cookies, but no local storage."""
+    phone.evaluate("localStorage.clear()")
+    phone.goto("/")
+    phone.wait_for_url(f"**/bars/{SLUG}")
+    phone.get_by_role("link", name="Orders", exact=True).click()
+    expect(phone.get_by_test_id("history-order")).to_have_count(2)
+    phone.get_by_role("link", name="Menu", exact=True).click()
+
+
+def finish_order_while_at_menu(owner: Page, guest: Person) -> None:
+    phone = guest.page
+    phone.evaluate("() => { window.buzzes = 0; navigator.vibrate = () => ++window.buzzes; }")
+    phone.get_by_test_id("drink").last.scroll_into_view_if_needed()
+    owner.goto(f"/work/{SLUG}")
+    ticket = owner.get_by_test_id("board-order").filter(has_not_text="Gimlet")
+    for step in ("Accept", "Start", "Ready"):
+        ticket.get_by_role("button", name=step).click()
+    banner = phone.get_by_test_id("ready-banner")
+    expect(banner).to_contain_text("Your drink is ready")
+    expect(banner).to_be_in_viewport(ratio=1)
+    phone.wait_for_function("() => window.buzzes === 1")
+    guest.shoot("ready-at-menu")
+    ticket.get_by_role("button", name="Picked up").click()
+    expect(banner).to_have_count(0)
 
 
 def order_again(page: Page, link: str) -> None:

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useQueryClient } from "@tanstack/react-query";
-import { Outlet, useMatchRoute, useRouter } from "@tanstack/react-router";
-import { lazy, Suspense, useEffect } from "react";
+import { Outlet, useLocation, useMatchRoute, useRouter } from "@tanstack/react-router";
+import { lazy, Suspense, useEffect, type ComponentType } from "react";
 import { Toasts } from "~/components/toasts";
 import { SiteHeader } from "~/app/site-header";
 import { Tabs } from "~/app/tabs";
@@ -14,6 +14,13 @@ import { useStore } from "~/lib/store";
 const WaitingStrip = lazy(() =>
   withWords(() => import("~/features/ordering/waiting-strip"), ["order"])().then(
     ({ WaitingStrip }) => ({ default: WaitingStrip }),
+    () => ({ default: () => null }),
+  ),
+);
+
+const ReadyBanner = lazy<ComponentType>(() =>
+  withWords(() => import("~/features/ordering/ready-banner"), ["order"])().then(
+    (module) => ({ default: module.ReadyBanner }),
     () => ({ default: () => null }),
   ),
 );
@@ -47,6 +54,8 @@ export function RootLayout() {
   useProfile();
   useFocusOnNavigation();
   const waiting = useStore(waitingBar);
+  const account = useAccount();
+  const isGuestPage = useLocation({ select: ({ pathname }) => !/^\/(work|admin)\b/.test(pathname) });
   // A screen on the wall is only looked at.
   const isScreen = useMatchRoute()({ to: "/bars/$bar/pickup" }) !== false;
   if (isScreen) return <Outlet />;
@@ -59,6 +68,11 @@ export function RootLayout() {
       {waiting !== null && (
         <Suspense>
           <WaitingStrip {...waiting} />
+        </Suspense>
+      )}
+      {account !== null && isGuestPage && (
+        <Suspense>
+          <ReadyBanner key={account.id} />
         </Suspense>
       )}
       <Outlet />

@@ -5,6 +5,7 @@ import { App, createQueryClient } from "~/app/app";
 import { router } from "~/app/router";
 import { prepareDialogs } from "~/components/dialog";
 import { awaitEarlyMenu } from "~/features/menu/api";
+import { hasUnknownSession } from "~/lib/account-store";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
 import { ignoreSecondTaps } from "~/lib/double-tap";
@@ -23,6 +24,10 @@ export async function startSite(): Promise<void> {
   onLanguageChosen(prepareProblems);
   const root = document.getElementById("root");
   if (root === null) throw new Error("index.html has no #root");
+  if (hasUnknownSession())
+    await import("~/features/ordering/recover-session")
+      .then(({ recoverSession }) => recoverSession())
+      .catch(() => undefined); // At the next start.
   const queryClient = createQueryClient();
   // The page's own code and its words come at the same time, not one after the other.
   await Promise.all([startLanguage(), router.load(), awaitEarlyMenu(queryClient)]);

@@ -16,6 +16,19 @@ export type Account = Pick<AccountAnswer, "id" | "email" | "display_name" | "rol
 
 const STORED_AS = "account";
 
+/** A cookie that says only that there is a session. An iPhone copies cookies to a home-screen app, but no storage. */
+const MARK = "bitebyte_signed_in=1";
+const MARK_S = 12 * 3_600; // As long as a session lasts.
+
+function markSession(maxAgeS: number): void {
+  document.cookie = `${MARK}; Path=/; SameSite=Lax; Max-Age=${maxAgeS}`;
+}
+
+/** Whether this browser has a session, but not the account that it belongs to. */
+export function hasUnknownSession(): boolean {
+  return accountStore.get() === null && document.cookie.includes(MARK);
+}
+
 function parseAccount(value: unknown): Account | null {
   const account = value as Partial<Account> | null;
   return typeof account?.id === "string" && typeof account.display_name === "string" ? (account as Account) : null;
@@ -26,12 +39,14 @@ export const accountStore = createStore<Account | null>(readStored(STORED_AS, pa
 export function rememberAccount({ id, email, display_name, role, allergens }: Account): void {
   const kept = { id, email, display_name, role, allergens };
   writeStored(STORED_AS, kept);
+  markSession(MARK_S);
   accountStore.set(kept);
 }
 
 /** Makes the next page that is loaded a guest's. */
 export function forgetAccount(): void {
   writeStored(STORED_AS, null);
+  markSession(0);
   writeStored("answers.own", null); // What was kept for reading without a network.
 }
 

@@ -90,7 +90,7 @@ const ALL_TEXTS: Record<OrderStatus, () => StatusText> = {
   }),
   rejected: () => ({
     headline: t`The bar couldn’t take your order`,
-    detail: t`You won’t be charged for this order.`,
+    detail: t`This order won’t be made.`,
     short: t`Rejected`,
     tone: "bad",
     level: 0,
@@ -100,7 +100,7 @@ const ALL_TEXTS: Record<OrderStatus, () => StatusText> = {
   }),
   expired: () => ({
     headline: t`Order expired`,
-    detail: t`The bar didn’t accept this order in time. You won’t be charged. Ask the bar to restore it, or order again.`,
+    detail: t`The bar didn’t accept this order in time. Ask the bar to restore it, or order again.`,
     short: t`Expired`,
     tone: "bad",
     level: 0,

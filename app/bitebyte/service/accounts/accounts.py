@@ -11,6 +11,7 @@ from bitebyte.domain.accounts.second_factor import SecondFactor
 from bitebyte.domain.admin.account_deletion import CloseAccount
 from bitebyte.domain.admin.policies import RegisterInvited
 from bitebyte.domain.bars.bar import Bar
+from bitebyte.domain.bars.guests import Guest
 from bitebyte.domain.bars.membership import BarMember
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.names import fold
@@ -35,10 +36,18 @@ class Membership(msgspec.Struct, frozen=True):
     role: str
 
 
+class Seat(msgspec.Struct, frozen=True):
+    """The table that a guest has joined."""
+
+    bar: Bar
+    table_id: str
+
+
 class Profile(msgspec.Struct, frozen=True):
     account: Account
     memberships: tuple[Membership, ...]
     has_second_factor: bool = False
+    seat: Seat | None = None
 
 
 @dataclass(frozen=True)
@@ -87,8 +96,11 @@ class Accounts:
         factor = None if is_guest else await self._backend.row(SecondFactor, (account.id,), intent)
         has_second_factor = factor is not None and factor.is_active
         if account.role != Role.MERCHANT:
+            guest = await self._backend.row(Guest, (account.id,), intent) if is_guest else None
+            bar = guest and await self._backend.row(Bar, (guest.bar_id,), intent)
+            seat = guest and bar and Seat(bar, guest.table_id)
             index = await self._backend.settle(intent)
-            return At(Profile(account, (), has_second_factor), index)
+            return At(Profile(account, (), has_second_factor, seat), index)
         index = await self._backend.settle_flushed(intent)
         bars = await self._backend.queries.bars_of_member(caller.account_id)
         bars = [bar for bar in bars if caller.may_see(bar.id)]

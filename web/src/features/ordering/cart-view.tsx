@@ -193,6 +193,7 @@ export function CartView({ barId, bar, offered, names, currency }: CartViewProps
       summary={summary}
       warnings={warnings}
       isPlacing={isLocked}
+      isFree={totalMinor === 0}
       needsTable={isProblem(error, "table_or_membership_required")}
       onPlace={() => place(totalMinor)}
     >

@@ -1,11 +1,13 @@
 import { fireEvent, screen, waitFor } from "@testing-library/react";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { client } from "~/client/client.gen";
 import { accountStore, type Account } from "~/lib/account-store";
+import { chooseLanguage, loadWords } from "~/lib/language";
 import { writeStored } from "~/lib/storage";
 import { lastScan } from "~/lib/visit";
 import { addToCart } from "./cart";
-import { visitCart } from "./cart-visit";
+import { visitCart, visitedMenu } from "./cart-visit";
+import type { OfferedDrink } from "./ways-out";
 
 const NOOR: Account = { id: "noor", email: "", display_name: "Noor", role: "guest" };
 const ADA: Account = { id: "ada", email: "ada@example.org", display_name: "Ada", role: "customer" };
@@ -98,4 +100,20 @@ it("orders a drink with a saved allergen only after a confirmation, and carries 
   await cart.tap("Order anyway");
   await expectPlaced();
   expect([writes, accountStore.get()?.allergens]).toEqual([["guests", "me", "orders"], ["eggs"]]);
+});
+
+it.each([
+  [0, "Bestellen"],
+  [900, "Zahlungspflichtig bestellen"],
+])("labels the German button of an order that costs %i cents %j", async (price, label) => {
+  await chooseLanguage("de");
+  await loadWords("order");
+  onTestFinished(() => {
+    visitedMenu.set(new Map());
+    return chooseLanguage("en");
+  });
+  const drink = { ...QUOTED, id: "sour", name: "Pisco Sour", price_minor: price };
+  visitedMenu.set(new Map([["sour", drink as unknown as OfferedDrink]]));
+  await open(ADA).tap(label);
+  await expectPlaced();
 });

@@ -21,6 +21,8 @@ interface CheckoutProps {
   summary: ReactNode;
   warnings: readonly AllergyWarning[];
   isPlacing: boolean;
+  /** German law requires the button of any other order to say that it costs money. */
+  isFree: boolean;
   /** The bar has refused the order because it takes orders only from table guests and members. */
   needsTable: boolean;
   onPlace(): void;
@@ -29,7 +31,17 @@ interface CheckoutProps {
 }
 
 /** Finds out who orders, and places the order. Somebody who has scanned a table's code joins that table first. */
-export function Checkout({ barId, bar, summary, warnings, isPlacing, needsTable, onPlace, children }: CheckoutProps) {
+export function Checkout({
+  barId,
+  bar,
+  summary,
+  warnings,
+  isPlacing,
+  isFree,
+  needsTable,
+  onPlace,
+  children,
+}: CheckoutProps) {
   const account = useAccount();
   const scanned = useStore(lastScan);
   const scan = scanned?.barId === barId ? scanned : null;
@@ -45,6 +57,7 @@ export function Checkout({ barId, bar, summary, warnings, isPlacing, needsTable,
   const join = useJoinTable();
   const isCodeWrong = isProblem(join.error, "table_code_invalid");
   const isBusy = isPlacing || join.isPending;
+  const label = isFree ? t({ message: "Place order", context: "free of charge" }) : t`Place order`;
   const signIn = { to: "/sign-in", search: { next: `/bars/${bar}/cart` } } as const;
 
   const order = () => {
@@ -116,7 +129,7 @@ export function Checkout({ barId, bar, summary, warnings, isPlacing, needsTable,
           </ButtonLink>
         ) : (
           <Button type="submit" look="primary" large wide disabled={isBusy}>
-            {isBusy ? t`Placing your order…` : t`Place order`}
+            {isBusy ? t`Placing your order…` : label}
           </Button>
         )}
       </div>

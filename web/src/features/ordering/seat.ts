@@ -27,6 +27,10 @@ export function findSeat(account: Account | null): Seat | null {
   return account !== null && seat?.accountId === account.id ? seat : null;
 }
 
+export function rememberSeat(seat: Seat): void {
+  writeStored(STORED_AS, seat);
+}
+
 /** Whether checkout must join the scanned table. It is `optional` if that would end a session that can order. */
 export function needToJoin(scan: Scan, account: Account | null, seat: Seat | null): "no" | "optional" | "yes" {
   if (account === null) return "yes";
@@ -40,7 +44,7 @@ export function useJoinTable() {
       const allergens = ALLERGENS.filter((one) => accountStore.get()?.allergens?.includes(one));
       const path = { bar: barId, table_id: tableId };
       const account = await openSession(sitDown({ path, body: { code, display_name: name } }));
-      writeStored(STORED_AS, { accountId: account.id, barId, tableId } satisfies Seat);
+      rememberSeat({ accountId: account.id, barId, tableId });
       rememberAccount({ ...account, allergens });
       if (allergens.length > 0) rememberAccount(await unwrap(updateProfile({ body: { allergens } })));
     },

@@ -17,6 +17,7 @@ import { hasEnded, isCancellable, textsOfOrder } from "~/lib/order-status";
 import { OrderSteps } from "./order-steps";
 import { useCancelOrder, useOrder, type Order } from "./orders-api";
 import { PlaceAndTime } from "./place-and-time";
+import { isFinishedAtOnce, useReadySignal } from "./ready-signal";
 import styles from "./tracking.module.css";
 
 interface DrawingProps {
@@ -59,14 +60,6 @@ export function TrackingView({ orderId, ...parts }: TrackingViewProps) {
   return <ErrorState error={order.error} onRetry={() => void order.refetch()} />;
 }
 
-const AT_ONCE_MS = 5_000;
-
-/** A host finishes a ticket with one tap, so its guest never sees it as "ready" and may not have the drinks yet. */
-function isFinishedAtOnce({ status, history }: Order): boolean {
-  const [ready, completed] = history.slice(-2).map(({ at }) => Date.parse(at));
-  return status === "completed" && (completed ?? Infinity) - (ready ?? 0) < AT_ONCE_MS;
-}
-
 function Tracking({
   order,
   isStale,
@@ -75,6 +68,7 @@ function Tracking({
 }: { order: Order; isStale: boolean } & Omit<TrackingViewProps, "orderId">) {
   useBarTimezone(useSeenMenu(order.bar_id)?.bar);
   const now = useNow(15_000);
+  useReadySignal([order], now);
   const cancel = useCancelOrder();
   const again = useOrderAgain();
   const text = {
@@ -111,6 +105,9 @@ function Tracking({
       >
         <h1>{text.headline}</h1>
         <p>{text.detail}</p>
+        {order.total_minor > 0 && (order.status === "rejected" || order.status === "expired") && (
+          <p>{t`You won’t be charged for this order.`}</p>
+        )}
         {reason !== "" && <p className={styles.reason}>{t`“${reason}”`}</p>}
       </div>
       {!isStale && <PlaceAndTime order={order} />}

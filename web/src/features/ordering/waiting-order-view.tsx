@@ -2,7 +2,6 @@ import { t } from "@lingui/core/macro";
 import { useEffect } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { Notice } from "~/components/states";
-import { useBarInSight } from "~/lib/bar-look";
 import { formatPrice } from "~/lib/money";
 import { describeError } from "~/lib/problem";
 import { formatRelative, useNow } from "~/lib/time";
@@ -32,7 +31,6 @@ const IMPOSSIBLE: ReadonlySet<Doubt> = new Set(["short", "paused"]);
 /** An order that was made without a network: how it is with it, and what can be done. */
 export function WaitingOrder({ barId, bar }: { barId: string; bar: string }) {
   const { waiting, isOnline, doubt, quote, error } = useWaitingOrder(barId);
-  const isParty = useBarInSight()?.party_mode === true;
   useEffect(() => waitingBar.set({ barId, bar }), [barId, bar]);
   if (waiting === null) return null;
   const price = quote === undefined ? "" : formatPrice(quote.total_minor, quote.currency);
@@ -42,7 +40,7 @@ export function WaitingOrder({ barId, bar }: { barId: string; bar: string }) {
         {!isOnline && (
           <>
             <strong>{t`Your order is waiting for a connection.`}</strong>{" "}
-            {isParty
+            {waiting.totalMinor === 0
               ? t`We’ll send it when you’re back online. After ${WAITING_MINUTES_MAX} minutes, we’ll check with you first.`
               : t`We’ll send it at this price when you’re back online. After ${WAITING_MINUTES_MAX} minutes, we’ll check with you first.`}
           </>

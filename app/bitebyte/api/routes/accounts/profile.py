@@ -120,15 +120,25 @@ class MembershipAnswer(TypedDict):
     role: str
 
 
+class SeatAnswer(TypedDict):
+    """The table that a guest has joined. `bar` is the bar's slug."""
+
+    bar_id: str
+    bar: str
+    table_id: str
+
+
 class ProfileAnswer(AccountAnswer):
     """Your account and the bars you work at. `has_second_factor`: sign-in requires a code.
-    `is_pin_session`: this session was opened by PIN, and `bars` lists only that bar."""
+    `is_pin_session`: this session was opened by PIN, and `bars` lists only that bar. `seat` is
+    null unless you are a guest at a table."""
 
     bars: list[MembershipAnswer]
     has_second_factor: bool
     is_administrator: bool
     may_open_bar: bool
     is_pin_session: bool
+    seat: SeatAnswer | None
 
 
 class SessionAnswer(TypedDict):
@@ -210,6 +220,7 @@ async def get_profile(
 ) -> At[ProfileAnswer]:
     """Your account and the bars that you work at."""
     profile = await services.accounts.profile(caller, intent)
+    seat = profile.value.seat
     return At(
         ProfileAnswer(
             **account_answer(profile.value.account),
@@ -218,6 +229,7 @@ async def get_profile(
             is_administrator=await services.administrators.includes(caller.account_id),
             may_open_bar=await services.policies.may_open_bar(caller.account_id),
             is_pin_session=bool(caller.pin_bar_id),
+            seat=seat and SeatAnswer(bar_id=seat.bar.id, bar=seat.bar.slug, table_id=seat.table_id),
         ),
         profile.index,
     )

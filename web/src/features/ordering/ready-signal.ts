@@ -1,0 +1,50 @@
+import { useEffect } from "react";
+import { playChime, prepareChime } from "~/lib/chime";
+import { hasEnded } from "~/lib/order-status";
+import { readStored, writeStored } from "~/lib/storage";
+import { createStore } from "~/lib/store";
+import type { Order } from "./orders-api";
+
+const AT_ONCE_MS = 5_000;
+/** Nobody records the pickup of an order that was finished at once, so it counts as waiting for this long. */
+const WAITING_MS = 15 * 60_000;
+const IDS_KEPT_MAX = 20;
+const VIBRATION_MS = [200, 100, 200];
+
+/** A host finishes a ticket with one tap, so its guest never sees it as "ready" and may not have the drinks yet. */
+export function isFinishedAtOnce({ status, history }: Order): boolean {
+  const [ready, completed] = history.slice(-2).map(({ at }) => Date.parse(at));
+  return status === "completed" && (completed ?? Infinity) - (ready ?? 0) < AT_ONCE_MS;
+}
+
+export function awaitsPickup(order: Order, nowMs: number): boolean {
+  if (order.status === "ready") return true;
+  return isFinishedAtOnce(order) && nowMs - Date.parse(order.history.at(-1)?.at ?? "") < WAITING_MS;
+}
+
+/** The latest order ids of some kind, which survive a reload. */
+export function createOrderIds(name: string) {
+  const ids = createStore(readStored(name, (value) => (Array.isArray(value) ? (value as string[]) : null)) ?? []);
+  const add = (id: string) => {
+    ids.set([id, ...ids.get()].slice(0, IDS_KEPT_MAX));
+    writeStored(name, ids.get());
+  };
+  return { ...ids, add };
+}
+
+const signalled = createOrderIds("ready.signalled");
+
+/** Vibrates and chimes once for each order that becomes ready. An iPhone cannot vibrate for a web page. */
+export function useReadySignal(orders: readonly Order[], nowMs: number): void {
+  const isExpecting = orders.some(({ status }) => !hasEnded(status));
+  useEffect(() => (isExpecting ? prepareChime() : undefined), [isExpecting]);
+  useEffect(() => {
+    const fresh = orders.filter((order) => awaitsPickup(order, nowMs) && !signalled.get().includes(order.id));
+    if (fresh.length === 0) return;
+    for (const { id } of fresh) signalled.add(id);
+    playChime();
+    // Before the first touch, the browser refuses and logs an error.
+    const isAllowed = !("userActivation" in navigator) || navigator.userActivation.hasBeenActive;
+    if (isAllowed && "vibrate" in navigator) navigator.vibrate(VIBRATION_MS);
+  }, [orders, nowMs]);
+}

@@ -1,0 +1,25 @@
+import type { GetProfileData, ProfileAnswer } from "~/client/types.gen";
+import { forgetAccount, rememberAccount } from "~/lib/account-store";
+import { fetchFromMember } from "~/lib/member";
+import { rememberMenu, rememberScan } from "~/lib/visit";
+import { rememberSeat } from "./seat";
+
+const PROFILE_URL: GetProfileData["url"] = "/api/v1/me";
+/** The first page waits for the response. After a failure it opens signed out, and the next start asks again. */
+const TIMEOUT_MS = 5_000;
+
+/** Asks the server whose session the cookie is, and stores the account and its table again. */
+export async function recoverSession(): Promise<void> {
+  // The generated client leaves the cookie out while no account is known.
+  const response = await fetchFromMember(PROFILE_URL, { cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MS) });
+  if (response.status === 401) forgetAccount();
+  if (!response.ok) return;
+  const profile = (await response.json()) as ProfileAnswer;
+  if (profile.seat) {
+    const { bar_id: barId, bar, table_id: tableId } = profile.seat;
+    rememberSeat({ accountId: profile.id, barId, tableId });
+    rememberScan({ barId, bar, tableId, code: "" });
+    rememberMenu(bar);
+  }
+  rememberAccount(profile);
+}
