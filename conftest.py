@@ -30,6 +30,8 @@ def pytest_configure(config: pytest.Config) -> None:
     pytest's own setting, puts them elsewhere."""
     if "PYTEST_DEBUG_TEMPROOT" not in os.environ and _has_room(MEMORY_DISK):
         os.environ["PYTEST_DEBUG_TEMPROOT"] = MEMORY_DISK
+    # No node of a test may reach the public ntfy server. Tests of phone alerts name their own.
+    os.environ["BITEBYTE_NTFY_SERVER"] = "off"
     httpx._transports.default.create_ssl_context = _client_ssl_context
     _replace_default_timeouts(config)
     # As in a node: with the default threshold, the collector takes a fifth of the time.

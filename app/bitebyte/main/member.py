@@ -211,6 +211,7 @@ def _api_settings(config: NodeConfig) -> ApiSettings:
         proxies=config.http_proxies,
         rate_limit_percent=config.rate_limit_percent,
         link_origin=config.link_origin,
+        ntfy_server=None if config.ntfy_server == "off" else config.ntfy_server,
     )
 
 

@@ -270,6 +270,9 @@ MATRIX: Final[dict[str, Access]] = {
     # Alerts and mail. `test_api_destinations.py` tries the calls that send something.
     "list_destinations": Access(SIGNED_IN),
     "add_email_destination": Access(ANY_STAFF, status=409, refusals=dict.fromkeys(SIGNED_IN, 403)),
+    "add_phone_destination": Access(
+        ANY_STAFF, {"name": "Phone"}, status=409, refusals=dict.fromkeys(SIGNED_IN, 403)
+    ),
     "add_push_destination": Access(
         ANY_STAFF,
         {"name": "Phone", "endpoint": "{own_url}", "keys": {"p256dh": "A", "auth": "A"}},

@@ -187,7 +187,11 @@ async def keep_sample(folder: Path) -> None:
                 dsn = await restore(server, "evening", "")
                 with mock.patch.object(applier, "FLUSH_INTERVAL_S", FLUSH_INTERVAL_S):
                     async with opened(
-                        dsn, Path(scratch), is_new=True, sealing_keys=_KEY_UNUSED
+                        dsn,
+                        Path(scratch),
+                        is_new=True,
+                        sealing_keys=_KEY_UNUSED,
+                        ntfy_server=providers_url,
                     ) as (member, client):
                         await inject_faults(member, client, clock)
                         caller = Caller(client, clock.pass_time)

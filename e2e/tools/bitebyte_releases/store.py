@@ -61,6 +61,7 @@ async def opened(
     is_new: bool = False,
     sealing_keys: str = "",
     identity: Identity = IDENTITY,
+    ntfy_server: str = "off",
 ) -> AsyncGenerator[tuple[OpenMember, httpx.AsyncClient]]:
     """The member, leading, and a client of its API and its admin API."""
     dsn_file = folder / "dsn"
@@ -77,6 +78,7 @@ async def opened(
         sealing_keys_file=keys_file if sealing_keys else None,
         insecure_cookie=True,
         webhooks_to_loopback=True,
+        ntfy_server=ntfy_server,
     )
     async with open_member(config, webhook_pace=PROMPT) as member:
         watch_member(member.node)

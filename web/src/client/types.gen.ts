@@ -1677,13 +1677,15 @@ export type DestinationAnswer = {
     /**
      * Topics
      */
-    topics: Array<'stock_low' | 'stock_out' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
+    topics: Array<'stock_low' | 'stock_out' | 'order_placed' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
 };
 
 /**
  * DestinationList
  *
  * `topics` are those that your roles allow. E-mail needs a server and a verified address.
+ * `phone_id` is the id that your phone destination has or would get. `ntfy_server` is null if
+ * phone alerts are off.
  */
 export type DestinationList = {
     /**
@@ -1699,9 +1701,17 @@ export type DestinationList = {
      */
     items: Array<DestinationAnswer>;
     /**
+     * Ntfy Server
+     */
+    ntfy_server: string | null;
+    /**
+     * Phone Id
+     */
+    phone_id: string;
+    /**
      * Topics
      */
-    topics: Array<'stock_low' | 'stock_out' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
+    topics: Array<'stock_low' | 'stock_out' | 'order_placed' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
 };
 
 /**
@@ -4026,6 +4036,18 @@ export type NewPaymentLink = {
 };
 
 /**
+ * NewPhoneDestination
+ *
+ * A name for the phone.
+ */
+export type NewPhoneDestination = {
+    /**
+     * Name
+     */
+    name: string;
+};
+
+/**
  * NewRefund
  *
  * With only a reason, refunds the remaining payment and tip. An amount goes first towards any
@@ -5182,6 +5204,39 @@ export type PaymentProviderRequest = {
 };
 
 /**
+ * PhoneTopicAnswer
+ *
+ * The ntfy topic to subscribe to, which is returned only once. `android_url` subscribes in the
+ * Android app, and `web_url` opens the topic in a browser. Each `qr` is a `data:` image.
+ */
+export type PhoneTopicAnswer = {
+    /**
+     * Android Qr
+     */
+    android_qr: string;
+    /**
+     * Android Url
+     */
+    android_url: string;
+    /**
+     * Destination Id
+     */
+    destination_id: string;
+    /**
+     * Topic
+     */
+    topic: string;
+    /**
+     * Web Qr
+     */
+    web_qr: string;
+    /**
+     * Web Url
+     */
+    web_url: string;
+};
+
+/**
  * PickupAnswer
  *
  * Order numbers: `making` in preparation order, `ready` by the time they became ready.
@@ -5893,7 +5948,8 @@ export type ProductsPatch = {
  * ProfileAnswer
  *
  * Your account and the bars you work at. `has_second_factor`: sign-in requires a code.
- * `is_pin_session`: this session was opened by PIN, and `bars` lists only that bar.
+ * `is_pin_session`: this session was opened by PIN, and `bars` lists only that bar. `seat` is
+ * null unless you are a guest at a table.
  */
 export type ProfileAnswer = {
     /**
@@ -5944,6 +6000,7 @@ export type ProfileAnswer = {
      * Role
      */
     role: 'customer' | 'merchant' | 'guest';
+    seat: SeatAnswer | null;
     /**
      * Units
      */
@@ -7134,6 +7191,26 @@ export type ScannedRequest = {
 };
 
 /**
+ * SeatAnswer
+ *
+ * The table that a guest has joined. `bar` is the bar's slug.
+ */
+export type SeatAnswer = {
+    /**
+     * Bar
+     */
+    bar: string;
+    /**
+     * Bar Id
+     */
+    bar_id: string;
+    /**
+     * Table Id
+     */
+    table_id: string;
+};
+
+/**
  * SeatRequest
  *
  * The table's code (case-insensitive) and the guest's name.
@@ -7433,7 +7510,7 @@ export type ServiceAnswer = {
     /**
      * Topics
      */
-    topics: Array<'stock_low' | 'stock_out' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
+    topics: Array<'stock_low' | 'stock_out' | 'order_placed' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
 };
 
 /**
@@ -9695,7 +9772,7 @@ export type TopicsRequest = {
     /**
      * Topics
      */
-    topics: Array<'stock_low' | 'stock_out' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
+    topics: Array<'stock_low' | 'stock_out' | 'order_placed' | 'order_waiting' | 'digest' | 'backup_failed' | 'member_lost'>;
 };
 
 /**
@@ -25346,6 +25423,82 @@ export type AddEmailDestinationResponses = {
 };
 
 export type AddEmailDestinationResponse = AddEmailDestinationResponses[keyof AddEmailDestinationResponses];
+
+export type AddPhoneDestinationData = {
+    body: NewPhoneDestination;
+    headers?: {
+        /**
+         * Bitebyte-Min-Index
+         *
+         * Wait for this log index to be applied; 503 `node_behind` on timeout.
+         */
+        'BiteByte-Min-Index'?: string;
+    };
+    path?: never;
+    query?: {
+        /**
+         * Consistency
+         *
+         * `linearizable`: sees all confirmed writes. `session` (default when signed in): sees your own writes. `stale` (default otherwise): reads the node's local state.
+         */
+        consistency?: Consistency | null;
+    };
+    url: '/api/v1/me/destinations/phone';
+};
+
+export type AddPhoneDestinationErrors = {
+    /**
+     * Malformed request or missing header
+     */
+    400: ProblemAnswer;
+    /**
+     * Not signed in
+     */
+    401: ProblemAnswer;
+    /**
+     * Not allowed
+     */
+    403: ProblemAnswer;
+    /**
+     * The request body timed out
+     */
+    408: ProblemAnswer;
+    /**
+     * Conflict with the current state
+     */
+    409: ProblemAnswer;
+    /**
+     * The body is too large
+     */
+    413: ProblemAnswer;
+    /**
+     * The URL is too long
+     */
+    414: ProblemAnswer;
+    /**
+     * The content type is not supported
+     */
+    415: ProblemAnswer;
+    /**
+     * Validation failed
+     */
+    422: ProblemAnswer;
+    /**
+     * No leader, node overloaded or behind, outcome unknown, or database unavailable
+     */
+    503: ProblemAnswer;
+};
+
+export type AddPhoneDestinationError = AddPhoneDestinationErrors[keyof AddPhoneDestinationErrors];
+
+export type AddPhoneDestinationResponses = {
+    /**
+     * The topic
+     */
+    201: PhoneTopicAnswer;
+};
+
+export type AddPhoneDestinationResponse = AddPhoneDestinationResponses[keyof AddPhoneDestinationResponses];
 
 export type AddPushDestinationData = {
     body: NewBrowserDestination;

@@ -152,6 +152,7 @@ PROBLEMS: Final[dict[str, tuple[int, str]]] = {
     "stocktake_finished": (409, "Stocktake is finished"),
     "destination_limit_reached": (409, "Too many destinations"),
     "mail_not_configured": (409, "No mail server"),
+    "phone_alerts_off": (409, "Phone alerts are off"),
     "webhook_limit_reached": (409, "Too many webhooks"),
     "stock_limit_exceeded": (409, "Maximum quantity exceeded"),
     "wrong_member": (409, "Wrong member or cluster"),

@@ -1,5 +1,6 @@
 """Renders QR codes."""
 
+import base64
 import io
 
 
@@ -14,3 +15,8 @@ def qr_svg(text: str, *, is_for_banks: bool = False) -> bytes:
     code = segno.make(text, error="m", micro=False, encoding=encoding, boost_error=not is_for_banks)
     code.save(drawn, kind="svg", scale=8, light="#fff")
     return drawn.getvalue()
+
+
+def qr_data_url(text: str) -> str:
+    """Returns the QR code as a `data:` image, for a secret that must not be part of a URL."""
+    return f"data:image/svg+xml;base64,{base64.b64encode(qr_svg(text)).decode()}"

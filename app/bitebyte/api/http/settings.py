@@ -30,3 +30,6 @@ class ApiSettings(msgspec.Struct, frozen=True):
 
     link_origin: str | None = None
     """An origin that does not depend on any one machine, for links that are printed or sent."""
+
+    ntfy_server: str | None = None
+    """The origin of the server for phone alerts, or None if they are off."""

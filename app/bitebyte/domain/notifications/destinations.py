@@ -1,6 +1,6 @@
 """An account's alert destinations, with their topics and the alerts already delivered to them."""
 
-from typing import Any, ClassVar, Final, Literal, get_args
+from typing import Annotated, Any, ClassVar, Final, Literal, get_args
 
 import msgspec
 from msgspec.structs import replace
@@ -14,6 +14,7 @@ from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import OWN_BUSINESS, ReadSet, handles
+from bitebyte.domain.kernel.optional_fields import Since
 from bitebyte.domain.kernel.results import Applied
 from bitebyte.domain.kernel.view import View, find_or
 from bitebyte.domain.notifications.mail_settings import ERROR_LENGTH_MAX
@@ -26,7 +27,17 @@ TOLD_MAX: Final = 2_000
 
 DIGEST_HOUR: Final = 8
 
-Topic = Literal["stock_low", "stock_out", "order_waiting", "digest", "backup_failed", "member_lost"]
+OWN_SERVICE_LEVEL: Final = 12
+
+Topic = Literal[
+    "stock_low",
+    "stock_out",
+    "order_placed",
+    "order_waiting",
+    "digest",
+    "backup_failed",
+    "member_lost",
+]
 TOPICS: Final[tuple[Topic, ...]] = get_args(Topic)
 CLUSTER_TOPICS: Final[tuple[Topic, ...]] = ("backup_failed", "member_lost")
 """The topics for administrators. All other topics are for a bar's staff."""
@@ -73,11 +84,14 @@ class AddDestination(
 ):
     """Adds and returns a destination. If its id exists, only the credentials are updated.
 
-    Refused: destination_limit_reached; administrator_required, when adding a service.
+    Refused: destination_limit_reached; administrator_required, when adding a service that is not
+    `is_node_chosen`.
     """
 
     account_id: str
     destination: Destination
+    is_node_chosen: Annotated[bool, Since(OWN_SERVICE_LEVEL)] = False
+    """Whether the node generated the service's URL, so that the user cannot direct its requests."""
 
 
 class ChooseTopics(Command[Destination], frozen=True, gc=False, tag="choose_topics", kw_only=True):
@@ -117,7 +131,7 @@ def _reads(
 def add_destination(view: View, command: AddDestination) -> Applied[Destination]:
     changes, added = Changeset(view, command.id), command.destination
     recipient = find_or(view, Recipient(command.account_id))
-    if added.kind == "service":
+    if added.kind == "service" and not command.is_node_chosen:
         refusal = refuse_unless_administrator(view, command.actor_id)
         if refusal is not None:
             return refusal

@@ -10,7 +10,10 @@ from bitebyte.domain.bars.staff import Staff
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.stock import in_unit
 from bitebyte.domain.orders.expiry import TENDED_MS
+from bitebyte.domain.orders.order import Order
+from bitebyte.domain.orders.status import OrderStatus
 from bitebyte.read_models.stock_levels import Use, drinks_left, state_of, uses_of
+from bitebyte.repository.reads.queries import PAGE_ITEMS_MAX
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.inventory.stock_outlook import StockForecast, StockOutlook
 from bitebyte.service.kernel.backend import Backend
@@ -20,6 +23,9 @@ from bitebyte.service.orders.deadlines import open_orders, staff_present_until_m
 
 WAITING_MS: Final = 60_000
 """How long an order waits before an alert, unless half of its time to expiry is shorter."""
+
+NEW_ORDER_MS: Final = 600_000
+"""How long an order counts as new. An alert that could not be delivered by then is dropped."""
 
 PRESENCE_KEPT_MS: Final = 20_000
 """How long staff presence is cached. A busy bar always has old orders, which trigger the check."""
@@ -89,6 +95,19 @@ class BarWatch:
         stock = stock_notices(bar, await self._backend.queries.ingredients_all(bar.id), pours, uses)
         return [*await self._waiting(bar), *stock]
 
+    async def new_orders(self, bar: Bar) -> list[Notice]:
+        """Returns a notice for each recent order that nobody has acted on, oldest first. It has the
+        drinks but no name, table or note, because it may go through an outside service."""
+        page = await self._backend.queries.orders_of_bar(
+            bar.id, (OrderStatus.PLACED, OrderStatus.ACCEPTED), PAGE_ITEMS_MAX, oldest_first=False
+        )
+        since_ms = self._backend.now_ms() - NEW_ORDER_MS
+        return [
+            Notice("order_placed", order.id, (_order_line(order),), bar)
+            for order in reversed(page.items)
+            if since_ms <= order.placed_at_ms == order.updated_at_ms
+        ]
+
     async def digest_lines(self, bar: Bar) -> tuple[Line, ...]:
         """Returns the low-stock lines, followed by the shopping list."""
         short = [one.lines[0] for one in await self.notices(bar) if one.topic == "stock_low"]
@@ -127,6 +146,13 @@ class BarWatch:
             has_staff = await staff_present_until_ms(self._backend, staff, queue) > now_ms
             self._presence[bar.id] = now_ms, has_staff
         return has_staff
+
+
+def _order_line(order: Order) -> Line:
+    drinks = ", ".join(
+        f"{line.quantity} \N{MULTIPLICATION SIGN} {line.name}" for line in order.lines
+    )
+    return Line("placed", f"#{order.number}", drinks)
 
 
 def _shopping_line(prospect: StockForecast) -> Line:

@@ -32,12 +32,17 @@ from bitebyte.service.notifications.apprise_job import refuse_url
 from bitebyte.service.notifications.delivery import Courier, password_mark
 from bitebyte.service.notifications.mail_quota import OWN_MAILS_MAX, MailQuota
 from bitebyte.service.notifications.notice_text import trial_message
+from bitebyte.service.notifications.phone_alerts import (
+    PHONE_TOPICS,
+    NtfyTopic,
+    phone_destination_id,
+)
 from bitebyte.service.notifications.push_subscriptions import PushSubscribing
 from bitebyte.service.outbound.call_limit import OutboundCallLimiter
 from bitebyte.service.outbound.mailer import Mailer
 from bitebyte.service.outbound.public_client import AttemptResult
 
-FIRST_TOPICS: Final = tuple(topic for topic in TOPICS if topic != "digest")
+FIRST_TOPICS: Final = tuple(topic for topic in TOPICS if topic not in ("digest", "order_placed"))
 """A new destination's topics. Each is sent only while the account has the required role."""
 
 SERVICE_ACCOUNTS_MAX: Final = 200
@@ -137,6 +142,22 @@ class Destinations:
             )
         new_id = self._backend.ids.new_id(self._backend.now_ms())
         return await self._add(caller, account, new_id, "service", name, url)
+
+    async def add_phone(
+        self, caller: Caller, intent: ReadIntent, *, name: str, server: str | None
+    ) -> At[NtfyTopic]:
+        """Points the caller's phone destination at a new topic on the ntfy `server`. Sends nothing.
+        Raises Denied `staff_required` or `phone_alerts_off`."""
+        account = await self._as_staff(caller, intent)
+        if server is None:
+            raise Denied("phone_alerts_off", "An administrator has turned phone alerts off.")
+        topic, own_id = NtfyTopic.generate(server), phone_destination_id(account.id)
+        stored = self._backend.keyring.seal(
+            topic.apprise_url, destination_place(account.id, own_id)
+        )
+        added = Destination(own_id, "service", name, PHONE_TOPICS, stored, password_mark(account))
+        command = AddDestination(account_id=account.id, destination=added, is_node_chosen=True)
+        return At(topic, (await self._backend.propose(caller, command)).index)
 
     async def services(
         self, caller: Caller, intent: ReadIntent

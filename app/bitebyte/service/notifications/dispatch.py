@@ -140,6 +140,8 @@ class NotificationDispatch:
             if bar.id not in by_bar:
                 by_bar[bar.id] = await self._bars.notices(bar)
             notices += by_bar[bar.id]
+            if any("order_placed" in one.topics for one in destinations):
+                notices[:0] = await self._bars.new_orders(bar)
         for one in destinations:
             digests = [digest_notice(bar, one.digest_hour, self._backend.now_ms()) for bar in bars]
             self._begin(account, one, owed_to(one, notices + digests))
@@ -151,7 +153,7 @@ class NotificationDispatch:
         return [bar for bar in bars if bar.id not in closed]
 
     async def _live_destinations(self, account: Account, recipient: Recipient) -> list[Destination]:
-        """Removes a deleted account's destinations, and browsers added before a password change."""
+        """Removes a deleted account's destinations, and devices added before a password change."""
         live = list[Destination]()
         for one in recipient.destinations:
             if account.is_deleted or one.password_mark not in ("", password_mark(account)):

@@ -20,7 +20,7 @@ WORDS: Final[dict[str, dict[str, str]]] = tomllib.loads(
     resources.files("bitebyte.service.notifications").joinpath("words.toml").read_text("utf-8")
 )
 
-_BAR_PAGES: Final = {"order_waiting": "", "digest": "/shopping"}
+_BAR_PAGES: Final = {"order_placed": "", "order_waiting": "", "digest": "/shopping"}
 
 
 class Message(msgspec.Struct, frozen=True):

@@ -1,4 +1,5 @@
 import { getRouteApi } from "@tanstack/react-router";
+import { PhoneAlerts } from "~/features/notifications/phone-alerts";
 import { ShareView } from "~/features/tables/share-view";
 import { tellProblemsInOwnWords } from "~/features/problems/words";
 
@@ -7,5 +8,9 @@ tellProblemsInOwnWords();
 const route = getRouteApi("/work/$bar");
 
 export function ShareRoute() {
-  return <ShareView bar={route.useParams().bar} />;
+  return (
+    <ShareView bar={route.useParams().bar}>
+      <PhoneAlerts />
+    </ShareView>
+  );
 }

@@ -13,6 +13,7 @@ import { describeError } from "~/lib/problem";
 import { alertDestinationId, findPushSupport, subscribeBrowser } from "~/lib/push";
 import { useChange, useDestinations } from "./api";
 import { DestinationRow } from "./delivery-row";
+import { PhoneAlerts } from "./phone-alerts";
 import { TopicChoices } from "./topic-choices";
 
 /** Where this account is alerted while no page is open, and of what. */
@@ -48,6 +49,7 @@ export function DestinationsView() {
           <AddBrowser />
         </Section>
       )}
+      <PhoneAlerts isSetUpOnly />
       {mayAdd && (
         <Section title={t`ntfy, Telegram and other services`}>
           <p>{t`An administrator can connect these for you on the admin page. They also work without HTTPS.`}</p>

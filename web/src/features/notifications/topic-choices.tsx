@@ -14,6 +14,7 @@ type Chosen = Pick<Destination, "topics" | "digest_hour">;
 const nameTopics = (): Record<Topic, string> => ({
   stock_low: t`An ingredient runs low`,
   stock_out: t`An ingredient runs out`,
+  order_placed: t`A new order arrives`,
   order_waiting: t`An order is waiting with no staff present`,
   digest: t`Morning digest and shopping list`,
   backup_failed: t`A backup fails`,

@@ -1,5 +1,5 @@
 import { t } from "@lingui/core/macro";
-import { useEffect } from "react";
+import { useEffect, type ReactNode } from "react";
 import { Button, ButtonLink } from "~/components/button";
 import { Chip } from "~/components/chips";
 import { CopyButton } from "~/components/copy-button";
@@ -20,7 +20,7 @@ import { describeExpiry, linkOf, QrCode } from "./table-code";
 const onError = (error: unknown) => showToast(describeError(error), { isBad: true });
 
 /** How guests get to the menu: the QR code and link of the bar's first table, which a host never has to know about. */
-export function ShareView({ bar }: { bar: string }) {
+export function ShareView({ bar, children }: { bar: string; children?: ReactNode }) {
   const tables = useTables(bar);
   const changeCode = useChangeCode(bar);
   const isOwner = useIsOwner(bar);
@@ -51,6 +51,7 @@ export function ShareView({ bar }: { bar: string }) {
         }}
       </Loaded>
       {isOwner && table !== undefined && <Listing bar={bar} />}
+      {children}
     </StaffPage>
   );
 }

@@ -6,7 +6,8 @@ from fastapi import Path, Request
 from pydantic import Field
 from typing_extensions import TypedDict
 
-from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices, site_url_of
+from bitebyte.api.http.deps import OwnRead, SignedIn, WithServices, WithState, site_url_of
+from bitebyte.api.http.qr_codes import qr_data_url
 from bitebyte.api.http.response_types import NoContent
 from bitebyte.api.http.routing import Routes
 from bitebyte.api.routes.notifications.mail import SendingAnswer, sending_answer
@@ -21,6 +22,7 @@ from bitebyte.domain.notifications.destinations import (
     Topic,
 )
 from bitebyte.service.kernel.reads import At
+from bitebyte.service.notifications.phone_alerts import phone_destination_id
 
 router = Routes("notifications")
 
@@ -39,6 +41,24 @@ class NewServiceDestination(RequestModel):
     name: Name
     url: Annotated[str, Field(max_length=1000)]
     email: Email
+
+
+class NewPhoneDestination(RequestModel):
+    """A name for the phone."""
+
+    name: Name
+
+
+class PhoneTopicAnswer(TypedDict):
+    """The ntfy topic to subscribe to, which is returned only once. `android_url` subscribes in the
+    Android app, and `web_url` opens the topic in a browser. Each `qr` is a `data:` image."""
+
+    destination_id: str
+    topic: str
+    android_url: str
+    android_qr: str
+    web_url: str
+    web_qr: str
 
 
 class TopicsRequest(RequestModel):
@@ -60,12 +80,16 @@ class DestinationAnswer(TypedDict):
 
 
 class DestinationList(TypedDict):
-    """`topics` are those that your roles allow. E-mail needs a server and a verified address."""
+    """`topics` are those that your roles allow. E-mail needs a server and a verified address.
+    `phone_id` is the id that your phone destination has or would get. `ntfy_server` is null if
+    phone alerts are off."""
 
     items: list[DestinationAnswer]
     topics: list[Topic]
     has_mail_server: bool
     is_email_verified: bool
+    phone_id: str
+    ntfy_server: str | None
 
 
 class ServiceAnswer(DestinationAnswer):
@@ -82,15 +106,17 @@ class ServiceList(TypedDict):
 
 @router.on("GET /me/destinations", "List your notification destinations", "Oldest first", 403)
 async def list_destinations(
-    caller: SignedIn, intent: OwnRead, services: WithServices
+    caller: SignedIn, intent: OwnRead, state: WithState
 ) -> At[DestinationList]:
     """Each destination covers every bar at which you work."""
-    return (await services.destinations.read(caller, intent)).to(
+    return (await state.services.destinations.read(caller, intent)).to(
         lambda choices: DestinationList(
             items=list(map(_answer, choices.destinations)),
             topics=list(choices.topics),
             has_mail_server=choices.has_mail_server,
             is_email_verified=choices.is_verified,
+            phone_id=phone_destination_id(caller.account_id),
+            ntfy_server=state.settings.ntfy_server,
         )
     )
 
@@ -127,6 +153,30 @@ async def add_push_destination(
         site_url=site_url_of(request),
     )
     return added.to(_answer)
+
+
+@router.on(
+    "POST /me/destinations/phone", "Get alerts in the ntfy app", "The topic", 409, status=201
+)
+async def add_phone_destination(
+    body: NewPhoneDestination, caller: SignedIn, intent: OwnRead, state: WithState
+) -> At[PhoneTopicAnswer]:
+    """Staff and administrators only. Sends new orders, without guests' names, to a random topic on
+    the node's ntfy server. Calling it again replaces the topic. It ends when your password changes.
+    409 `phone_alerts_off`."""
+    added = await state.services.destinations.add_phone(
+        caller, intent, name=body.name, server=state.settings.ntfy_server
+    )
+    return added.to(
+        lambda topic: PhoneTopicAnswer(
+            destination_id=phone_destination_id(caller.account_id),
+            topic=topic.name,
+            android_url=topic.android_url,
+            android_qr=qr_data_url(topic.android_url),
+            web_url=topic.web_url,
+            web_qr=qr_data_url(topic.web_url),
+        )
+    )
 
 
 @router.on("PUT /destinations/{destination_id}/topics", "Choose what is sent", "The destination")
