@@ -25,7 +25,9 @@ from structlog.testing import capture_logs
 from bitebyte.backup.key_archive import archive_keys, read_archived_keys
 from bitebyte.backup.ownership import claim_store
 from bitebyte.backup.store import BackupStore
+from bitebyte.cli.home_names import local_name
 from bitebyte.config import load_node_config
+from bitebyte.home.certificates import files_of
 from bitebyte.home.folder import database_dir, read_identity
 from bitebyte.main import restore_cleanup
 from bitebyte.main.bootstrap_from_backup import begin_with_backup
@@ -99,6 +101,8 @@ async def _run_and_lose_a_bar(folder: Path) -> LostBar:
         "sealing_keys_file": own,
         "backup_store": str(store),
         "backup_password_file": password_file,
+        "site_origin": ["http://eule.local:8080"],
+        "link_origin": "http://eule.local:8080",
     }
     try:
         async with bootstrapped(folder, server.dsn, **settings) as node:
@@ -182,6 +186,8 @@ async def test_a_restore_at_home_decrypts_and_says_so(lost: LostBar, tmp_path: P
     home = tmp_path / "home"
     said = lost.run(tmp_path, "backup", "restore", "--data", str(home), "--no-backups")
     assert "now stored unencrypted" in said
+    assert "keeps its name eule.local" in said
+    assert local_name(files_of(home).ca.read_bytes(), None) == "eule.local"
     identity = read_identity(home)
     assert identity is not None
     options = joining(tmp_path, identity.name, "", cluster_id=identity.cluster_id)

@@ -20,13 +20,14 @@ function showLinks() {
   return () => ["shown", "printed"].map((id) => screen.getByTestId(id).textContent);
 }
 
+function enter(value: string) {
+  fireEvent.input(screen.getByLabelText("This computer’s network address"), { target: { value } });
+  fireEvent.click(screen.getByText("Use this address"));
+}
+
 it("warns on screen and on paper about localhost, until the user enters the network address", () => {
   const origins = showLinks();
   expect(screen.getAllByText(WARNING)).toHaveLength(2);
-  const enter = (value: string) => {
-    fireEvent.input(screen.getByLabelText("This computer’s network address"), { target: { value } });
-    fireEvent.click(screen.getByText("Use this address"));
-  };
   enter("127.0.0.1");
   expect(screen.queryByText(/Enter an address that phones can reach/)).not.toBeNull();
   enter(" 192.168.1.20 ");

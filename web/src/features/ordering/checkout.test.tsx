@@ -7,7 +7,6 @@ import { writeStored } from "~/lib/storage";
 import { lastScan } from "~/lib/visit";
 import { addToCart } from "./cart";
 import { visitCart, visitedMenu } from "./cart-visit";
-import type { OfferedDrink } from "./ways-out";
 
 const NOOR: Account = { id: "noor", email: "", display_name: "Noor", role: "guest" };
 const ADA: Account = { id: "ada", email: "ada@example.org", display_name: "Ada", role: "customer" };
@@ -112,8 +111,16 @@ it.each([
     visitedMenu.set(new Map());
     return chooseLanguage("en");
   });
-  const drink = { ...QUOTED, id: "sour", name: "Pisco Sour", price_minor: price };
-  visitedMenu.set(new Map([["sour", drink as unknown as OfferedDrink]]));
+  const drink = {
+    ...QUOTED,
+    id: "sour",
+    name: "Pisco Sour",
+    section: "",
+    currency: "EUR",
+    available: true,
+    ingredients: [],
+  };
+  visitedMenu.set(new Map([["sour", { ...drink, price_minor: price }]]));
   await open(ADA).tap(label);
   await expectPlaced();
 });
