@@ -131,7 +131,7 @@ def finish_order_while_at_menu(owner: Page, guest: Person) -> None:
     expect(banner).to_be_in_viewport(ratio=1)
     phone.wait_for_function("() => window.buzzes === 1")
     guest.shoot("ready-at-menu")
-    ticket.get_by_role("button", name="Picked up").click()
+    banner.get_by_role("button", name="Dismiss").click()
     expect(banner).to_have_count(0)
 
 
