@@ -117,6 +117,8 @@ HARMLESS = frozenset(
         "pack_unit",
         "stocktake_id",
         "rejected_order_ids",
+        "garnish",
+        "garnish_allergens",
         "glass",
         "method",
         "product_ids",
