@@ -147,7 +147,7 @@ def restore(
                 remember_backups(database.home, place.place, password, os.environ)
         _tell(restored, settled, new, as_json=as_json, is_home=database.home is not None)
         _tell_of_secrets(rekeying)
-        if database.home is not None:
+        if database.home is not None and not as_json:
             _tell_of_name(local_name)
 
     run_backup_command(run, as_json=as_json)
