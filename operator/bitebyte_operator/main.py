@@ -148,9 +148,12 @@ async def _lead(
     keeping = asyncio.create_task(lease.keep())
     backing_up = asyncio.create_task(backups.run(settings.watch_namespaces))
     watching = asyncio.create_task(
-        watch(login, controller, metrics, crd, settings.watch_namespaces, stop)
+        watch(login, controller, metrics, settings.watch_namespaces, stop, crd.note_watch_event)
     )
-    await asyncio.wait((stopping, keeping, watching), return_when=asyncio.FIRST_COMPLETED)
+    guarding = asyncio.create_task(crd.guard())
+    await asyncio.wait((stopping, keeping, watching, guarding), return_when=asyncio.FIRST_COMPLETED)
+    ended = guarding if guarding.done() else watching
+    guarding.cancel()
     metrics.lead(is_leader=False)
     await _cancel(backing_up)
     if keeping.done():
@@ -158,9 +161,9 @@ async def _lead(
             keeping.result()
         log.error("operator.lease_lost", reason=str(keeping.exception()))
         return FAILED
-    is_asked_to = stop.is_set() or (watching.done() and watching.exception() is None)
+    is_asked_to = stop.is_set() or (ended.done() and ended.exception() is None)
     if not is_asked_to:
-        log.error("operator.watches_failed", reason=str(watching.exception()))
+        log.error("operator.watches_failed", reason=str(ended.exception()))
     stop.set()
     await controller.stop()
     await _cancel(keeping)

@@ -7,14 +7,13 @@ events are harmless.
 import asyncio
 import time
 import warnings
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Final
 
 import kopf
 
 from bitebyte_operator.connection import Connection, Login, NoConnection
 from bitebyte_operator.controller import Controller
-from bitebyte_operator.crd_check import CrdCheck
 from bitebyte_operator.metrics import Metrics
 from bitebyte_operator.model.status import READY
 from bitebyte_operator.resources.naming import APP, FIELD_MANAGER
@@ -53,9 +52,9 @@ async def watch(
     login: Login,
     controller: Controller,
     metrics: Metrics,
-    crd: CrdCheck,
     namespaces: tuple[str, ...],
     stop: asyncio.Event,
+    on_cluster_event: Callable[[], None] = lambda: None,
 ) -> None:
     """Triggers reconciliations until `stop` is set or a signal arrives. Empty `namespaces` means
     all. If a watch fails, this raises its error without stopping the others, and the process must
@@ -63,17 +62,15 @@ async def watch(
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", FutureWarning)
         tasks = await kopf.spawn_tasks(
-            registry=_registry(login, controller, metrics, crd),
+            registry=_registry(login, controller, metrics, on_cluster_event),
             settings=_settings(),
             standalone=True,
             clusterwide=not namespaces,
             namespaces=namespaces,
             stop_flag=stop,
         )
-        guard = asyncio.create_task(crd.guard())
         # After a failure, kopf would wait for ever for the other watches while we hold the Lease.
-        ended, _ = await asyncio.wait([*tasks, guard], return_when=asyncio.FIRST_COMPLETED)
-        guard.cancel()
+        ended, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
         for task in ended:
             task.result()
         # Otherwise kopf treats the controller's tasks as its own and waits 5 s for them.
@@ -100,7 +97,7 @@ def _settings() -> kopf.OperatorSettings:
 
 
 def _registry(
-    login: Login, controller: Controller, metrics: Metrics, crd: CrdCheck
+    login: Login, controller: Controller, metrics: Metrics, on_cluster_event: Callable[[], None]
 ) -> kopf.OperatorRegistry:
     registry = kopf.OperatorRegistry()
     _log_in_with(login, registry)
@@ -115,7 +112,7 @@ def _registry(
         **_: object,
     ) -> None:
         metrics.count_event("barcluster", time.time())
-        crd.note_watch_event()
+        on_cluster_event()
         if namespace and name:
             generation = meta.get("generation", 0)
             wish = hash((generation, frozenset(meta.annotations.items())))

@@ -10,6 +10,7 @@ from bitebyte_e2e.operator_process import running_operator
 from bitebyte_operator.ownership import OWNER
 
 INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"
+LEASE_READS = 'bitebyte_operator_api_requests_total{outcome="ok",verb="get"}'
 CRDS = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
 CRD = f"{CRDS}/barclusters.bitebyte.io"
 
@@ -67,8 +68,11 @@ def test_an_operator_exits_when_the_crd_is_deleted_and_its_successor_waits_for_i
     with running_operator(operator_kubeconfig, tmp_path / "first.log") as first:
         create(api_server, "before")
         poll_until(lambda: condition(api_server, "before", "Ready"), what="a status")
-        api_server.call("DELETE", CRD)
-        assert poll_until(first.process.poll, what="the operator exits") == 1
+        with running_operator(operator_kubeconfig, tmp_path / "standby.log") as standby:
+            poll_until(lambda: standby.metric(LEASE_READS), what="the standby has found the CRD")
+            api_server.call("DELETE", CRD)
+            for operator in (first, standby):
+                assert poll_until(operator.process.poll, what="the operator exits") == 1
 
     with running_operator(operator_kubeconfig, tmp_path / "second.log") as second:
         poll_until(lambda: "waits_for_crd" in second.log_file.read_text(), what="it waits")
