@@ -130,7 +130,6 @@ nav:
           - Notifications: docs/internals/notifications.md
           - Browser failover: docs/internals/browser-failover.md
           - Performance: docs/internals/performance.md
-          - Sharding: docs/internals/sharding.md
           - Operator: docs/internals/operator.md
           - Observability: docs/internals/observability.md
       - Development:

@@ -1,2 +1,0 @@
-"""A model of many clusters on a Saturday night, which tests the design in
-docs/internals/sharding.md. It runs none of the product's code."""
