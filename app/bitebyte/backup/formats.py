@@ -280,7 +280,7 @@ def decode(content: bytes, type_: type[T], path: str) -> T:
         if version > FORMAT_VERSION:
             raise BackupTooNew(_too_new(path, version))
         return msgspec.json.decode(content, type=type_)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
+    except (msgspec.DecodeError, RecursionError) as error:
         raise BackupDamaged(f"{path} cannot be read: {error}") from None
 
 

@@ -68,7 +68,7 @@ def decode(content: bytes) -> ClusterFile:
     """Parses `cluster.json`. Raises DataFolderBroken if it is invalid or in an unknown format."""
     try:
         cluster = msgspec.json.decode(content, type=ClusterFile)
-    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+    except msgspec.DecodeError as error:
         raise DataFolderBroken(f"{FILE_NAME} cannot be read: {error}") from error
     if cluster.format != FORMAT or cluster.format_version != FORMAT_VERSION:
         raise DataFolderBroken(

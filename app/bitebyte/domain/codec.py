@@ -60,7 +60,7 @@ def decode_command(data: bytes) -> AnyCommand:
     """Decodes a command, ignoring unknown fields. Raises UnknownCommand or MalformedCommand."""
     try:
         return _decoder.decode(data)
-    except (msgspec.DecodeError, UnicodeDecodeError) as error:
+    except msgspec.DecodeError as error:
         tag = _tag_of(data)
         if tag is not None and tag not in _tags:
             raise UnknownCommand(tag) from None
@@ -70,7 +70,7 @@ def decode_command(data: bytes) -> AnyCommand:
 def _tag_of(data: bytes) -> str | None:
     try:
         fields = msgspec.msgpack.decode(data, type=dict[str, object])
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError:
         return None
     tag = fields.get("c")
     return tag if isinstance(tag, str) else None

@@ -93,7 +93,7 @@ def is_garbled(entry: Entry) -> bool:
                 msgspec.msgpack.decode(command)
             case _:
                 pass
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+    except (msgspec.DecodeError, RecursionError):
         return True
     return False
 

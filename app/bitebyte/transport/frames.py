@@ -201,7 +201,7 @@ class FrameReader:
                 break
             try:
                 frames.append(_decoder.decode(memoryview(buffer)[start + LENGTH_BYTES : end]))
-            except (msgspec.MsgspecError, UnicodeDecodeError, RecursionError) as error:
+            except (msgspec.MsgspecError, RecursionError) as error:
                 raise FrameError(f"a frame that does not decode: {error}") from error
             start = end
         if self._buffer:

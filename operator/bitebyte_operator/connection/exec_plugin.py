@@ -63,7 +63,7 @@ async def ask(plugin: Plugin, cluster: Cluster, environment: Mapping[str, str]) 
         raise NoConnection(" ".join(told.split())) from None
     try:
         answer = msgspec.json.decode(output, type=_Answer)
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError:
         raise NoConnection(f"{who} printed no ExecCredential") from None
     if answer.api_version != plugin.api_version:
         raise NoConnection(f"{who} returned an API version other than {plugin.api_version}")

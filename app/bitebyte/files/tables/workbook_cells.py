@@ -41,7 +41,7 @@ def read_cells(data: bytes) -> tuple[Sheet, ...]:
     """Decodes `MARK` plus the JSON from `workbook_process` into sheets. Raises SheetError."""
     try:
         sheets = msgspec.json.decode(data.removeprefix(MARK), type=tuple[_Sheet, ...])
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError):
+    except (msgspec.DecodeError, RecursionError):
         raise SheetError(1, "the file is not a readable workbook") from None
     return tuple(map(_sheet, sheets))
 

@@ -86,7 +86,7 @@ def decode_payload(payload: bytes, type_: type[T]) -> T:
     """Decodes a TableStart or TableEnd. Raises SnapshotDamaged."""
     try:
         return msgspec.msgpack.decode(payload, type=type_)
-    except (msgspec.DecodeError, UnicodeDecodeError, RecursionError) as error:
+    except (msgspec.DecodeError, RecursionError) as error:
         raise SnapshotDamaged(f"the snapshot holds an unreadable {type_.__name__}") from error
 
 

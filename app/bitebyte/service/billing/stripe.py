@@ -99,7 +99,7 @@ class Stripe:
         """Returns Stripe's message from a 400 response, with API keys redacted."""
         try:
             message = msgspec.json.decode(body, type=_Rejection).error.message
-        except (msgspec.DecodeError, UnicodeError):
+        except msgspec.DecodeError:
             return "no reason was given."
         hidden = _KEY.sub("…", message.replace(self._secret, "…"))
         return " ".join(hidden.split())[:_REASON_LENGTH_MAX]
@@ -127,7 +127,7 @@ class Stripe:
             raise ProviderError(f"Stripe did not respond ({answer.status or answer.outcome}).")
         try:
             session = msgspec.json.decode(answer.body, type=_Session)
-        except (msgspec.DecodeError, UnicodeError):
+        except msgspec.DecodeError:
             raise ProviderError("Stripe returned an invalid response.") from None
         unpaid = "expired" if session.status == "expired" else "pending"
         status = "paid" if session.payment_status == "paid" else unpaid

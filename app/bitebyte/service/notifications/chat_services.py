@@ -76,7 +76,7 @@ def reported_error(service: ChatService, body: bytes) -> str:
         return ""
     try:
         fields = msgspec.json.decode(body, type=dict[str, Any])
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError:
         return ""  # Slack's webhooks respond in plain text, which Apprise checks.
     name, expected = service.success
     if fields.get(name, expected) == expected:
