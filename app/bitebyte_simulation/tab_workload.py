@@ -18,7 +18,6 @@ from bitebyte.domain.billing.tab_storage import all_tabs
 from bitebyte.domain.billing.till import Receipt, TillReport
 from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.commands import AnyCommand
-from bitebyte.domain.inventory.ingredient_commands import CreateIngredient
 from bitebyte.domain.inventory.movement_commands import RecordStockMovement
 from bitebyte.domain.kernel.results import Accepted
 from bitebyte.domain.menu.product_commands import RecipeLineInput
@@ -143,25 +142,14 @@ class TabWorkload(Workload):
         """Returns an optional line with stock for a few drinks. It never refuses an order, so the
         clients' history leaves it out, and the state's invariants check it."""
         bar = self.bar
-        created = await self._certainly(
-            lambda: CreateIngredient(
-                id=self._new_id(),
-                at_ms=self._now_ms(),
-                actor_id=bar.merchant_id,
-                bar_id=bar.bar_id,
-                name="Garnish",
-                unit="ml",
-                base_unit="ul",
-                tracking="exact",
-            )
-        )
+        ingredient_id = await self._create_ingredient("Garnish", has_threshold=False)
         await self._certainly(
             lambda: RecordStockMovement(
                 id=self._new_id(),
                 at_ms=self._now_ms(),
                 actor_id=bar.merchant_id,
                 bar_id=bar.bar_id,
-                ingredient_id=created.id,
+                ingredient_id=ingredient_id,
                 kind="count",
                 quantity_base=25_000,
                 amount="25",
@@ -169,7 +157,7 @@ class TabWorkload(Workload):
             )
         )
         line = RecipeLineInput(
-            ingredient_id=created.id,
+            ingredient_id=ingredient_id,
             amount="10",
             unit="ml",
             base_unit="ul",

@@ -218,25 +218,29 @@ class Workload:
         """Returns the optional lines that every recipe gets."""
         return []
 
-    async def _stock_product(self, number: int, garnishes: list[RecipeLineInput]) -> None:
-        """Creates an ingredient with a small stock, and a product that uses one serving of it."""
-        bar = self.bar
+    async def _create_ingredient(self, name: str, *, has_threshold: bool) -> str:
+        """Creates a tracked liquid without stock, and returns its id."""
         created = await self._certainly(
             lambda: CreateIngredient(
                 id=self._new_id(),
                 at_ms=self._now_ms(),
-                actor_id=bar.merchant_id,
-                bar_id=bar.bar_id,
-                name=f"Ingredient {number}",
+                actor_id=self.bar.merchant_id,
+                bar_id=self.bar.bar_id,
+                name=name,
                 unit="ml",
                 base_unit="ul",
                 tracking="exact",
-                threshold_base=2 * SERVING_BASE,
-                threshold_amount="20",
-                threshold_unit="ml",
+                threshold_base=2 * SERVING_BASE if has_threshold else None,
+                threshold_amount="20" if has_threshold else None,
+                threshold_unit="ml" if has_threshold else None,
             )
         )
-        ingredient_id = created.id
+        return created.id
+
+    async def _stock_product(self, number: int, garnishes: list[RecipeLineInput]) -> None:
+        """Creates an ingredient with a small stock, and a product that uses one serving of it."""
+        bar = self.bar
+        ingredient_id = await self._create_ingredient(f"Ingredient {number}", has_threshold=True)
         bar.ingredient_ids.append(ingredient_id)
         servings = self.world.plan.stock_servings
         call = self.history.invoke(SET_UP_CLIENT, "restock", ingredient_id, servings)
