@@ -19,7 +19,7 @@ from bitebyte.cli.column_mappings import (
     mapping_lines,
     mapping_query,
 )
-from bitebyte.cli.errors import USAGE, fail
+from bitebyte.cli.errors import fail
 from bitebyte.cli.merchant_session import (
     BarSlug,
     Encoding,
@@ -30,6 +30,7 @@ from bitebyte.cli.merchant_session import (
     open_merchant,
 )
 from bitebyte.cli.stock_preview import NameMatch, match_lines
+from bitebyte.cli.uploads import read_upload
 from bitebyte.files.text.code_pages import CodePage
 
 FILE_BYTES_MAX: Final = 2 * 1024 * 1024
@@ -278,14 +279,7 @@ def preview_lines(preview: Preview, *, is_complete: bool) -> Iterable[str]:
 
 def file_content(file: Path, kind: str = "menu") -> bytes:
     """Reads the file. Exits if it is unreadable or too large to upload."""
-    try:
-        with file.open("rb") as opened:
-            content = opened.read(FILE_BYTES_MAX + 1)
-    except OSError as error:
-        fail(f"{file}: {error.strerror}", exit_code=USAGE)
-    if len(content) > FILE_BYTES_MAX:
-        fail(f"{file}: a {kind} file can be at most {FILE_BYTES_MAX // 2**20} MiB")
-    return content
+    return read_upload(file, f"{kind} file", FILE_BYTES_MAX)
 
 
 def _upload(

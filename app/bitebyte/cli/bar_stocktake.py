@@ -21,6 +21,7 @@ from bitebyte.cli.merchant_session import (
 )
 from bitebyte.cli.stock_preview import ConfirmedRows, read_preview
 from bitebyte.cli.stocktake_sheet import Count, ShelfIngredient, read_count, write_sheet
+from bitebyte.cli.uploads import read_upload
 from bitebyte.demo.api_client import Answer
 from bitebyte.domain.kernel.names import fold
 from bitebyte.domain.kernel.units import QuantityError
@@ -78,7 +79,7 @@ def stocktake(
             "cannot prompt without a terminal: give a count sheet (--sheet prints a blank one)",
             exit_code=USAGE,
         )
-    content = None if file is None else _content(file)
+    content = None if file is None else read_upload(file, "count sheet", SHEET_BYTES_MAX)
     merchant = open_merchant(session, bar)
     shelf = _shelf(merchant)
     if sheet:
@@ -107,17 +108,6 @@ def stocktake(
     _commit(merchant, counts)
     off = sum(not count.is_as_expected for count in counts)
     typer.echo(f"{len(counts):,} counted at {merchant.bar.name}; {off:,} with a variance.")
-
-
-def _content(file: Path) -> bytes:
-    try:
-        with file.open("rb") as opened:
-            content = opened.read(SHEET_BYTES_MAX + 1)
-    except OSError as error:
-        fail(f"{file}: {error.strerror}", exit_code=USAGE)
-    if len(content) > SHEET_BYTES_MAX:
-        fail(f"{file}: a count sheet can be at most {SHEET_BYTES_MAX // 2**20} MiB")
-    return content
 
 
 def _shelf(merchant: Merchant) -> tuple[ShelfIngredient, ...]:
