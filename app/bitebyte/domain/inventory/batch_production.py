@@ -11,11 +11,11 @@ from bitebyte.domain.inventory.batch_recipe_commands import (
     change_recipes,
     has_stock,
     invalid_batch,
-    refuse_stale,
     restocked,
 )
 from bitebyte.domain.inventory.incoming_stock import add_incoming_stock
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient_commands import refuse_stale
 from bitebyte.domain.inventory.label_history import LabelHistory
 from bitebyte.domain.inventory.ledger import MovementKind, StockMovement
 from bitebyte.domain.inventory.stock import (

@@ -23,7 +23,7 @@ from bitebyte.domain.inventory.batch_recipe import (
 )
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
-from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient
+from bitebyte.domain.inventory.ingredient_commands import put_edited_ingredient, refuse_stale
 from bitebyte.domain.inventory.label_history import LABEL_HISTORY_LEVEL, FormerBatch, LabelHistory
 from bitebyte.domain.inventory.stock import EXACT, emit_stock_changed
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
@@ -122,17 +122,6 @@ def put_recipes(changes: Changeset, bar_id: str, recipes: Recipes) -> Applied[An
         changes.put(after)
         publish_menu(changes, require(changes, Bar, bar_id), positions=0)
     return None
-
-
-def refuse_stale(ingredient: Ingredient, expected_version: int | None) -> Applied[Any] | None:
-    """Returns a refusal if the ingredient or its recipe has changed since `expected_version`."""
-    if expected_version in {None, ingredient.version}:
-        return None
-    return refuse(
-        "stale_version",
-        "The ingredient has changed since you read it.",
-        current_version=ingredient.version,
-    )
 
 
 def save_batch_recipe(view: View, command: SaveBatchRecipe) -> Applied[Ingredient]:

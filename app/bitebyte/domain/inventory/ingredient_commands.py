@@ -199,18 +199,23 @@ def _name_taken(name: str) -> Applied[Any]:
     )
 
 
+def refuse_stale(ingredient: Ingredient, expected_version: int | None) -> Applied[Any] | None:
+    """Returns a refusal if the ingredient or its recipe has changed since `expected_version`."""
+    if expected_version in {None, ingredient.version}:
+        return None
+    return refuse(
+        "stale_version",
+        "The ingredient has changed since you read it.",
+        current_version=ingredient.version,
+    )
+
+
 def update_ingredient(view: View, command: UpdateIngredient) -> Applied[Ingredient]:
     """Updates the ingredient, and opens or resolves its alert if the change requires it."""
     before = find(view, Ingredient, command.ingredient_id)
     if before is None or not is_member(view, before.bar_id, command.actor_id):
         return refuse("ingredient_not_found", "This ingredient does not exist.")
-    if command.expected_version is not None and command.expected_version != before.version:
-        return refuse(
-            "stale_version",
-            "The ingredient has changed since you read it.",
-            current_version=before.version,
-        )
-    refusal = _refuse_update(command, before)
+    refusal = refuse_stale(before, command.expected_version) or _refuse_update(command, before)
     if refusal is not None:
         return refusal
     changes = Changeset(view, command.id)

@@ -9,6 +9,7 @@ from bitebyte.domain.bars.membership import BarMember, is_member, refuse_unless_
 from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import Ingredient
+from bitebyte.domain.inventory.ingredient_commands import refuse_stale
 from bitebyte.domain.inventory.stock import emit_stock_changed
 from bitebyte.domain.kernel.changeset import Changeset, accept, refuse
 from bitebyte.domain.kernel.command import Command
@@ -38,15 +39,10 @@ def declare_contents(view: View, command: DeclareContents) -> Applied[Ingredient
     before = find(view, Ingredient, command.ingredient_id)
     if before is None or not is_member(view, before.bar_id, command.actor_id):
         return refuse("ingredient_not_found", "This ingredient does not exist.")
-    refusal = refuse_unless_owner(view, before.bar_id, command.actor_id)
+    denied = refuse_unless_owner(view, before.bar_id, command.actor_id)
+    refusal = denied or refuse_stale(before, command.expected_version)
     if refusal is not None:
         return refusal
-    if command.expected_version not in {None, before.version}:
-        return refuse(
-            "stale_version",
-            "The ingredient has changed since you read it.",
-            current_version=before.version,
-        )
     changes = Changeset(view, command.id)
     fault = put_contents_of(
         changes,

@@ -35,6 +35,7 @@ from bitebyte.domain.menu.choices import (
     with_ingredients,
 )
 from bitebyte.domain.menu.product import Product
+from bitebyte.domain.menu.product_commands import refuse_stale_product
 from bitebyte.domain.menu.product_details import ProductDetails, details_error
 from bitebyte.domain.menu.variants import defaults_of, lacking, options_of, recipe_with
 
@@ -57,15 +58,10 @@ def set_choices(view: View, command: SetChoices) -> Applied[Product]:
     before = find(view, Product, command.product_id)
     if before is None or not is_member(view, before.bar_id, command.actor_id):
         return refuse("product_not_found", "This product does not exist.")
-    refusal = refuse_unless_owner(view, before.bar_id, command.actor_id)
+    denied = refuse_unless_owner(view, before.bar_id, command.actor_id)
+    refusal = denied or refuse_stale_product(before, command.expected_version)
     if refusal is not None:
         return refusal
-    if command.expected_version not in {None, before.version}:
-        return refuse(
-            "stale_version",
-            "The product has changed since you read it.",
-            current_version=before.version,
-        )
     changes = Changeset(view, command.id)
     fault = put_choices(changes, before, command.groups) or put_contents(
         changes, before.bar_id, command.contents

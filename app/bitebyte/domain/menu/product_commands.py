@@ -118,6 +118,17 @@ def create_product(view: View, command: CreateProduct) -> Applied[Product]:
     return changes.close(product)
 
 
+def refuse_stale_product(product: Product, expected_version: int | None) -> Applied[Any] | None:
+    """Returns a refusal if the product has changed since `expected_version`."""
+    if expected_version in {None, product.version}:
+        return None
+    return refuse(
+        "stale_version",
+        "The product has changed since you read it.",
+        current_version=product.version,
+    )
+
+
 def update_product(view: View, command: UpdateProduct) -> Applied[Product]:
     """Updates the product. Existing orders are not affected."""
     before = find(view, Product, command.product_id)
@@ -127,13 +138,8 @@ def update_product(view: View, command: UpdateProduct) -> Applied[Product]:
         refusal = refuse_unless_owner(view, before.bar_id, command.actor_id)
         if refusal is not None:
             return refusal
-    if command.expected_version is not None and command.expected_version != before.version:
-        return refuse(
-            "stale_version",
-            "The product has changed since you read it.",
-            current_version=before.version,
-        )
-    refusal = _refuse_update(view, command, before)
+    stale = refuse_stale_product(before, command.expected_version)
+    refusal = stale or _refuse_update(view, command, before)
     if refusal is not None:
         return refusal
     changes = Changeset(view, command.id)

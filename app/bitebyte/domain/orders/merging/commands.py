@@ -13,9 +13,9 @@ from bitebyte.domain.bars.menu_version import publish_menu
 from bitebyte.domain.inventory.aliases import AliasCount, alias_scope
 from bitebyte.domain.inventory.barcodes import IngredientBarcodes
 from bitebyte.domain.inventory.batch_recipe import BatchRecipes
-from bitebyte.domain.inventory.batch_recipe_commands import refuse_stale
 from bitebyte.domain.inventory.contents import IngredientContents
 from bitebyte.domain.inventory.ingredient import REMOVAL_LEVEL, Ingredient
+from bitebyte.domain.inventory.ingredient_commands import refuse_stale
 from bitebyte.domain.inventory.ingredient_details import IngredientDetails
 from bitebyte.domain.inventory.label_history import LabelHistory
 from bitebyte.domain.inventory.stock import emit_stock_changed, in_unit, open_alert_keys
