@@ -7,14 +7,13 @@ from typing import Any, Final
 from bitebyte.domain.accounts.installation import installation_of
 from bitebyte.domain.audit import audited
 from bitebyte.domain.bars.membership import bar_not_found
-from bitebyte.domain.billing.tab_writer import Refusal
 from bitebyte.domain.codec import check_encodable
 from bitebyte.domain.commands import HANDLERS, AnyCommand
 from bitebyte.domain.kernel.changeset import refuse
 from bitebyte.domain.kernel.column_checks import column_violation
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.optional_fields import field_level
-from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.results import Applied, Refusal
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, LEVEL_NEWEST, cluster_level
 from bitebyte.domain.kernel.view import NotLoaded, View
 

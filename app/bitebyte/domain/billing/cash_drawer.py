@@ -4,7 +4,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter, expect, expect_within
+from bitebyte.domain.billing.tab_writer import TabWriter, expect, expect_within
 from bitebyte.domain.billing.till import CASH_MOVEMENTS_MAX, CashMovement, Shift, Till, TillReport
 from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
@@ -13,6 +13,7 @@ from bitebyte.domain.billing.till_requests import (
     till_handler,
 )
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.results import Refusal
 
 
 class OpenTill(Command[Till], frozen=True, gc=False, tag="open_till", kw_only=True):

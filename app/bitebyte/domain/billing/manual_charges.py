@@ -10,7 +10,6 @@ from bitebyte.domain.billing.settings import Deposit
 from bitebyte.domain.billing.tab import TAB_LINES_MAX, Tab, TabLine, TabLineKind
 from bitebyte.domain.billing.tab_summary import summarize
 from bitebyte.domain.billing.tab_writer import (
-    Refusal,
     TabWriter,
     chosen,
     expect,
@@ -28,6 +27,7 @@ from bitebyte.domain.billing.till_requests import (
 )
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX, PRICE_MINOR_MAX
+from bitebyte.domain.kernel.results import Refusal
 
 _DEPOSITS: Final = (TabLineKind.DEPOSIT, TabLineKind.DEPOSIT_RETURN)
 _OF_WHOLE_CHARGES: Final = (TabLineKind.VOID, TabLineKind.TREAT)

@@ -9,7 +9,7 @@ from bitebyte.domain.billing.amounts import NOTHING, Amount
 from bitebyte.domain.billing.payments import covered_by, draft_receipt, issue
 from bitebyte.domain.billing.tab import Tab, TabLine, TabLineKind
 from bitebyte.domain.billing.tab_storage import store_tab
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter, expect_within
+from bitebyte.domain.billing.tab_writer import TabWriter, expect_within
 from bitebyte.domain.billing.till import PaymentMethod
 from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
@@ -20,6 +20,7 @@ from bitebyte.domain.billing.till_requests import (
 )
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.results import Refusal
 from bitebyte.domain.kernel.view import find
 
 TAB_LINKS_MAX: Final = 30

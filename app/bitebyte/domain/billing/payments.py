@@ -8,14 +8,7 @@ from msgspec.structs import replace
 from bitebyte.domain.billing.amounts import Amount, round_cash, total_of
 from bitebyte.domain.billing.receipt_lines import ITEMISING_LEVEL, itemised
 from bitebyte.domain.billing.tab import TAB_PAYMENTS_MAX, TAB_RECEIPTS_MAX, Tab, TabPayment
-from bitebyte.domain.billing.tab_writer import (
-    Refusal,
-    TabWriter,
-    chosen,
-    expect,
-    expect_within,
-    tab_full,
-)
+from bitebyte.domain.billing.tab_writer import TabWriter, chosen, expect, expect_within, tab_full
 from bitebyte.domain.billing.till import SALES_SUMS_MAX, PaymentMethod, Receipt, ReceiptLine
 from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
@@ -26,6 +19,7 @@ from bitebyte.domain.billing.till_requests import (
     till_handler,
 )
 from bitebyte.domain.kernel.command import Command
+from bitebyte.domain.kernel.results import Refusal
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import find
 

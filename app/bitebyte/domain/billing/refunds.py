@@ -9,18 +9,12 @@ from msgspec.structs import replace
 from bitebyte.domain.billing.amounts import NOTHING, Amount, round_cash, total_of
 from bitebyte.domain.billing.payments import draft_receipt, find_receipt, issue
 from bitebyte.domain.billing.tab import TAB_LINES_MAX, TAB_RECEIPTS_MAX, Tab, TabLineKind
-from bitebyte.domain.billing.tab_writer import (
-    Refusal,
-    TabWriter,
-    chosen,
-    expect,
-    expect_within,
-    tab_full,
-)
+from bitebyte.domain.billing.tab_writer import TabWriter, chosen, expect, expect_within, tab_full
 from bitebyte.domain.billing.till import PaymentMethod, Receipt
 from bitebyte.domain.billing.till_requests import EMPTY_TILL_REQUEST, TillRequest, till_handler
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.optional_fields import Since
+from bitebyte.domain.kernel.results import Refusal
 
 
 class RefundPayment(Command[Receipt], frozen=True, gc=False, tag="refund_payment", kw_only=True):

@@ -12,7 +12,7 @@ from bitebyte.domain.billing.settings import (
     TabSettings,
     Terms,
 )
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter, expect, expect_within
+from bitebyte.domain.billing.tab_writer import TabWriter, expect, expect_within
 from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
     TillRequest,
@@ -22,6 +22,7 @@ from bitebyte.domain.billing.till_requests import (
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
 from bitebyte.domain.kernel.optional_fields import to_json
+from bitebyte.domain.kernel.results import Refusal
 
 
 class SetTabTerms(Command[TabSettings], frozen=True, gc=False, tag="set_tab_terms", kw_only=True):

@@ -20,7 +20,6 @@ from bitebyte.domain.billing.tab import (
     TabLineKind,
 )
 from bitebyte.domain.billing.tab_writer import (
-    Refusal,
     TabWriter,
     chosen,
     expect,
@@ -38,6 +37,7 @@ from bitebyte.domain.billing.till_requests import (
 )
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.kernel.results import Refusal
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import find_or, require
 

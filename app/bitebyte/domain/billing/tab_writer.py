@@ -24,24 +24,8 @@ from bitebyte.domain.billing.tab_summary import TabSummary
 from bitebyte.domain.billing.till import TURNOVER_MINOR_MAX, Shift, Till
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
-from bitebyte.domain.kernel.results import Applied, FieldError, Refused
+from bitebyte.domain.kernel.results import FieldError, Refusal
 from bitebyte.domain.kernel.view import find_or, require
-
-
-class Refusal(Exception):
-    """Aborts a command with a refusal and discards all of its writes."""
-
-    def __init__(self, code: str, detail: str, *errors: FieldError, was: str = "") -> None:
-        super().__init__(code)
-        self.refused = Refused(code, detail, errors, was=was)
-
-    @classmethod
-    def of(cls, applied: Applied[Any]) -> "Refusal":
-        """Wraps a refusal that a function returned, so that it can be raised."""
-        assert isinstance(applied.result, Refused)
-        refusal = cls(applied.result.code, applied.result.detail)
-        refusal.refused = applied.result
-        return refusal
 
 
 def expect(is_true: object, pointer: str, message: str) -> None:

@@ -15,7 +15,7 @@ from bitebyte.domain.bars.tables import FloorPlan
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import OrderTabs, Tab, TabHolder
 from bitebyte.domain.billing.tab_storage import find_tab, reads_tabs
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter
+from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.billing.till import Till
 from bitebyte.domain.kernel.audit_event import AuditChange, AuditEvent, name_items
 from bitebyte.domain.kernel.changeset import Changeset, refuse
@@ -23,7 +23,7 @@ from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.currencies import format_signed
 from bitebyte.domain.kernel.entity import Entity, Key
 from bitebyte.domain.kernel.handlers import HandlerSpec, ReadSet, handles
-from bitebyte.domain.kernel.results import Accepted, Applied
+from bitebyte.domain.kernel.results import Accepted, Applied, Refusal
 from bitebyte.domain.kernel.roster import CLUSTER_KEY
 from bitebyte.domain.kernel.view import View, find
 

@@ -89,3 +89,23 @@ class Applied(msgspec.Struct, Generic[R], frozen=True, gc=False):
     result: Accepted[R] | Refused
     changes: tuple[Entity, ...] = ()
     events: tuple[Event, ...] = ()
+
+
+class Refusal(Exception):
+    """Aborts a command with a refusal and discards all of its writes.
+
+    A handler returns its refusal. Code that works through a `TabWriter` raises this instead, and
+    the function that created the writer catches it. To `apply`, an uncaught one is a bug.
+    """
+
+    def __init__(self, code: str, detail: str, *errors: FieldError, was: str = "") -> None:
+        super().__init__(code)
+        self.refused = Refused(code, detail, errors, was=was)
+
+    @classmethod
+    def of(cls, applied: Applied[Any]) -> "Refusal":
+        """Wraps a refusal that a function returned, so that it can be raised."""
+        assert isinstance(applied.result, Refused)
+        refusal = cls(applied.result.code, applied.result.detail)
+        refusal.refused = applied.result
+        return refusal

@@ -12,7 +12,7 @@ from bitebyte.domain.billing.manual_charges import check_may_void_paid
 from bitebyte.domain.billing.tab import OrderTabs, TabLineKind
 from bitebyte.domain.billing.tab_storage import reads_tabs
 from bitebyte.domain.billing.tab_summary import TabSummary
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter, expect, expect_within
+from bitebyte.domain.billing.tab_writer import TabWriter, expect, expect_within
 from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
     TillRequest,
@@ -22,7 +22,7 @@ from bitebyte.domain.billing.till_requests import (
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, merge_reads, with_extra_reads
 from bitebyte.domain.kernel.limits import ORDER_LINE_QUANTITY_MAX, ORDER_STEPS_MAX
-from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.results import Applied, Refusal
 from bitebyte.domain.kernel.view import View, find, require
 from bitebyte.domain.menu.choices import Choice
 from bitebyte.domain.menu.product_details import ANY_MINUTE

@@ -11,9 +11,10 @@ from msgspec.structs import replace
 from bitebyte.domain.billing.amounts import Amount, sum_of, total_of
 from bitebyte.domain.billing.tab import OrderTabs, Tab, TabLineKind
 from bitebyte.domain.billing.tab_commands import move_amounts
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter
+from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.results import Refusal
 from bitebyte.domain.kernel.view import find, find_or
 from bitebyte.domain.orders.order import Order, OrderLine
 from bitebyte.domain.orders.tab_charges import charge_order, check_may_credit, put_on_tab

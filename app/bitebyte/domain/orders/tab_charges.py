@@ -17,13 +17,13 @@ from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import TAB_CHARGES_MAX, OrderTabs, TabHolder, TabLine, TabLineKind
 from bitebyte.domain.billing.tab_storage import reads_summaries, reads_tabs
 from bitebyte.domain.billing.tab_summary import TabSummary
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter
+from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.billing.till import Till
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.domain.kernel.handlers import ReadSet
-from bitebyte.domain.kernel.results import Applied
+from bitebyte.domain.kernel.results import Applied, Refusal
 from bitebyte.domain.kernel.roster import CLUSTER_KEY, has_level
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.menu.product import Product

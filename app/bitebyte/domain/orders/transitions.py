@@ -9,7 +9,7 @@ from bitebyte.domain.bars.membership import BarMember, is_member
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import OrderTabs, TabLineKind
 from bitebyte.domain.billing.tab_storage import reads_tabs
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter
+from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.billing.till import Till
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.ledger import MovementKind
@@ -18,7 +18,7 @@ from bitebyte.domain.kernel.changeset import Changeset, refuse
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, handles, merge_reads
 from bitebyte.domain.kernel.pinned_unicode import quoted
-from bitebyte.domain.kernel.results import Applied, FieldError, Refused
+from bitebyte.domain.kernel.results import Applied, FieldError, Refusal, Refused
 from bitebyte.domain.kernel.roster import CLUSTER_KEY
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.amendments import Amendment

@@ -15,7 +15,7 @@ from bitebyte.domain.billing.amounts import round_cash
 from bitebyte.domain.billing.payments import PayTab, pay_tab
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import OrderTabs, Tab
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter, expect
+from bitebyte.domain.billing.tab_writer import TabWriter, expect
 from bitebyte.domain.billing.till_requests import EMPTY_TILL_REQUEST, TillRequest, till_handler
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.inventory.stock import open_alert_keys
@@ -23,7 +23,7 @@ from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet
 from bitebyte.domain.kernel.optional_fields import Since
-from bitebyte.domain.kernel.results import Applied, Refused
+from bitebyte.domain.kernel.results import Applied, Refusal, Refused
 from bitebyte.domain.kernel.view import View, find
 from bitebyte.domain.menu.prices import PriceRule
 from bitebyte.domain.menu.product import Product
@@ -170,9 +170,7 @@ def _take_over(books: TabWriter, applied: Applied[Order]) -> Order:
     """Merges one step's changes and returns the order, or raises Refusal. Order notifications are
     dropped, because the order is in the name of the bartender who is ringing it up."""
     if isinstance(applied.result, Refused):
-        refusal = Refusal(applied.result.code, applied.result.detail)
-        refusal.refused = applied.result
-        raise refusal
+        raise Refusal.of(applied)
     events = tuple(
         replace(event, account_id="")
         for event in applied.events

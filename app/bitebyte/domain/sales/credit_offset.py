@@ -14,13 +14,13 @@ from bitebyte.domain.billing.payments import PayTab, pay_tab
 from bitebyte.domain.billing.tab import Tab
 from bitebyte.domain.billing.tab_storage import find_summary, find_tab, reads_tabs
 from bitebyte.domain.billing.tab_summary import TabSummary
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter
+from bitebyte.domain.billing.tab_writer import TabWriter
 from bitebyte.domain.billing.till_requests import TillRequest
 from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import Area, HandlerSpec, ReadSet
 from bitebyte.domain.kernel.ids import derive_id
-from bitebyte.domain.kernel.results import Accepted, Applied
+from bitebyte.domain.kernel.results import Accepted, Applied, Refusal
 from bitebyte.domain.kernel.roster import has_level
 from bitebyte.domain.kernel.view import View
 from bitebyte.domain.orders.order import Order

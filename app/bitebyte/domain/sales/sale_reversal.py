@@ -9,7 +9,7 @@ from bitebyte.domain.billing.payments import find_receipt
 from bitebyte.domain.billing.refunds import RefundPayment, refund_payment
 from bitebyte.domain.billing.tab import OrderTabs, Tab
 from bitebyte.domain.billing.tab_storage import find_tab
-from bitebyte.domain.billing.tab_writer import Refusal, TabWriter, expect
+from bitebyte.domain.billing.tab_writer import TabWriter, expect
 from bitebyte.domain.billing.till import Receipt
 from bitebyte.domain.billing.till_requests import (
     EMPTY_TILL_REQUEST,
@@ -26,7 +26,7 @@ from bitebyte.domain.kernel.changeset import Changeset
 from bitebyte.domain.kernel.command import Command
 from bitebyte.domain.kernel.handlers import ReadSet, with_extra_reads
 from bitebyte.domain.kernel.limits import ON_HAND_BASE_MAX
-from bitebyte.domain.kernel.results import Refused
+from bitebyte.domain.kernel.results import Refusal, Refused
 from bitebyte.domain.kernel.view import View, find, find_or, require
 from bitebyte.domain.orders.guest_orders import give_back_to_guest
 from bitebyte.domain.orders.open_order_limit import uncount_order

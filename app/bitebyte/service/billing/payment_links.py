@@ -20,9 +20,9 @@ from bitebyte.domain.billing.payment_links import (
 )
 from bitebyte.domain.billing.settings import TabSettings
 from bitebyte.domain.billing.tab import Tab
-from bitebyte.domain.billing.tab_writer import Refusal
 from bitebyte.domain.billing.till_requests import TillKey
 from bitebyte.domain.kernel.idempotency import BAR_KEYS_LEVEL
+from bitebyte.domain.kernel.results import Refusal
 from bitebyte.service.bars.bars import Bars
 from bitebyte.service.billing.payment_provider import Charge, PaymentProvider, ProviderError
 from bitebyte.service.billing.poll_schedule import PollSchedule
