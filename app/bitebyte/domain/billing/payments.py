@@ -70,7 +70,7 @@ def pay_tab(books: TabWriter, command: PayTab) -> Receipt:
         )
     is_tip_alone = command.tip_minor and not amount_minor
     if not is_tip_alone:
-        books.open_tab(tab.id)
+        books.require_open_tab(tab.id)
     if len(tab.payments) >= TAB_PAYMENTS_MAX:
         raise Refusal("tab_full", "The tab has too many payments. Move what is due to a new one.")
     if len(tab.payments) >= TAB_RECEIPTS_MAX and (

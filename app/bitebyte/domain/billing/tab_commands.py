@@ -104,7 +104,7 @@ def open_tab(books: TabWriter, command: OpenTab) -> Tab:
 
 def change_tab(books: TabWriter, command: ChangeTab) -> Tab:
     """Updates the tab. After a move to another table, it still receives its guests' orders."""
-    find = books.open_tab if command.takes_my_orders else books.tab
+    find = books.require_open_tab if command.takes_my_orders else books.tab
     return _describe(books, find(command.tab_id), command)
 
 
@@ -117,7 +117,7 @@ def request_bill(books: TabWriter, command: RequestBill) -> Tab:
     if command.is_dismissal == (tab.bill_requested_at_ms == 0):
         return tab
     at_ms = 0 if command.is_dismissal else books.at_ms
-    return books.put_tab(replace(books.open_tab(tab.id), bill_requested_at_ms=at_ms))
+    return books.put_tab(replace(books.require_open_tab(tab.id), bill_requested_at_ms=at_ms))
 
 
 def _describe(books: TabWriter, tab: Tab, command: OpenTab | ChangeTab) -> Tab:
@@ -145,10 +145,10 @@ def _describe(books: TabWriter, tab: Tab, command: OpenTab | ChangeTab) -> Tab:
 
 def move_tab_lines(books: TabWriter, command: MoveTabLines) -> Tab:
     """Moves the lines. After a merge, new orders from the guests and table go to the target."""
-    tab = books.open_tab(command.tab_id)
+    tab = books.require_open_tab(command.tab_id)
     expect(command.to_tab_id != tab.id, "/to_tab_id", "must be another tab")
     expect(command.to_tab_id or command.lines, "/lines", "must say what goes on the new tab")
-    to = books.open_tab(command.to_tab_id) if command.to_tab_id else _beside(books, tab)
+    to = books.require_open_tab(command.to_tab_id) if command.to_tab_id else _beside(books, tab)
     amounts = chosen(tab, tab.unpaid(), command.lines)
     if not command.lines:
         tab, to = replace(tab, merged_into=to.id), _unnumbered(to)
@@ -163,7 +163,7 @@ def move_tab_lines(books: TabWriter, command: MoveTabLines) -> Tab:
 
 def split_tab(books: TabWriter, command: SplitTab) -> Tab:
     """Splits the tab. Equal parts differ by at most one minor unit, with larger ones first."""
-    tab = books.open_tab(command.tab_id)
+    tab = books.require_open_tab(command.tab_id)
     if command.expected_version != tab.version:
         raise Refusal("tab_changed", "The tab has changed since you read it. Look again.")
     balance_minor, first = tab.balance_minor, books.till.tab_number_last + 1

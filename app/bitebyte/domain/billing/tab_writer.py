@@ -113,12 +113,15 @@ class TabWriter:
             raise Refusal("tab_not_found", "This tab does not exist.")
         return tab
 
-    def open_tab(self, tab_id: str) -> Tab:
+    def require_open_tab(self, tab_id: str) -> Tab:
         """Returns a tab that must be open. Raises `Refusal` (tab_not_found, tab_settled)."""
         tab = self.tab(tab_id)
         if not tab.is_open:
             raise Refusal("tab_settled", f"Tab {tab.number} is {tab.status} already.")
         return tab
+
+    open_tab = require_open_tab
+    """The name that released programs use."""
 
     def summary(self, tab_id: str) -> TabSummary:
         """Returns the summary of a tab that is known to belong to this bar."""

@@ -140,7 +140,7 @@ def _placing(command: RingUp, order_id: str) -> PlaceOrder:
 
 def _tab_for(books: TabWriter, command: RingUp, _charge_count: int) -> str:
     if command.tab_id:
-        return books.open_tab(command.tab_id).id
+        return books.require_open_tab(command.tab_id).id
     return books.new_tab(command.display_name).id
 
 
