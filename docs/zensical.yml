@@ -110,6 +110,7 @@ nav:
       - kubectl plugin: docs/reference/kubectl-bar.md
       - Menu and stock CLI: docs/reference/merchant-commands.md
       - Node configuration: docs/reference/configuration.md
+      - Command levels: docs/reference/command-levels.md
       - Cluster Helm values: charts/bitebyte/README.md
       - Operator Helm values: charts/bitebyte-operator/README.md
       - Node metrics: docs/reference/metrics.md

@@ -6,9 +6,11 @@ from pathlib import Path
 import pytest
 import typer
 
-from bitebyte.cli import app
+from bitebyte.cli import app, level_reference
 from bitebyte.demo.bar_loader import GUEST, MERCHANT
 from bitebyte.demo.plan import HTTP_PORT_DEFAULT
+from bitebyte.domain.kernel.levels import COMMAND_LEVELS
+from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte_e2e.manual_pictures import PICTURES, PICTURES_DIR
 
 ROOT = Path(__file__).parents[3]
@@ -82,3 +84,9 @@ def test_files_that_a_document_names_exist(document: Path) -> None:
     )
     for name in named:
         assert (ROOT / name).exists() or (ROOT / "app/bitebyte" / name).exists(), name
+
+
+def test_the_reference_lists_every_command_level() -> None:
+    assert [level.number for level in COMMAND_LEVELS] == list(range(1, LEVEL_NEWEST + 1))
+    page = (ROOT / "docs" / "reference" / "command-levels.md").read_text("utf-8")
+    assert page == level_reference.write_reference(), "run `make reference`"

@@ -48,6 +48,7 @@ def tracked() -> list[str]:
 def test_files_that_are_written_by_a_command_are_what_it_writes(checkout: Path) -> None:
     for name in (
         *(
+            "docs/reference/command-levels.md",
             "docs/reference/configuration.md",
             "docs/reference/metrics.md",
             "docs/reference/metrics-operator.md",

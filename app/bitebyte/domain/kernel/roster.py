@@ -9,15 +9,15 @@ from typing import ClassVar, Final
 import msgspec
 
 from bitebyte.domain.kernel.entity import Entity, Key
+from bitebyte.domain.kernel.levels import COMMAND_LEVELS
 from bitebyte.domain.kernel.view import View
 
 CLUSTER_ROW_ID: Final = "cluster"
 """The id of the only `Cluster` row."""
 
-LEVEL_FIRST: Final = 1
-LEVEL_NEWEST: Final = 12
-"""The highest command level that this version supports. A command or optional field that older
-versions cannot read gets a new level, and is proposed only once all members support that level."""
+LEVEL_FIRST: Final = COMMAND_LEVELS[0].number
+LEVEL_NEWEST: Final = COMMAND_LEVELS[-1].number
+"""The highest command level that this version supports."""
 
 
 class ClusterMember(msgspec.Struct, frozen=True, array_like=True, gc=False):

@@ -1,0 +1,79 @@
+"""The command levels: what each added to the replicated log, and the release that shipped it.
+
+A command, optional field or behaviour that older versions do not have gets a new level, and is used
+only once all members support that level. After editing the table, run `make reference`.
+"""
+
+from typing import Final, NamedTuple
+
+
+class CommandLevel(NamedTuple):
+    """One row of the table of levels."""
+
+    number: int
+    release: int | None
+    """The first release that supports the level, or None if it is unreleased."""
+    added: str
+
+
+COMMAND_LEVELS: Final = (
+    CommandLevel(
+        1, 1, "Accounts, bars, staff, tables, stock, menus, orders, webhooks and cluster members."
+    ),
+    CommandLevel(2, 1, "Checkpoints, at which the members compare their databases."),
+    CommandLevel(
+        3,
+        2,
+        "Business days, saving a product with its ingredients, menu layout and"
+        " imports without prices.",
+    ),
+    CommandLevel(
+        4,
+        2,
+        "Push notifications, barcodes, branding, menu translations, favourites and"
+        " recalling an order.",
+    ),
+    CommandLevel(
+        5, 2, "Choices, price rules and clubs. Tabs, payments, refunds, payment links and the till."
+    ),
+    CommandLevel(6, 2, "Encryption of stored secrets."),
+    CommandLevel(
+        7,
+        3,
+        "Deliveries, batches, allergens, permanent table codes, role changes, account deletion,"
+        " expiring and restoring unclaimed orders, log repair and pinned Unicode tables.",
+    ),
+    CommandLevel(
+        8,
+        3,
+        "Site administration, mail and password resets, ordering rules, order edits, the register"
+        " and PINs, alert destinations, the sales ledger, itemised receipts and tabs stored in"
+        " rounds.",
+    ),
+    CommandLevel(
+        9,
+        4,
+        "Undoing a sale, the register lock, ingredient aliases, earlier batch recipes, credit"
+        " offsets, revocation on a password change, per-bar idempotency keys and generated"
+        " encryption keys.",
+    ),
+    CommandLevel(
+        10,
+        4,
+        "Optional fields, bar kinds and listing, and requesting the bill. The state hash leaves out"
+        " the texts of refusals.",
+    ),
+    CommandLevel(
+        11,
+        None,
+        "Stock level corrections, shortfalls, reversing stock entries, merging and removing"
+        " ingredients, use of optional ingredients, label history and command preconditions.",
+    ),
+    CommandLevel(
+        12,
+        None,
+        "Bulk product edits, garnishes, party plans, marking an order as made, sales on the house,"
+        " numbered parts of a split tab, drink names in the audit log and alert destinations that"
+        " the node generates.",
+    ),
+)
