@@ -16,6 +16,8 @@ from bitebyte_e2e.k8s.recommended import (
     ON_A_CLUSTER,
     REMEDIES,
     REPLACE_TRIAL_CERTIFICATE,
+    RESET_PASSWORD,
+    SHOW_ADDRESSES,
     WITH_THE_PLUGIN,
     WITHOUT_AN_OPERATOR,
     in_pages,
@@ -28,7 +30,7 @@ from bitebyte_operator.decide import remedies
 def test_every_command_of_a_page_is_typed_by_a_test() -> None:
     new_volume = remedies.give_a_new_volume(msgspec.structs.replace(bar(), namespace="bar"), 2)
     single = {*WITH_THE_PLUGIN, *ON_A_CLUSTER, *WITHOUT_AN_OPERATOR, *BACKED_UP, *NEEDS_STORAGE}
-    single |= {REPLACE_TRIAL_CERTIFICATE, *IN_A_POD}
+    single |= {REPLACE_TRIAL_CERTIFICATE, *IN_A_POD, *SHOW_ADDRESSES, RESET_PASSWORD}
     typed = {*walked(), *single, GIVE_SEALING_KEYS, KEPT_VOLUMES, new_volume}
     found = list(in_pages())
     assert len(found) > 50

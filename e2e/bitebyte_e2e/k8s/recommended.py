@@ -109,6 +109,18 @@ REPLACE_TRIAL_CERTIFICATE: Final = (
 )
 """Typed by `e2e/suites/charts/test_charts_installed.py`."""
 
+SHOW_ADDRESSES: Final = (
+    "kubectl --namespace bar get ingress night-owl",
+    "kubectl --namespace ingress get gateway public",
+)
+"""Run by `e2e/suites/kubernetes/test_k8s_gateway.py`."""
+
+RESET_PASSWORD: Final = (
+    "kubectl --namespace bar exec night-owl-0 --container node --"
+    " bitebyte account reset 'ada@example.org' --site-url https://bar.example.com"
+)
+"""Run by `e2e/suites/kubernetes/test_k8s_create.py`."""
+
 KEPT_VOLUMES: Final = "kubectl get persistentvolumes --selector bitebyte.io/kept-for=night-owl"
 """Typed by `e2e/suites/apiserver/test_apiserver_repairs.py`."""
 
@@ -120,6 +132,15 @@ WITH_THE_PLUGIN: Final = (
     " --namespace bar",
 )
 """Typed by `e2e/suites/apiserver/test_apiserver_kubectl_bar.py`."""
+
+
+_EXAMPLE_VALUES: Final = {
+    r"\{\{ \.Values\.gateway\.namespace \| default \$ns \}\}": "ingress",
+    r"\{\{ \.Values\.gateway\.name \}\}": "public",
+    r"\{\{ \.Values\.administrator\.email [^}]*\| squote \}\}": "'ada@example.org'",
+    r"\{\{ if [^}]*\}\}(https://)\{\{ \$host \}\}.*?\{\{ end \}\}": r"\1bar.example.com",
+}
+"""Template expressions in the notes, and what they print with the manual's example values."""
 
 
 class Recommended(NamedTuple):
@@ -177,4 +198,6 @@ def _in_notes(notes: Path) -> Iterator[Recommended]:
         text = re.sub(r"\{\{ \$name \}\}|\{\{ \.Release\.Name \}\}", own, line.strip())
         text = re.sub(r"\{\{ \$ns \}\}|\{\{ \.Release\.Namespace \}\}", "bar", text)
         text = re.sub(r"\{\{ with .*\{\{ end \}\}", " --namespace bar", text)
+        for expression, value in _EXAMPLE_VALUES.items():
+            text = re.sub(expression, value, text)
         yield Recommended(f"{notes.relative_to(REPOSITORY)}:{number}", text)

@@ -1,17 +1,20 @@
 """A BarCluster is applied, and there is a bar."""
 
 import io
+import shlex
 import time
 
 import pytest
 from PIL import Image
 
 from bitebyte_cluster.commands import run
+from bitebyte_cluster.lifecycle import kubectl
 from bitebyte_e2e.bar import PASSWORD
 from bitebyte_e2e.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
+from bitebyte_e2e.k8s.recommended import RESET_PASSWORD
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
@@ -52,6 +55,8 @@ def test_a_new_cluster_becomes_ready_and_says_so(
         assert status["leader"]["name"] in row
     with step("the Secret has created the administrator and a bar"):
         check_first_bar(cluster)
+    with step("the command in the chart's notes resets the administrator's password"):
+        check_password_reset(kubernetes, cluster)
     guests = Guests(cluster, f"first-night-{replicas}")
     with guests:
         guests.wait_more()
@@ -73,6 +78,18 @@ def check_first_bar(cluster: BarCluster) -> None:
         )
         client.sign_in(**ADMINISTRATOR)
         assert client.expect(200, "GET", "/me")["is_administrator"]
+
+
+def check_password_reset(kubernetes: Kubernetes, cluster: BarCluster) -> None:
+    own = {"bar": cluster.namespace, "night-owl-0": f"{cluster.name}-0"}
+    words = (own.get(word, word) for word in shlex.split(RESET_PASSWORD)[1:])
+    link = run(*kubectl(kubernetes.paths), *words).strip()
+    assert link.startswith("https://bar.example.com/")
+    password = f"new {PASSWORD}"
+    with Client(cluster.service_url()) as client:
+        body = {"token": link.partition("#")[2], "new_password": password}
+        client.expect(200, "POST", "/password-resets", json=body)
+        client.sign_in(email=ADMINISTRATOR["email"], password=password)
 
 
 def put_photographs(guests: Guests) -> None:

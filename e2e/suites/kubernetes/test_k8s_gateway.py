@@ -29,6 +29,7 @@ from bitebyte_e2e.k8s.cert_manager import renew, served_certificate, stored_cert
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.polling import poll_until
+from bitebyte_e2e.k8s.recommended import SHOW_ADDRESSES
 from bitebyte_e2e.k8s.session import REPOSITORY, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.large_uploads import check_large_uploads
@@ -177,6 +178,14 @@ def test_traefik_accepts_the_route_as_rendered(kubernetes: Kubernetes, site: Bar
     helm = (kubernetes.helm, "--kubeconfig", kubernetes.paths.kubeconfig)
     rendered = parsed(run(*helm, "get", "manifest", *named))
     assert [one["spec"] for one in rendered if one["kind"] == "HTTPRoute"] == [route["spec"]]
+    with step("the commands in the chart's notes list the Ingress and the Gateway"):
+        own = {"bar": site.namespace, "night-owl": site.name}
+        ingress, gateway = (
+            run(*kubectl(kubernetes.paths), *(own.get(word, word) for word in one.split()[1:]))
+            for one in SHOW_ADDRESSES
+        )
+        assert HOSTS["ingress"] in ingress
+        assert "traefik" in gateway
 
 
 def test_issuing_and_renewing_certificates_fails_no_request_and_ends_no_stream(
