@@ -205,8 +205,6 @@ class Scenario:
         )
         restore = f"/api/v1/orders/{late['id']}/restore"
         await self.move(await self.ask("POST", restore, headers={"If-Match": '"2"'}), "cancelled")
-        made = f"/api/v1/orders/{(await self.order('Gin & Tonic'))['id']}/made"
-        await self.ask("POST", made, headers={"If-Match": '"1"'})
         short = await self.order("Martini", 40, status=409)
         assert short["code"] == "insufficient_stock", short
         await self.order("Martini", 18, token=self.regular)
@@ -216,6 +214,8 @@ class Scenario:
         await self.ask(
             "POST", f"{BAR}/stock-movements", received | {"amount": "3", "unit": "bottle"}
         )
+        made = f"/api/v1/orders/{(await self.order('Gin & Tonic'))['id']}/made"
+        await self.ask("POST", made, headers={"If-Match": '"1"'})
         await self.ask("POST", "/api/v1/notifications/read")
         bottle = {"name": "Zirbel", "kind": "Amaro", "abv_permille": 350}
         await self.ask("PATCH", f"{BAR}/shelf", {"bottles": [bottle]})
