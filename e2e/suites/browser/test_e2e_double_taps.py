@@ -18,6 +18,12 @@ from bitebyte_e2e.tab_steps import BARTENDER, an_evening, expect_words, open_tab
 from bitebyte_e2e.webhook_receiver import receiving
 
 SIZES: dict[Pointer, tuple[int, int]] = {"finger": PHONE, "mouse": DESKTOP}
+WALKS = {
+    "nobody": ("nobody", slice(0, None)),
+    "guest": ("guest", slice(0, None)),
+    **{f"owner-{start + 1}": ("owner", slice(start, None, 3)) for start in range(3)},
+}
+"""Who taps, and on which of their pages. An owner has too many for one test's deadline."""
 OVERLAYS = "[role=dialog], [role=menu]"
 BUTTONS = ":is(button, summary, [role=menuitem]):not([data-repeats=true], [aria-disabled=true])"
 HARMLESS = re.compile(r"/(orders|sales|tabs|alerts|ingredients|stocktakes|quotes)\b")
@@ -31,7 +37,9 @@ _MARK_NEXT = """([overlays, buttons, seen]) => {
     // Rows of one list have the same buttons under different names.
     const row = one.closest("li, tr, [role=listitem], [class*=tile], [class*=chips]");
     const label = one.ariaLabel ?? one.innerText;
-    const name = row === null ? label.replace(/[0-9]+/g, "0") : `${row.className} ${one.className}`;
+    const kind = row === null ? label.replace(/[0-9]+/g, "0") : `${row.className} ${one.className}`;
+    // The header and the navigation are the same on every page.
+    const name = one.closest("main") === null ? kind : `${location.pathname} ${kind}`;
     if (seen.includes(name)) continue;
     one.scrollIntoView({ block: "center", inline: "center" });
     const { x, y, width, height } = one.getBoundingClientRect();
@@ -41,6 +49,14 @@ _MARK_NEXT = """([overlays, buttons, seen]) => {
   }
   return null;
 }"""
+_IS_STILL = """() => document.querySelector("main") !== null && window.requestsOpen === 0
+  && (location.pathname === "/design" || document.querySelector("[class*=skeleton]") === null)"""
+_COUNT_REQUESTS = """window.requestsOpen = 0;
+const fetchUncounted = fetch;
+window.fetch = (...request) => {
+  requestsOpen += 1;
+  return fetchUncounted(...request).finally(() => (requestsOpen -= 1));
+};"""
 
 
 @pytest.mark.parametrize("pointer", SIZES)
@@ -79,7 +95,6 @@ class ButtonWalk:
 
     def faults(self, path: str) -> Iterator[str]:
         page = self._page
-        self._seen[""] = self._seen.get("shell", [])[:]
         while True:
             button = self._next()
             if button is None and page.locator(OVERLAYS).count() == 0:
@@ -113,16 +128,6 @@ class ButtonWalk:
         self._page.wait_for_function(_IS_STILL)
 
 
-_IS_STILL = """() => document.querySelector("main") !== null && window.requestsOpen === 0
-  && (location.pathname === "/design" || document.querySelector("[class*=skeleton]") === null)"""
-_COUNT_REQUESTS = """window.requestsOpen = 0;
-const fetchUncounted = fetch;
-window.fetch = (...request) => {
-  requestsOpen += 1;
-  return fetchUncounted(...request).finally(() => (requestsOpen -= 1));
-};"""
-
-
 def refuse_harmful_changes(route: Route) -> None:
     method, url = route.request.method, route.request.url
     if method == "GET" or (method != "DELETE" and HARMLESS.search(url)):
@@ -132,9 +137,10 @@ def refuse_harmful_changes(route: Route) -> None:
 
 
 @pytest.mark.parametrize("pointer", SIZES)
-@pytest.mark.parametrize("who", ["nobody", "guest", "owner"])
+@pytest.mark.parametrize(("who", "share"), WALKS.values(), ids=WALKS)
 def test_no_button_on_any_page_lets_a_second_tap_through(
     who: str,
+    share: slice,
     pointer: Pointer,
     chromium: Browser,
     cluster: Cluster,
@@ -143,7 +149,7 @@ def test_no_button_on_any_page_lets_a_second_tap_through(
 ) -> None:
     url = cluster.urls["node-1"]
     with receiving(unanswered=0) as receiver:
-        busy = open_busy_bar(url, slug=f"{who}-{pointer}", webhook_url=receiver.url)
+        busy = open_busy_bar(url, slug=f"{who}-{share.start}-{pointer}", webhook_url=receiver.url)
         promote(cluster.admin_urls["node-1"], busy.emails["owner"])
         person = Person(
             chromium, url, size=SIZES[pointer], scheme="dark", screenshots=artifacts_dir
@@ -157,7 +163,7 @@ def test_no_button_on_any_page_lets_a_second_tap_through(
             add_to_order(page, "Daiquiri")
         page.context.route("**/api/**", refuse_harmful_changes)
         buttons = ButtonWalk(page, pointer)
-        paths = pages_of(who, busy, site_dir)
+        paths = pages_of(who, busy, site_dir)[share]
         faults = [one for path in Walk(person, paths).pages() for one in buttons.faults(path)]
         person.close()
     print(f"{buttons.count} buttons on {len(paths)} pages")
