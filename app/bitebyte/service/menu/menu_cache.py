@@ -18,6 +18,7 @@ import msgspec
 from bitebyte.domain.bars.bar import Bar
 from bitebyte.domain.inventory.ingredient import Ingredient
 from bitebyte.domain.kernel.entity import Key
+from bitebyte.domain.kernel.optional_fields import trimmed
 from bitebyte.domain.menu.branding import BarLook
 from bitebyte.domain.menu.choices import ingredients_of
 from bitebyte.domain.menu.party_plan import PartyPlan
@@ -150,7 +151,8 @@ def _source_of(version: int, ready: ReadyMenu, all_names: dict[str, str]) -> Men
     del shown["alcohol_free_sections"]
     if not ready.moved:
         del shown["moved"]
-    return MenuSource(version, ready, names, users, timed, digest_of(shown, sorted(names.items())))
+    digest = digest_of(trimmed(shown), sorted(names.items()))
+    return MenuSource(version, ready, names, users, timed, digest)
 
 
 async def _listed(
