@@ -119,7 +119,7 @@ export function BoardView({ bar, notices }: { bar: string; notices: ReactNode })
         {orders.isError && orders.data === undefined && (
           <ErrorState error={orders.error} onRetry={() => void orders.refetch()} />
         )}
-        <LeftOverOrders bar={bar} names={names} />
+        <LeftOverOrders bar={bar} names={names} queue={orders.data ?? NOTHING} />
         <ExpiryWarning orders={orders.data ?? NOTHING} now={now} />
         <ExpiredOrders bar={bar} names={names} working={orders.data ?? NOTHING} />
         {orders.data !== undefined && !isStale && !isHome && (

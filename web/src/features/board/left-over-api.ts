@@ -1,4 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
+import { useEffect, useRef } from "react";
 import { listBarOrders, markOrderMade, moveOrder } from "~/client/sdk.gen";
 import type { OrderAnswer as Order } from "~/client/types.gen";
 import { unwrap } from "~/lib/api";
@@ -8,10 +9,13 @@ import { isProblem } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
 
 const PAGE_SIZE = 200;
-const POLL_MS = 60_000; // An order becomes left over without an event.
+/** Younger orders leave the queue only because they are closed. The server waits two hours. */
+const AGE_MS_MIN = 60 * 60 * 1000;
+const NO_EVENT = /^$/;
 
-/** The oldest orders that are still open from an earlier business day. */
-export function useLeftOverOrders(bar: string) {
+/** The oldest orders that are still open from an earlier business day. An order becomes left over without an event,
+ * so the list is read again when an old order leaves `queue`, and after a reconnect. */
+export function useLeftOverOrders(bar: string, queue: readonly Order[]) {
   const queryKey = ["left-over", bar];
   const query = useQuery({
     queryKey,
@@ -21,9 +25,16 @@ export function useLeftOverOrders(bar: string) {
           listBarOrders({ path: { bar }, headers, query: { open: "left_over", sort: "oldest", limit: PAGE_SIZE } }),
         ),
       ),
-    refetchInterval: POLL_MS,
+    refetchOnMount: "always",
   });
-  useRefreshOn(bar, /^order\./, queryKey, query.data?.items.length ? {} : { topic: null });
+  useRefreshOn(bar, query.data?.items.length ? /^order\./ : NO_EVENT, queryKey);
+  const { refetch } = query;
+  const previous = useRef(queue);
+  useEffect(() => {
+    const gone = previous.current.filter(({ id }) => !queue.some((order) => order.id === id));
+    previous.current = queue;
+    if (gone.some((order) => Date.now() - Date.parse(order.placed_at) > AGE_MS_MIN)) void refetch();
+  }, [queue, refetch]);
   return query;
 }
 

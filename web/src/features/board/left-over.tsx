@@ -12,8 +12,8 @@ import { useCloseLeftOver, useLeftOverOrders, type Answer } from "./left-over-ap
 import styles from "./left-over.module.css";
 
 /** Asks whether the orders that are still open from an earlier business day were made. */
-export function LeftOverOrders({ bar, names }: { bar: string; names: OrderNames }) {
-  const page = useLeftOverOrders(bar).data;
+export function LeftOverOrders({ bar, names, queue }: { bar: string; names: OrderNames; queue: readonly Order[] }) {
+  const page = useLeftOverOrders(bar, queue).data;
   const close = useCloseLeftOver(bar);
   const [isListed, setIsListed] = useState(false);
   if (page === undefined || page.items.length === 0) return null;
