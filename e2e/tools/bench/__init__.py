@@ -1,2 +1,2 @@
-"""`make bench`: a served order against release 3, and order placement against two baselines, in one
-run on one machine. docs/reference/benchmarks.md gives the method."""
+"""Benchmarks. `make bench` compares the cost of a served order with release 3, and order
+placement with two baselines. docs/reference/benchmarks.md gives the method."""

@@ -1,7 +1,7 @@
 """Runs the comparison: `python -m bench [--quick]` (`make bench`).
 
-Writes `orders.json` and `orders.md` to --out. Exit codes: 0 measured, 1 a run did not count or a
-demanded ratio (--ratio-min, --tuned-ratio-min) was not reached, 2 wrong usage.
+Writes `orders.json` and `orders.md` to --out. Exit codes: 0 measured, 1 a run was invalid or a
+required ratio (--ratio-min, --tuned-ratio-min) was not reached, 2 wrong usage.
 """
 
 import argparse
@@ -29,7 +29,7 @@ IDLE_PERCENT_MIN = 90.0
 
 @dataclass(frozen=True)
 class Plan:
-    """How much is measured."""
+    """The size and duration of a benchmark run."""
 
     repeats: int
     duration_s: int
@@ -37,8 +37,8 @@ class Plan:
     connections: tuple[int, ...] = (1, 64)
     workers: tuple[int, ...] = (1, 2)
     bars: int = 8
-    """Orders of one bar wait for its counter and its limes, whose rows the alternatives lock until
-    a standby has confirmed: several bars give them the chance to use both cores."""
+    """The baselines lock a bar's order counter and stock rows until a standby confirms. Using
+    several bars lets them use both cores."""
     accounts: int = 64
     long_tabs: int = 8
     serving_bars: int = served.BARS
@@ -59,7 +59,7 @@ QUICK = Plan(
 
 
 class Bench:
-    """All systems, filled, and the turns."""
+    """Sets up BiteByte and the baselines, and measures them in turn."""
 
     def __init__(self, plan: Plan, cluster: Cluster, folder: Path, seed: int) -> None:
         self._plan = plan
@@ -75,7 +75,7 @@ class Bench:
         self.runs: list[report.Run] = []
 
     def prepare(self) -> None:
-        """Fills all with the same bars."""
+        """Fills every system with the same bars."""
         bars, accounts = self._plan.bars, self._plan.accounts
         url = cluster_setup.steady_leader_url(self._cluster)
         self._venues = open_venues(url, range(bars), menu_file(url))
@@ -92,7 +92,7 @@ class Bench:
                 self._their_targets[f"{alternative.name}-{workers}"] = Target(url, load_file)
 
     def close(self) -> None:
-        """Ends the alternatives and lets BiteByte's nodes run, so that they can be stopped."""
+        """Stops the baselines, and resumes BiteByte's frozen nodes so that they can be stopped."""
         for alternative in self._alternatives:
             alternative.close()
         self._postgres.close()
@@ -105,22 +105,22 @@ class Bench:
         return path
 
     def measure(self) -> None:
-        """All turns: for each repeat and number of connections, one system after another."""
+        """Measures each system in turn, for each repeat and number of connections."""
         for repeat in range(1, self._plan.repeats + 1):
             for connections in self._plan.connections:
                 leader_url = cluster_setup.thaw(self._cluster)
                 target = Target(leader_url, self._folder / "ours.load")
                 placement.seat_guests(leader_url, self._venues, self._mix, target.load_file)
-                self._turn(report.OURS, target, repeat, connections)
+                self._measure_system(report.OURS, target, repeat, connections)
                 plain = Target(
                     cluster_setup.settled_leader_url(self._cluster), self._plain_load_file
                 )
-                self._turn(report.PLAIN, plain, repeat, connections)
+                self._measure_system(report.PLAIN, plain, repeat, connections)
                 cluster_setup.freeze(self._cluster)
                 for system, target in self._their_targets.items():
-                    self._turn(system, target, repeat, connections)
+                    self._measure_system(system, target, repeat, connections)
 
-    def _turn(self, system: str, target: Target, repeat: int, connections: int) -> None:
+    def _measure_system(self, system: str, target: Target, repeat: int, connections: int) -> None:
         warm_up = (self._plan.warm_up_s,) if repeat == 1 else ()
         for duration_s in (*warm_up, self._plan.duration_s):
             self._runs_started += 1
@@ -141,9 +141,10 @@ class Bench:
         )
 
     def verify(self) -> tuple[int, dict[str, report.NodeMemory]]:
-        """Counts the orders in all systems against wrk's count, and takes the nodes' memory.
+        """Checks each system's order count against wrk's. Returns BiteByte's count and memory
+        use.
 
-        Raises LoadFailed where an answer of 201 left no order, or the nodes' states differ.
+        Raises LoadFailed if a 201 response has no stored order, or the nodes' states differ.
         """
         cluster_setup.thaw(self._cluster)
         index = self._cluster.wait_settled()
@@ -171,7 +172,7 @@ class Bench:
 
 
 def machine() -> dict[str, Any]:
-    """What a reader needs to judge the figures."""
+    """Describes the hardware and software, for the report."""
     cpu = "unknown CPU"
     for line in Path("/proc/cpuinfo").read_text().splitlines():
         if line.startswith("model name"):
@@ -187,8 +188,7 @@ def machine() -> dict[str, Any]:
 
 
 def idle_percent(duration_s: float) -> float:
-    """How idle the machine is right now, over all its CPUs: what is left of it for a measurement
-    whose processes have not started yet."""
+    """Samples the idle share of all CPUs. Call it before starting the measured processes."""
 
     def totals() -> tuple[int, int]:
         fields = [int(value) for value in Path("/proc/stat").read_text().split("\n")[0].split()[1:]]
@@ -201,7 +201,7 @@ def idle_percent(duration_s: float) -> float:
 
 
 def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
-    """Everything once, and writes the results to `out`. Returns the comparisons."""
+    """Runs all measurements, writes the results to `out` and returns the comparisons."""
     out.mkdir(parents=True, exist_ok=True)
     idle = idle_percent(2.0)
     if idle < IDLE_PERCENT_MIN:
@@ -258,7 +258,8 @@ def run(plan: Plan, out: Path, seed: int) -> list[report.Comparison]:
 
 
 def _serve(plan: Plan, program: Path) -> tuple[served.Served, served.Served]:
-    """This commit, then the last release. Raises LoadFailed if either fails a request."""
+    """Measures served orders on this commit and on the reference release. Raises LoadFailed if a
+    request fails."""
     print(served.HEAD, flush=True)
     (now,) = served.measure("this commit", program, [plan.serving_bars], plan.serving_s)
     (released,) = served.measure_release([plan.serving_bars], plan.serving_s)
@@ -268,7 +269,7 @@ def _serve(plan: Plan, program: Path) -> tuple[served.Served, served.Served]:
 
 
 def _method(plan: Plan, seed: int) -> dict[str, Any]:
-    """What the report says of the run beside its figures."""
+    """Returns the run's parameters, for the report."""
     return {
         "repeats": plan.repeats,
         "duration_s": plan.duration_s,
@@ -283,7 +284,7 @@ def _method(plan: Plan, seed: int) -> dict[str, Any]:
 
 
 def parse_ratio(text: str) -> tuple[int, float]:
-    """`64:3` → at 64 connections at least 3 times as many orders."""
+    """Parses `64:3`, which requires 3 times the baseline's rate at 64 connections."""
     connections, ratio = text.split(":")
     return int(connections), float(ratio)
 

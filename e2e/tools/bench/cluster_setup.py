@@ -18,7 +18,7 @@ from bitebyte_e2e.waiting import wait_until
 
 
 def fill(cluster: Cluster, *, bars: int, accounts: int) -> list[Shop]:
-    """Bars with menu and stock, and `accounts` signed-in customers, through the API."""
+    """Creates stocked bars and `accounts` signed-in customers through the API."""
     shops: list[Shop] = []
     with Client(cluster.urls[cluster.wait_leader().name]) as client:
         for number in range(bars):
@@ -30,27 +30,27 @@ def fill(cluster: Cluster, *, bars: int, accounts: int) -> list[Shop]:
 
 
 def freeze(cluster: Cluster) -> None:
-    """Takes the CPU from the nodes while the other system is measured."""
+    """Suspends the nodes, so that they use no CPU while another system is measured."""
     for node in cluster.nodes.values():
         node.freeze()
 
 
 def thaw(cluster: Cluster) -> str:
-    """Gives it back; `settled_leader_url`."""
+    """Resumes the nodes and returns `settled_leader_url`."""
     for node in cluster.nodes.values():
         node.thaw()
     return settled_leader_url(cluster)
 
 
 def settled_leader_url(cluster: Cluster) -> str:
-    """The leader's address, once all are ready under it and none is behind."""
+    """Waits until all nodes are ready and caught up, and returns the leader's URL."""
     cluster.wait_ready()
     cluster.wait_settled()
     return steady_leader_url(cluster)
 
 
 def steady_leader_url(cluster: Cluster) -> str:
-    """The leader's address, once all nodes name the same leader in the same term."""
+    """Waits until all nodes agree on the leader and the term, and returns the leader's URL."""
 
     def agreed() -> str | None:
         leader = cluster.leader()
@@ -64,7 +64,7 @@ def steady_leader_url(cluster: Cluster) -> str:
 
 
 def wait_flushed(cluster: Cluster, index: int) -> None:
-    """Until every database holds that log index, so that deferred writes count in a measurement."""
+    """Waits until every database has flushed `index`, so that deferred writes are measured too."""
     with Client("") as client:
         client.min_index = index
         for url in cluster.urls.values():
@@ -72,8 +72,8 @@ def wait_flushed(cluster: Cluster, index: int) -> None:
 
 
 def orders_count(cluster: Cluster, *, at_least: int) -> int:
-    """How many orders are in the leader's database once it reflects log index `at_least`. Counted
-    there, since numbers of orders start anew with each business day."""
+    """Counts the orders in the leader's database once it has flushed log index `at_least`. Order
+    numbers cannot be used, because they restart each business day."""
     name = cluster.wait_leader().name
     dsn = dsn_of(cluster.nodes[name].spec.data_dir)
 
@@ -95,7 +95,7 @@ async def _count(dsn: str, at_least: int) -> tuple[int] | None:
 
 
 def memory(cluster: Cluster) -> dict[str, NodeMemory]:
-    """What each node's Python process holds (the database is its own), and its role now."""
+    """Returns each node's role and the memory of its Python process, without its database."""
     leader = cluster.wait_leader().name
     return {
         name: _memory_of(node.pid, "leader" if name == leader else "follower")

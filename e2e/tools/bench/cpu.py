@@ -1,4 +1,4 @@
-"""How much CPU the nodes of a cluster and their databases have used, by the kernel's count."""
+"""Reads the CPU time of a cluster's nodes and databases from /proc."""
 
 import contextlib
 from collections import Counter
@@ -18,7 +18,7 @@ _TICK_US: Final = 10_000
 
 
 def used_us(cluster: Cluster, leader: str) -> Counter[str]:
-    """Microseconds since their start, by role; in the kernel, too."""
+    """Returns the user and system CPU time since process start, in microseconds by role."""
     stats = _read_stats()
     used = Counter[str]()
     for name, node in cluster.nodes.items():
@@ -34,7 +34,7 @@ def announce(cluster: Cluster, leader: str) -> None:
 
 
 def descendants(pid: int) -> list[int]:
-    """The processes below one; of a node, those of its database."""
+    """Returns a process's descendants. For a node, these are its database's processes."""
     return list(_below(pid, _read_stats()))
 
 
@@ -45,10 +45,10 @@ def _below(ancestor: int, stats: dict[int, tuple[int, int]]) -> Iterator[int]:
 
 
 def _read_stats() -> dict[int, tuple[int, int]]:
-    """Of each process its parent, and its time with that of children that have ended (proc(5))."""
+    """Maps each pid to its parent and its CPU time, including exited children (proc(5))."""
     stats = dict[int, tuple[int, int]]()
     for path in Path("/proc").glob("[0-9]*/stat"):
-        with contextlib.suppress(OSError):  # it has ended meanwhile
+        with contextlib.suppress(OSError):  # the process has exited
             fields = path.read_text().rpartition(")")[2].split()
             stats[int(path.parent.name)] = int(fields[1]), sum(map(int, fields[11:15])) * _TICK_US
     return stats

@@ -22,19 +22,19 @@ T = TypeVar("T")
 
 @dataclass
 class Tally:
-    """What all devices have done in one turn."""
+    """Request counts, latencies and failures of all devices in one measurement."""
 
     requests: Counter[str] = field(default_factory=Counter[str])
-    """By method and path, with the placeholders of `bench.site_reads`."""
+    """Request counts by method and path, with the placeholders of `bench.site_reads`."""
     writes_ms: list[float] = field(default_factory=list[float])
     reads_ms: list[float] = field(default_factory=list[float])
-    """Every request that changes nothing, including quotes and the opening of streams."""
+    """The latency of every read-only request, including quotes and the opening of streams."""
     steps: int = 0
     failures: Counter[str] = field(default_factory=Counter[str])
 
 
 class Network:
-    """Shared by all devices. Needs a running event loop."""
+    """The HTTP session and background tasks that all devices share. It needs a running loop."""
 
     def __init__(self) -> None:
         self.http = aiohttp.ClientSession(
@@ -48,7 +48,7 @@ class Network:
         self._streams = set[asyncio.Future[Any]]()
 
     def start(self, work: Awaitable[object], *, is_stream: bool = False) -> asyncio.Future[Any]:
-        """Runs it in the background, and counts its failure."""
+        """Runs `work` in the background and counts a failure if it raises."""
         tasks, task = self._streams if is_stream else self._tasks, asyncio.ensure_future(work)
         tasks.add(task)
         task.add_done_callback(tasks.discard)
@@ -56,12 +56,12 @@ class Network:
         return task
 
     async def settle(self) -> None:
-        """Until only streams are left."""
+        """Waits for all background tasks except event streams."""
         while self._tasks:
             await asyncio.wait(self._tasks)
 
     async def aclose(self) -> None:
-        """Ends everything."""
+        """Cancels all tasks and closes the HTTP session."""
         tasks = self._tasks | self._streams
         for task in tasks:
             task.cancel()
@@ -74,15 +74,16 @@ class Network:
 
 
 class Device:
-    """Signed in at one node. Its methods raise LoadFailed, aiohttp.ClientError or TimeoutError."""
+    """A device signed in at one node. Its methods raise LoadFailed, aiohttp.ClientError or
+    TimeoutError."""
 
     def __init__(self, network: Network, url: str, venue: Venue, token: str) -> None:
         self.names = {"slug": venue.slug, "bar": venue.id}
-        """What the placeholders in paths stand for."""
+        """The values of the placeholders in request paths."""
         self.token = token
         self.order: dict[str, Any] = {}
         self.seen = set[tuple[str, str]]()
-        """Each order id and status that has reached the device."""
+        """The (order id, status) pairs that the device has received."""
         self.tabs = dict[str, Any]()
         self._network = network
         self._url = url
@@ -92,18 +93,17 @@ class Device:
         self._has_learned = asyncio.Event()
 
     async def show(self, page: Page, *, is_reload: bool = False) -> None:
-        """Goes to that page. Unless the browser loads it again, a stream that both pages use stays
-        open."""
+        """Navigates to `page`. An event stream that both pages use stays open, except on reload."""
         if self._stream and (is_reload or self._stream[0] != page.stream):
             self._stream[1].cancel()
             self._stream = None
         await self.read(page.on_open)
         if not self._stream:
-            hearing = self._hear(await self._send("GET", page.stream))
+            hearing = self._read_stream(await self._send("GET", page.stream))
             self._stream = page.stream, self._network.start(hearing, is_stream=True)
 
     async def read(self, paths: tuple[str, ...]) -> None:
-        """One after the other, with a browser's cache for the menu."""
+        """Fetches the paths in sequence, caching the menu by ETag as a browser does."""
         for path in paths:
             cached = {"If-None-Match": self._etags[path]} if path in self._etags else {}
             response = await self._send("GET", path, None, cached)
@@ -112,14 +112,14 @@ class Device:
                 self._etags[path] = response.headers["ETag"]
             else:
                 found = json.loads(body)
-                self._learn(found.get("items", [found]))
+                self._store_items(found.get("items", [found]))
 
     async def post(self, path: str, body: Any, headers: dict[str, str] | None = None) -> Any:
-        """The response. A request with headers of its own, a key or a version, is a write."""
+        """Returns the JSON response. A request with extra `headers` is counted as a write."""
         return await (await self._send("POST", path, body, headers)).json()
 
     async def until(self, shows: Callable[[], T | None]) -> T:
-        """Waits for something to appear on the page."""
+        """Waits until `shows` returns a true value, and returns that value."""
         async with asyncio.timeout(TIMEOUT_S):
             while not (found := shows()):
                 self._has_learned.clear()
@@ -146,7 +146,7 @@ class Device:
         times_ms.append(1e3 * (time.perf_counter() - began_s))
         return response
 
-    async def _hear(self, response: aiohttp.ClientResponse) -> None:
+    async def _read_stream(self, response: aiohttp.ClientResponse) -> None:
         async with response:
             async for line in response.content:
                 if not line.startswith(b"data: "):
@@ -154,10 +154,10 @@ class Device:
                 event = json.loads(line[6:])
                 self._index = event.get("index", self._index)
                 items = event.get("items", {})
-                self._learn([*items.values(), *items.get("changed", ())])
+                self._store_items([*items.values(), *items.get("changed", ())])
         raise LoadFailed("a stream ended")
 
-    def _learn(self, items: list[Any]) -> None:
+    def _store_items(self, items: list[Any]) -> None:
         for item in items:
             if isinstance(item, dict) and "balance_minor" in item:
                 self.tabs[item["id"]] = item

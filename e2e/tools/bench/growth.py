@@ -1,5 +1,5 @@
-"""CPU per order of a grown cluster and of an empty one, which are loaded at the same time: a
-machine that changes its speed does so for both."""
+"""Compares the CPU per order of a large cluster and an empty one. Both are loaded at the same
+time, so that changes in the machine's speed affect them equally."""
 
 import random
 import uuid
@@ -13,56 +13,56 @@ from bench.load import Measured, Target, run_load
 from bitebyte_e2e.cluster import Cluster
 
 REGULARS: Final = 64
-"""The customers of the empty cluster."""
+"""The number of customers in the empty cluster."""
 TONIGHT: Final = 5_000
-"""Customers of one evening, who order more than once."""
+"""The number of customers in one evening. Each orders more than once."""
 WARM_UP_ORDERS: Final = 15_000
-"""They fill a node's caches of orders and keys."""
+"""This many orders fill a node's caches of orders and idempotency keys."""
 WARM_UP_ORDERS_PER_PRODUCT: Final = 6
-"""Until the rarest product has been ordered. A node reads each once after its start, and any batch
-that names one for the first time waits for that."""
+"""This is enough to order even the rarest product. After a start, a node loads each product on
+first use, and the batch that needs it waits."""
 CONNECTIONS: Final = (64, 1)
 _ORDERS_PER_S_MAX: Final = 5_000
-"""Requests that are made ready for a second of load; wrk would begin again after the last."""
+"""The number of requests prepared per second of load. wrk starts over if it runs out."""
 
 
 @dataclass(frozen=True)
 class Cost:
-    """Of one cluster in one turn."""
+    """The load and CPU figures of one cluster in one measurement."""
 
     measured: Measured
     order_us: dict[str, float]
-    """By `cpu.ROLES`."""
+    """CPU microseconds per order, keyed by `cpu.ROLES`."""
 
     @property
     def total_us(self) -> float:
-        """Of all nodes and databases."""
+        """CPU microseconds per order, summed over all nodes and databases."""
         return sum(self.order_us.values())
 
 
 @dataclass(frozen=True)
 class Compared:
-    """One turn, in which so many accounts of the grown cluster took turns to order."""
+    """One measurement of both clusters, with `accounts` customers ordering at the large one."""
 
     accounts: int
     orders_before: int
-    """Of these accounts, since the nodes have started."""
+    """The number of orders that these accounts had placed since the nodes started."""
     empty: Cost
     grown: Cost
 
 
 class Customers:
-    """Accounts from all over a cluster's tables. Each orders again when all others have."""
+    """A random sample of a cluster's accounts, which order in rotation."""
 
     def __init__(self, cluster: Cluster, grown: LargeCluster, count: int) -> None:
         self._cluster = cluster
         self._grown = grown
         self._accounts = random.Random(count).sample(range(grown.size.accounts), count)
         self.orders = 0
-        """Confirmed so far."""
+        """The number of orders confirmed so far."""
 
     def prepare(self, duration_s: int) -> Target:
-        """Their next orders, for the leader."""
+        """Writes the customers' next orders to a load file that targets the leader."""
         path, grown = self._cluster.folder / "orders.load", self._grown
         with path.open("w") as file:
             for number in range(self.orders, self.orders + duration_s * _ORDERS_PER_S_MAX):
@@ -73,20 +73,20 @@ class Customers:
         return Target(cluster_setup.steady_leader_url(self._cluster), path)
 
     def order(self, target: Target, connections: int, duration_s: int) -> Measured:
-        """Sends what was prepared. Raises LoadFailed."""
+        """Sends the orders that `prepare` wrote. Raises LoadFailed."""
         run_id = uuid.uuid4().hex[:16]
         measured = run_load(target, connections=connections, duration_s=duration_s, run_id=run_id)
         self.orders += measured.orders
         return measured
 
     def warm_up(self, orders: int) -> None:
-        """Places so many, or some more."""
+        """Places orders until at least `orders` are confirmed."""
         while self.orders < orders:
             self.order(self.prepare(2), max(CONNECTIONS), 2)
         self._cluster.wait_settled()
 
     def cost(self, target: Target, connections: int, duration_s: int) -> Cost:
-        """`order`, with the CPU that was used until all nodes have applied it."""
+        """Runs `order` and measures the CPU used until all nodes have applied the orders."""
         leader = self._cluster.wait_leader().name
         before = cpu.used_us(self._cluster, leader)
         measured = self.order(target, connections, duration_s)
@@ -98,16 +98,15 @@ class Customers:
 def compare(
     empty: Customers, cluster: Cluster, grown: LargeCluster, duration_s: int
 ) -> list[Compared]:
-    """A turn while the nodes still read products for the first time. Then one for each number of
-    connections: with customers who have ordered before, few and many, and with all accounts, of
-    which nearly none has."""
+    """Measures once with a cold product cache. Then, for each number of connections, measures
+    few returning customers, many returning customers, and all accounts (mostly first orders)."""
     size = grown.size
     everybody = size.accounts
 
     def turn(count: int, connections: int) -> Compared:
         customers = crowds[count]
         return Compared(
-            count, customers.orders, *_at_once((empty, customers), connections, duration_s)
+            count, customers.orders, *_measure_together((empty, customers), connections, duration_s)
         )
 
     counts = sorted({min(one, everybody) for one in (REGULARS, TONIGHT, everybody)})
@@ -123,14 +122,16 @@ def compare(
     return turns
 
 
-def _at_once(crowds: tuple[Customers, ...], connections: int, duration_s: int) -> list[Cost]:
+def _measure_together(
+    crowds: tuple[Customers, ...], connections: int, duration_s: int
+) -> list[Cost]:
     targets = {crowd: crowd.prepare(duration_s) for crowd in crowds}
     with ThreadPoolExecutor(len(crowds)) as pool:
         return list(pool.map(lambda one: one.cost(targets[one], connections, duration_s), crowds))
 
 
 def table(turns: list[Compared]) -> str:
-    """The turns, for people."""
+    """Formats the measurements as a Markdown table."""
     lines = [
         "| accounts that order | their orders before | connections | µs an order, empty | grown |"
         f" times empty | {' | '.join(cpu.ROLES)} |",

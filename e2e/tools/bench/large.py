@@ -1,9 +1,10 @@
-"""What growth costs: `python -m bench.large`.
+"""Measures the cost of a large data set: `python -m bench.large`.
 
 Three nodes with many past orders, products and accounts (`bench.large_cluster`) restart and take
-orders beside three empty ones. Then a fourth node joins from a snapshot under load, and a follower
-is backed up. Reports CPU per order, memory, the durations of start, join, backup and restore, and
-the leader's longest event loop pause, measured at `/livez`. Writes `large.md` and `large.json`.
+orders beside three empty ones. Then a fourth node joins from a snapshot under load, and a
+follower is backed up. Reports CPU per order, memory, the durations of start, join, backup and
+restore, and the leader's longest event loop pause, measured at `/livez`. Writes `large.md` and
+`large.json`.
 """
 
 import argparse
@@ -32,31 +33,31 @@ from bitebyte_e2e.loop_pauses import Pauses, watching_pauses
 from bitebyte_e2e.waiting import wait_until
 
 JOIN_CONNECTIONS = 4
-"""Customers while the newcomer joins."""
+"""The number of concurrent customers while the new node joins."""
 JOIN_TURN_S = 3
 VERIFY_TIMEOUT_S = 600
-"""Four databases hash millions of rows each, on the same cores."""
+"""The timeout is long because four databases hash millions of rows each on the same cores."""
 BARS = 8
 EMPTY = Size(BARS, len(BAR_PRODUCTS), growth.REGULARS, orders=0)
 
 
 @dataclass(frozen=True)
 class Figures:
-    """One run."""
+    """The results of one run."""
 
     size: Size
     idle_percent_before: float
     turns: list[growth.Compared]
     memory: dict[str, NodeMemory]
     start_s: float
-    """From the start of a node with all orders to its being ready, the longest of three."""
+    """The time from start to readiness of the slowest of the three nodes."""
     join: "Join | None"
     backup: "Backup | None"
 
 
 @dataclass(frozen=True)
 class Pause:
-    """How long the leader kept a caller waiting, with and without the machine's own delays."""
+    """The leader's response times at `/livez`. The p99.9 leaves out the machine's own stalls."""
 
     p999_ms: float
     longest_ms: float
@@ -68,32 +69,32 @@ class Pause:
 
 @dataclass(frozen=True)
 class Join:
-    """What it takes to give all that to a new member."""
+    """The figures for adding a member to the large cluster."""
 
     took_s: float
-    """From `bitebyte member add` to the newcomer's vote."""
+    """The time from `bitebyte member add` until the new member is a voter."""
     calm_pause: Pause
-    """Under the same customers, before."""
+    """The leader's pauses under the same load before the join."""
     pause: Pause
     ordering: list[Measured]
-    """Customers meanwhile."""
+    """The order load during the join."""
 
 
 @dataclass(frozen=True)
 class Backup:
-    """What it takes to keep all that elsewhere, and to get it back."""
+    """The figures for backing up and restoring the large cluster."""
 
     create_s: float
-    """Copied, restored on trial and compared."""
+    """The time to create the backup and verify it with a trial restore."""
     megabytes: float
     ordering: list[Measured]
-    """Customers meanwhile."""
+    """The order load during the backup."""
     restore_s: float
-    """On an empty machine, until the bar can be opened."""
+    """The time to restore the backup into an empty data directory."""
 
 
 class Large:
-    """The cluster, and what is done with it."""
+    """Runs the join, backup and verification steps on the large cluster."""
 
     def __init__(self, cluster: Cluster, grown: LargeCluster, folder: Path) -> None:
         self._cluster = cluster
@@ -102,7 +103,7 @@ class Large:
         self._target = self._regulars.prepare(1)
 
     def join(self, calm_s: int) -> Join:
-        """A newcomer, while a few customers order."""
+        """Adds a fourth node while a few customers order."""
         leader_url = cluster_setup.steady_leader_url(self._cluster)
         with watching_pauses(leader_url) as calm:
             self._regulars.order(self._target, JOIN_CONNECTIONS, calm_s)
@@ -117,18 +118,18 @@ class Large:
         return Join(join_s, Pause.of(calm), Pause.of(pauses), measured)
 
     def back_up(self) -> Backup:
-        """A follower, while the same few customers order; then the way back."""
+        """Backs up a follower while a few customers order, then restores the backup."""
         leader = self._cluster.wait_leader().name
         follower = next(node for name, node in self._cluster.nodes.items() if name != leader)
         with self._customers() as measured:
-            create_s = self._type("create", follower.spec.data_dir)
+            create_s = self._run_backup_command("create", follower.spec.data_dir)
         stored = (file for file in self._store.rglob("*") if file.is_file())
         megabytes = sum(file.stat().st_size for file in stored) / 1e6
-        restore_s = self._type("restore", self._folder / "restored")
+        restore_s = self._run_backup_command("restore", self._folder / "restored")
         return Backup(create_s, megabytes, measured, restore_s)
 
     def verify(self) -> None:
-        """Raises LoadFailed unless all members hold the same."""
+        """Raises LoadFailed unless all members have the same state."""
         begin_s = time.monotonic()
         verdict = member_commands.verify(self._cluster, timeout_s=VERIFY_TIMEOUT_S)
         if not verdict["is_equal"]:
@@ -139,8 +140,8 @@ class Large:
     def _store(self) -> Path:
         return self._folder / "store"
 
-    def _type(self, command: str, data_dir: Path) -> float:
-        """Seconds that the command took."""
+    def _run_backup_command(self, command: str, data_dir: Path) -> float:
+        """Runs `bitebyte backup COMMAND` and returns its duration in seconds."""
         begin_s = time.monotonic()
         subprocess.run(
             [*(sys.executable, "-m", "bitebyte", "backup", command), f"--data-dir={data_dir}"],
@@ -172,7 +173,7 @@ class Large:
 
 
 def run(size: Size, *, duration_s: int, joins: bool, backs_up: bool) -> Figures:
-    """Everything once. Raises LoadFailed or AssertionError if something did not work."""
+    """Runs all measurements. Raises LoadFailed or AssertionError if a step fails."""
     idle = idle_percent(2.0)
     with tempfile.TemporaryDirectory(prefix="bitebyte-large-") as name:
         folder = Path(name)
@@ -194,7 +195,7 @@ def run(size: Size, *, duration_s: int, joins: bool, backs_up: bool) -> Figures:
 
 
 def document(figures: Figures) -> str:
-    """The figures as a page for people."""
+    """Formats the figures as Markdown."""
     size = figures.size
     lines = [
         f"{size.orders:,} past orders, {size.bars * size.products_per_bar:,} products and"

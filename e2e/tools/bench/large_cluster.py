@@ -22,13 +22,13 @@ from bitebyte_e2e.cluster import Cluster
 from bitebyte_e2e.database import dsn_of
 
 STEPS: Final = ("accepted", "preparing", "ready", "completed")
-"""What the bar does with an order."""
+"""The statuses that staff move an order through."""
 
 _SERVED: Final = 13
-"""Orders that the past ones are copies of."""
+"""The number of real orders that all past orders are copied from."""
 _MIX: Final = order_mix(1)
 
-# The id of a copy is that of its original, with the number of the copy for its first 8 digits.
+# A copy's id is the original's id with the first 8 digits replaced by the copy's number.
 _FUNCTIONS: Final = r"""
 CREATE FUNCTION pg_temp.digits(n bigint) RETURNS text RETURN lpad(to_hex(n), 8, '0');
 CREATE FUNCTION pg_temp.copied(id uuid, n bigint) RETURNS uuid
@@ -48,7 +48,7 @@ WHERE table_schema = 'public' AND table_name = $1 ORDER BY ordinal_position
 
 @dataclass(frozen=True)
 class Size:
-    """How much there is. Customer `n` goes to bar `n % bars`."""
+    """The size of the data set. Customer `n` orders at bar `n % bars`."""
 
     bars: int
     products_per_bar: int
@@ -58,17 +58,17 @@ class Size:
 
 @dataclass(frozen=True)
 class LargeCluster:
-    """What clients have to know of the copies, which count from 0."""
+    """Builds request paths and bodies for the copied bars, which are numbered from 0."""
 
     size: Size
     original: Bar
 
     def bar_path(self, bar: int) -> str:
-        """Where the API has that bar."""
+        """Returns the API path of a copied bar."""
         return f"/api/v1/bars/{_copied(self.original.id, bar)}"
 
     def order_body(self, bar: int, number: int) -> str:
-        """The bar's order of that number, as JSON. Orders go round its whole menu."""
+        """Returns the JSON body of order `number`. Successive orders cover the whole menu."""
         variant = number % _variants(self.size)
         lines = [
             {
@@ -81,18 +81,18 @@ class LargeCluster:
 
 
 def token_of(role: str, number: int) -> str:
-    """The session of that `customer`, or of the `merchant` of that bar."""
+    """Returns the session token of `customer` `number`, or of the `merchant` of bar `number`."""
     return f"{role}{number}".rjust(43, "_")
 
 
 def grow(cluster: Cluster, size: Size) -> LargeCluster:
-    """Fills a new cluster. Menus are rounded up to whole dozens. Nodes know the keys of the past
-    orders only after `restart`."""
+    """Fills a new cluster, rounding menus up to whole dozens. Nodes load the idempotency keys of
+    past orders only on `restart`."""
     assert size.bars <= 1 << 16, "a product's id has four digits for its bar"
     original = _serve_original(cluster)
     index = cluster.wait_settled()
     for url in cluster.urls.values():
-        with Client(url) as client:  # A list is answered when the database has come that far.
+        with Client(url) as client:  # A list request waits until the database has that index.
             client.expect(200, "GET", "/bars", headers={"BiteByte-Min-Index": str(index)})
 
     async def fill_all() -> None:
@@ -103,7 +103,7 @@ def grow(cluster: Cluster, size: Size) -> LargeCluster:
 
 
 def restart(cluster: Cluster) -> float:
-    """All nodes one after another; seconds that the slowest took to be ready."""
+    """Restarts the nodes one by one, and returns the slowest start in seconds."""
     slowest_s = 0.0
     for name, node in cluster.nodes.items():
         node.stop()
@@ -208,8 +208,9 @@ async def _copy(
     of: str = "n",
     on: str = "true",
 ) -> None:
-    """For each `n` below `count`, copies the rows `where`, or only the `k`th of them as `on` says.
-    Ids become those of copy number `of`, but for columns that have their `own` SQL."""
+    """Copies the rows that match `where`, once for each `n` below `count`. `on` can select a
+    single row by its position `k`. Ids get copy number `of`, and `own` gives SQL for particular
+    columns."""
     read, written = list[str](), list[str]()
     for name, kind in await connection.fetch(_COLUMNS, table):
         read.append(f'pg_temp.marked("{name}") AS "{name}"' if kind == "json" else f'"{name}"')

@@ -1,8 +1,8 @@
-"""How soon each of many listeners is told: `python -m bench.listeners`.
+"""Measures event delivery latency with many listeners: `python -m bench.listeners`.
 
-All listen at one follower of three nodes, signed in. A delay runs from before the command is sent
-to when this program has read the event, so it has the command's replication in it. Exit codes:
-0 measured, 1 a listener was refused, dropped or not told, 2 wrong usage.
+All listeners are signed in and connect to one follower of three nodes. Latency runs from sending
+the command to reading the event, so it includes replication. Exit codes: 0 measured, 1 a
+listener was refused, dropped or missed an event, 2 wrong usage.
 """
 
 import argparse
@@ -30,24 +30,24 @@ from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import pause
 
 OPENED_AT_ONCE = 250
-"""Well within the backlog of a node's address."""
+"""This stays well below the node's listen backlog."""
 
 TOLD_WITHIN_S = 20.0
 BETWEEN_EVENTS_S = 0.23
-"""No divisor of anything that a node does regularly, so that events meet all of it."""
+"""This interval divides none of a node's periodic tasks, so events coincide with each of them."""
 
 BETWEEN_LOOKS_S = 0.001
-"""A reader that waits on its sockets is woken at the writer's cost, which no phone is."""
+"""The client polls, because waking a blocked local reader costs the writer CPU. Phones do not."""
 
 REST_S = 2.0
 
 ROUND_ORDERS = 10
-"""Of a table, one right after the other. The delay is that of the last."""
+"""The number of back-to-back orders from one table. Only the last one's latency is measured."""
 
 
 @dataclass(frozen=True)
 class Case:
-    """Who listens where, what happens, and how many have to be told of it."""
+    """A set of listeners, the action that causes an event, and how many must receive it."""
 
     name: str
     path: str
@@ -56,18 +56,18 @@ class Case:
     kind: str
     told: int
     events: int = 1
-    """So many are caused in a row."""
+    """The number of events caused in a row."""
 
 
 class Listeners:
-    """Bare sockets: a client library would take longer to read than the node takes to write."""
+    """Listeners on raw sockets. A client library would read more slowly than the node writes."""
 
     def __init__(self) -> None:
         self._poll = select.epoll()
         self._sockets: dict[int, socket.socket] = {}
 
     def open(self, url: str, path: str, tokens: Sequence[str]) -> None:
-        """One for each token, until all are greeted."""
+        """Opens one event stream per token, and waits for each `hello` event."""
         address = urlsplit(url)
         for first in range(0, len(tokens), OPENED_AT_ONCE):
             some = tokens[first : first + OPENED_AT_ONCE]
@@ -77,10 +77,11 @@ class Listeners:
                 self._poll.register(connected, select.EPOLLIN)
                 head = f"Host: {address.netloc}\r\nAuthorization: Bearer {token}"
                 connected.sendall(f"GET /api/v1{path} HTTP/1.1\r\n{head}\r\n\r\n".encode())
-            self.hear("hello", len(some))
+            self.receive("hello", len(some))
 
-    def hear(self, kind: str, count: int, events: int = 1) -> list[float]:
-        """When each of `count` listeners had so many events of that kind. Raises LoadFailed."""
+    def receive(self, kind: str, count: int, events: int = 1) -> list[float]:
+        """Returns the times at which `count` listeners had received `events` events of `kind`.
+        Raises LoadFailed."""
         wanted = f"event: {kind}\n".encode()
         heard: dict[int, float] = {}
         counts = Counter[int]()
@@ -100,7 +101,7 @@ class Listeners:
         return list(heard.values())
 
     def close(self) -> None:
-        """All leave."""
+        """Closes all connections."""
         self._poll.close()
         for connected in self._sockets.values():
             connected.close()
@@ -133,7 +134,7 @@ def _cases(client: Client, count: int) -> list[Case]:
 
 
 def _bare_writes_ms(count: int) -> float:
-    """What this machine takes for one write to each of so many connections: no node is faster."""
+    """Times one raw write to each of `count` connections, which is a lower bound for a node."""
     with contextlib.ExitStack() as stack:
         listening = stack.enter_context(socket.create_server(("127.0.0.1", 0)))
         served: list[socket.socket] = []
@@ -152,7 +153,7 @@ def _cpu_s(pid: int) -> float:
 
 
 def _cause(case: Case) -> float:
-    """All its events. Returns when the command of the last began."""
+    """Causes the case's events and returns the time at which the last command was sent."""
     for _ in range(case.events - 1):
         case.cause()
     began_s = time.perf_counter()
@@ -161,7 +162,7 @@ def _cause(case: Case) -> float:
 
 
 def _measure(cluster: Cluster, name: str, case: Case, events: int) -> str:
-    """A row of the table."""
+    """Measures one case and returns its table row."""
     pid = cluster.nodes[name].pid
     delays_ms: list[float] = []
     with contextlib.closing(Listeners()) as listeners, ThreadPoolExecutor(1) as beside:
@@ -172,7 +173,7 @@ def _measure(cluster: Cluster, name: str, case: Case, events: int) -> str:
         resting = (_cpu_s(pid) - cpu_s) / REST_S
         for _ in range(events):
             caused = beside.submit(_cause, case)
-            heard_s = listeners.hear(case.kind, case.told, case.events)
+            heard_s = listeners.receive(case.kind, case.told, case.events)
             began_s = caused.result()
             delays_ms += [1e3 * (at_s - began_s) for at_s in heard_s]
             pause(BETWEEN_EVENTS_S)
@@ -194,7 +195,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory(prefix="bitebyte-bench-") as folder:
         Path(folder).chmod(0o755)
         with running_cluster(Path(folder) / "ours", seed=1) as cluster:
-            # After the nodes' start: they have to see to their own limit.
+            # The file limit is raised after the nodes start, because they must raise their own.
             allow_many_connections()
             leader = cluster.wait_leader().name
             follower = next(name for name in cluster.nodes if name != leader)

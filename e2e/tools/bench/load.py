@@ -1,4 +1,4 @@
-"""Load from wrk: orders at a fixed number of connections, and what came back."""
+"""Places orders with wrk at a fixed number of connections, and parses the results."""
 
 import json
 import resource
@@ -15,16 +15,16 @@ _TIMEOUT_S = 10
 
 
 REQUESTS = 4096
-"""Different requests that wrk walks through again and again, each time with a new key."""
+"""The number of distinct requests that wrk cycles through, each time with a new idempotency key."""
 
 
 class LoadFailed(Exception):
-    """The run does not count: something other than a confirmed order came back."""
+    """The run is invalid, usually because a response was not a confirmed order."""
 
 
 @dataclass(frozen=True)
 class Target:
-    """Where the orders go, and the file of requests that wrk reads."""
+    """The URL that receives the orders, and the request file that wrk reads."""
 
     url: str
     load_file: Path
@@ -32,7 +32,7 @@ class Target:
 
 @dataclass(frozen=True)
 class Shop:
-    """A bar as one of the systems knows it, and the customers who order there."""
+    """A bar's ids in one benchmarked system, and its customers' session tokens."""
 
     bar_id: str
     products: dict[str, str]
@@ -42,7 +42,7 @@ class Shop:
 
 @dataclass(frozen=True)
 class Measured:
-    """One run. Rates are confirmed orders."""
+    """The results of one wrk run. Rates count confirmed orders."""
 
     connections: int
     duration_s: float
@@ -55,7 +55,7 @@ class Measured:
 
 
 def require_wrk() -> str:
-    """The path of wrk; LoadFailed with what to do when it is not installed."""
+    """Returns the path of wrk, or raises LoadFailed with installation advice."""
     found = shutil.which("wrk")
     if found is None:
         raise LoadFailed("wrk is not installed: `apt-get install wrk` (or your system's way)")
@@ -63,14 +63,14 @@ def require_wrk() -> str:
 
 
 def allow_many_connections() -> None:
-    """For this process and those that it starts: as many as the system lets it."""
+    """Raises the open file limit to its maximum for this process and its children."""
     _, files_max = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (files_max, files_max))
 
 
 def write_load_file(path: Path, *, shops: list[Shop], mix: list[OrderLines]) -> None:
-    """One request a line: token, path and body, with tabs between. Shops and their customers
-    take turns."""
+    """Writes one tab-separated request per line: token, path and body. The requests rotate
+    through the shops and their customers."""
     lines: list[str] = []
     for number in range(REQUESTS):
         shop = shops[number % len(shops)]
@@ -86,7 +86,7 @@ def write_load_file(path: Path, *, shops: list[Shop], mix: list[OrderLines]) -> 
 
 
 def _run_wrk(target: Target, run_id: str, *, connections: int, duration_s: int) -> dict[str, int]:
-    """What `order.lua` has counted. Raises LoadFailed if wrk fails."""
+    """Runs wrk and returns the counters from `order.lua`. Raises LoadFailed if wrk fails."""
     command = [require_wrk(), "-t1", f"-c{connections}", f"-d{duration_s}s"]
     command += [f"--timeout={_TIMEOUT_S}s", "-s", str(_SCRIPT), target.url]
     command += ["--", str(target.load_file), run_id]
@@ -100,9 +100,9 @@ def _run_wrk(target: Target, run_id: str, *, connections: int, duration_s: int) 
 
 
 def run_load(target: Target, *, connections: int, duration_s: int, run_id: str) -> Measured:
-    """Orders for `duration_s`; `run_id` makes the keys of this run unlike all others.
+    """Places orders for `duration_s`. `run_id` makes the run's idempotency keys unique.
 
-    Raises LoadFailed if any answer was not a success, or any request failed.
+    Raises LoadFailed if any request fails or gets an error response.
     """
     result = _run_wrk(target, run_id, connections=connections, duration_s=duration_s)
     bad = {name: count for name, count in result.items() if _is_error(name) and count}

@@ -1,4 +1,4 @@
-"""A bar whose menu has 700 drinks, as a menu file would bring them."""
+"""A bar with a menu of 700 drinks, imported from a menu file."""
 
 import itertools
 import random
@@ -53,7 +53,7 @@ _REST: Final = (
 
 
 def long_menu() -> Json:
-    """The menu as JSON: the same at each call."""
+    """Returns the menu as JSON. The result is deterministic."""
     chance = random.Random(700)
     names = list(itertools.product(_MOODS, _BASES, _STYLES))[:DRINKS]
     drinks = [
@@ -80,7 +80,7 @@ def long_menu() -> Json:
 
 
 def open_long_bar(client: Client) -> None:
-    """Opens the bar with its stock; one that is there stays as it is."""
+    """Creates and stocks the bar, unless it already exists."""
     if client.request("GET", f"/bars/{SLUG}").status == 200:
         return
     client.register(email=_OWNER, password=PASSWORD, display_name="Owner", role="merchant")

@@ -1,7 +1,8 @@
-"""Bars in their busiest hour, in real time. Each serves one order a minute.
+"""Simulates bars at their peak hour, in real time. Each serves one order a minute.
 
-A bar has a board, a device on the open tabs, phones that show the menu, and phones that follow an
-order. Devices are spread evenly over the nodes, and send what `bench.site_reads` says.
+A bar has an order board, a device on the open tabs, phones that show the menu, and phones that
+follow an order. Devices are spread evenly over the nodes and send the requests that
+`bench.site_reads` lists.
 """
 
 import asyncio
@@ -22,11 +23,12 @@ BROWSING: Final = 3
 PHONES: Final = BROWSING + len(STEPS)
 ORDER_S: Final = 60.0
 MENU_COPIES: Final = 6
-"""72 drinks, about as many as the demo has."""
+"""This gives 72 drinks, about as many as the demo has."""
 STOCK: Final = tuple(
     replace(one, initial="4200" if one.unit == "ml" else "500") for one in BAR_INGREDIENTS
 )
-"""Six bottles of each: few enough that every order changes the servings left on the menu."""
+"""Six bottles of each ingredient are few enough that every order changes the menu's servings
+left."""
 
 _OPENED_AT_ONCE: Final = 8
 
@@ -41,7 +43,7 @@ class OpenBar:
         self._awaiting = {step: asyncio.Queue[Device]() for step in STEPS}
 
     async def open(self) -> None:
-        """With one guest waiting for each step."""
+        """Opens the pages, and sets up one guest who waits for each order step."""
         await self._board.show(site_reads.BOARD)
         await self._till.show(site_reads.TABS)
         for done, phone in zip(range(len(STEPS)), self._phones, strict=False):
@@ -54,7 +56,7 @@ class OpenBar:
             await phone.show(site_reads.MENU)
 
     async def step(self, step: str) -> None:
-        """For the guest who has waited longest for it. Whoever has paid orders again."""
+        """Runs the step for the guest who has waited longest. A guest who has paid orders again."""
         phone = await asyncio.wait_for(self._awaiting[step].get(), TIMEOUT_S)
         await self._take(step, phone)
         self._awaiting[STEPS[(STEPS.index(step) + 1) % len(STEPS)]].put_nowait(phone)
@@ -112,7 +114,7 @@ def _new_key() -> dict[str, str]:
 
 
 class OpenBars:
-    """Opens more and more bars, and lets time pass in them."""
+    """Opens a growing number of bars and runs their traffic in real time."""
 
     def __init__(self, network: Network, urls: Sequence[str]) -> None:
         self.bars = list[OpenBar]()
@@ -123,7 +125,7 @@ class OpenBars:
         self._played_s = 0.0
 
     async def open(self, count: int) -> None:
-        """Until so many are open. Raises as `Device` does."""
+        """Opens bars until there are `count`. Raises the same errors as `Device`."""
         numbers = range(len(self.bars), count)
         venues = await asyncio.to_thread(open_venues, self._urls[0], numbers, self.menu, STOCK)
         closed = zip(numbers, venues, strict=True)
@@ -147,7 +149,7 @@ class OpenBars:
             return [venue.seat(client) for _ in range(PHONES)]
 
     async def play(self, duration_s: int) -> Tally:
-        """Every step begins when it is due, however late the responses are."""
+        """Runs open-loop traffic: each step starts on schedule, even if responses are late."""
         network = self._network
         tally = network.tally = Tally()
 

@@ -1,7 +1,7 @@
--- Places orders: each with an Idempotency-Key of its own, customers and drinks in turn.
+-- Places orders with unique idempotency keys, rotating through customers and drinks.
 -- Arguments: a load file and a run id. A line of the file has a bearer token (none for a browser),
 -- a path, a body and any further headers, with tabs between.
--- wrk itself counts answers above 399; the run fails if there is one.
+-- wrk counts responses with a status above 399, and any such response fails the run.
 
 local thread_count = 0
 
@@ -34,7 +34,7 @@ end
 function request()
   sent = sent + 1
   local turn = sent % #heads + 1
-  -- Keys begin at random, as UUIDs do: keys that count up would all go to the same pages of an index.
+  -- Keys have a random prefix, like UUIDs. Sequential keys would all hit the same index pages.
   local key = random_hex() .. random_hex() .. random_hex() .. random_hex() .. string.format("%08x", sent)
   local trace = from_browser[turn] and "traceparent: 00-" .. key .. "-" .. key:sub(17) .. "-00\r\n" or ""
   return heads[turn] .. trace .. "Idempotency-Key: " .. key .. "\r\n\r\n" .. bodies[turn]

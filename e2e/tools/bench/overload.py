@@ -1,6 +1,7 @@
-"""More orders than a cluster can take: what is still confirmed, and how soon the rest is refused.
+"""Overloads a cluster, and measures the confirmed orders and how fast the rest are refused.
 
-Exit codes: 0 measured, 1 an election, or other orders stored than confirmed, 2 wrong usage.
+Exit codes: 0 measured, 1 an election happened or the stored and confirmed orders differ, 2 wrong
+usage.
 """
 
 import argparse
@@ -30,20 +31,20 @@ PEAK_CONNECTIONS: Final = 256
 FACTOR: Final = 10
 CROWD: Final = FACTOR * PEAK_CONNECTIONS
 PATIENT: Final = 64
-"""So many of any crowd heed `Retry-After`."""
+"""The number of clients in every crowd that obey `Retry-After`."""
 
 
 def crowd(
     filled: OverloadCluster, target: Target, *, pause_s: float, duration_s: int
 ) -> dict[str, float]:
-    """Figures of a crowd in which whoever is refused pauses so long."""
+    """Measures a crowd of clients that pause for `pause_s` after a refusal."""
     before = _stored(filled)
     pauses_s = [RETRY_AFTER_S] * PATIENT + [pause_s] * (CROWD - PATIENT)
     told, ended_s = order_as_crowd(target, pauses_s, duration_s), time.monotonic()
     cluster_setup.settled_leader_url(filled.cluster)
     settled_ms = (time.monotonic() - ended_s) * 1000
     confirmed, stored = told.counts[CONFIRMED], _stored(filled) - before
-    # Another answer may say that the outcome is unknown.
+    # Any other response may mean that the outcome is unknown, so that order may be stored.
     if not confirmed <= stored <= confirmed + told.counts[OTHER]:
         raise LoadFailed(f"{confirmed} orders were confirmed, and {stored} stored")
     figures = {"asked/s": sum(map(len, told.times_ms.values())) / duration_s}
@@ -57,7 +58,7 @@ def crowd(
 
 
 def peak(target: Target, duration_s: int) -> float:
-    """Orders a second without a crowd, by the same client."""
+    """Measures orders per second without overload, using the same client."""
     told = order_as_crowd(target, [RETRY_AFTER_S] * PEAK_CONNECTIONS, duration_s)
     if told.counts.keys() != {CONFIRMED}:
         raise LoadFailed(f"orders were refused without a crowd: {dict(told.counts)}")
@@ -69,7 +70,7 @@ def _stored(filled: OverloadCluster) -> int:
 
 
 async def sign_in(url: str, count: int) -> float:
-    """Seconds until so many who begin at once are signed in, as the 64 customers of the load."""
+    """Returns the seconds that `count` simultaneous sign-ins of the 64 customers take."""
 
     async def one(number: int) -> None:
         given = {"email": f"guest-{number % 8}@bench-{number // 8 % 8}.example"}
@@ -89,7 +90,7 @@ async def sign_in(url: str, count: int) -> float:
 
 
 def print_table(title: str, columns: dict[str, dict[str, float]]) -> None:
-    """In Markdown; all columns have the same rows."""
+    """Prints a Markdown table. All columns must have the same rows."""
     print(f"\n| {title} | {' | '.join(columns)} |\n|---|{'---:|' * len(columns)}")
     for row in next(iter(columns.values())):
         print(f"| {row} | {' | '.join(f'{column[row]:,.0f}' for column in columns.values())} |")

@@ -21,7 +21,7 @@ from bench.load import LoadFailed, Target
 
 RETRY_AFTER_S: Final = 1.0
 ARRIVING_S: Final = 2.0
-"""Their first orders are spread over half of it, and nothing is timed until its end."""
+"""The ramp-up time. First orders are spread over its first half, and timing starts at its end."""
 ANSWERED_WITHIN_S: Final = 30.0
 
 CONFIRMED: Final = "confirmed"
@@ -31,13 +31,13 @@ OTHER: Final = "other"
 
 
 @dataclass(frozen=True)
-class Told:
-    """Of one run, at whose end every order had its answer."""
+class CrowdResult:
+    """The results of one run, in which every order got a response."""
 
     counts: dict[str, int]
-    """By outcome, all."""
+    """The number of responses by outcome, including the ramp-up."""
     times_ms: dict[str, list[float]]
-    """By outcome, of each answer within `duration_s`."""
+    """Latencies by outcome, for the responses that arrived within `duration_s`."""
 
 
 @dataclass(slots=True)
@@ -48,9 +48,10 @@ class _Customer:
     unfinished: bytes = b""
 
 
-def order_as_crowd(target: Target, pauses_s: list[float], duration_s: float) -> Told:
-    """A connection for each of `pauses_s`: after a refusal it pauses so long, and up to a fifth
-    more. Takes ARRIVING_S longer than `duration_s`. Raises LoadFailed if one is left unanswered."""
+def order_as_crowd(target: Target, pauses_s: list[float], duration_s: float) -> CrowdResult:
+    """Opens one connection per entry of `pauses_s`. After a refusal, it pauses for that time
+    plus up to 20% jitter. The run takes ARRIVING_S longer than `duration_s`. Raises LoadFailed
+    if a request gets no response."""
     address = urlsplit(target.url)
     with ExitStack() as stack:
         poll, customers = stack.enter_context(select.epoll()), dict[int, _Customer]()
@@ -62,7 +63,7 @@ def order_as_crowd(target: Target, pauses_s: list[float], duration_s: float) -> 
 
 
 def _requests(target: Target) -> list[tuple[bytes, bytes]]:
-    """Before and after the key."""
+    """Returns each request as the bytes before and after its idempotency key."""
     lines = (line.split(b"\t") for line in target.load_file.read_bytes().splitlines())
     head = (
         b"POST %b HTTP/1.1\r\nHost: bar\r\nAuthorization: Bearer %b\r\n"
@@ -76,9 +77,9 @@ def _order(
     customers: dict[int, _Customer],
     requests: list[tuple[bytes, bytes]],
     duration_s: float,
-) -> Told:
+) -> CrowdResult:
     told, turns, now_s = (
-        Told(defaultdict(int), defaultdict(list)),
+        CrowdResult(defaultdict(int), defaultdict(list)),
         cycle(requests),
         time.monotonic(),
     )
@@ -119,7 +120,7 @@ def _order(
 
 
 def _read(number: int, customer: _Customer) -> str | None:
-    """The outcome, once the answer is whole."""
+    """Reads from the socket and returns the outcome, or None if the response is incomplete."""
     more = os.read(number, 8192)
     if not more:
         raise LoadFailed("the node has closed a connection")

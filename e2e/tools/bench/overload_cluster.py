@@ -15,13 +15,13 @@ from bitebyte_e2e.cluster import Cluster, running_cluster
 
 @dataclass(frozen=True)
 class OverloadCluster:
-    """The cluster and its load."""
+    """A cluster and the file of orders to send to it."""
 
     cluster: Cluster
     load_file: Path
 
     def load(self, leader: str, connections: int, duration_s: int) -> Measured:
-        """Orders at the leader."""
+        """Places orders at the leader with wrk."""
         target = Target(self.cluster.urls[leader], self.load_file)
         run_id = secrets.token_hex(4)
         return run_load(target, connections=connections, duration_s=duration_s, run_id=run_id)
@@ -29,7 +29,7 @@ class OverloadCluster:
 
 @contextmanager
 def filled_cluster() -> Generator[OverloadCluster]:
-    """Frozen until `ours.thaw`."""
+    """Yields a filled cluster that stays frozen until `cluster_setup.thaw` is called."""
     with tempfile.TemporaryDirectory(prefix="bitebyte-bench-") as name:
         folder = Path(name)
         folder.chmod(0o755)

@@ -1,9 +1,8 @@
-"""How fast a menu of 700 drinks answers a slow phone: `python -m bench.phone`.
+"""Measures how fast a menu of 700 drinks responds on a slow phone: `python -m bench.phone`.
 
-Chromium runs the site four times slower than this machine (`Emulation.setCPUThrottlingRate`), while
-a guest types in the search, adds drinks and opens them. Told is the time from each touch or key to
-the next paint, as the browser itself measures it (Event Timing; the web calls the worst of a visit
-"INP").
+Chromium is throttled to a quarter of its speed (`Emulation.setCPUThrottlingRate`) while a guest
+searches, adds drinks and opens them. The browser's Event Timing API gives the time from each
+touch or key to the next paint. The worst value of a visit is known as INP.
 
 Exit codes: 0 measured, 1 an interaction took longer than --max-ms.
 """
@@ -29,7 +28,7 @@ SLOWER: Final = 4
 TARGET_MS: Final = 100
 TYPED: Final = ("lime gin", "velvet")
 REPEATS: Final = 8
-"""Drinks that are added, and drinks that are opened."""
+"""The number of drinks to add, and to open."""
 
 _OBSERVE = """() => {
   window.interactions = new Map();
@@ -62,10 +61,10 @@ _OPEN, _ADD = 0, 1
 
 
 def tap(page: Page, row: int, button: int) -> None:
-    """As a thumb does. Playwright's own clicks look for what lies above, in the page's time."""
+    """Taps by coordinates, because Playwright's click runs a hit test on the page's CPU time."""
     page.evaluate(_FIND, [row, button])
     page.evaluate(_REST)
-    x, y = page.evaluate(_FIND, [row, button])  # rows that came into sight may have moved it
+    x, y = page.evaluate(_FIND, [row, button])  # newly rendered rows may have moved it
     page.touchscreen.tap(x, y)
 
 
@@ -76,7 +75,7 @@ def type_words(page: Page) -> int:
         search.focus()
         for letter in words:
             page.keyboard.press("Space" if letter == " " else letter)
-            page.wait_for_timeout(120)  # a quick thumb
+            page.wait_for_timeout(120)  # a fast typist
         for _ in words:
             page.keyboard.press("Backspace")
             page.wait_for_timeout(60)
@@ -86,7 +85,7 @@ def type_words(page: Page) -> int:
 
 
 def add_drinks(page: Page) -> int:
-    """Taps the plus of drinks all over the menu."""
+    """Taps the add button of drinks throughout the menu."""
     for number in range(REPEATS):
         tap(page, number * 37, _ADD)
         page.evaluate(_REST)
@@ -94,7 +93,7 @@ def add_drinks(page: Page) -> int:
 
 
 def open_drinks(page: Page) -> int:
-    """Opens drinks all over the menu, and closes them: by Escape, or into the order."""
+    """Opens drinks throughout the menu, and closes each with Escape or by adding it to the cart."""
     for number in range(REPEATS):
         tap(page, number * 41, _OPEN)
         page.locator("[role=dialog]").wait_for()
@@ -116,8 +115,8 @@ STEPS: Final[dict[str, Callable[[Page], int]]] = {
 
 
 def measure(url: str, slower: int) -> dict[str, dict[str, float]]:
-    """Of each kind of interaction, the milliseconds to the next paint: median and worst. What took
-    less than 16 counts as 16: the browser does not tell it apart."""
+    """Returns the median and worst milliseconds to the next paint for each kind of interaction.
+    The browser does not report times below 16 ms, so those count as 16."""
     figures: dict[str, dict[str, float]] = {}
     with running_chromium(is_full=True) as browser:
         context = browser.new_context(
@@ -127,7 +126,7 @@ def measure(url: str, slower: int) -> dict[str, dict[str, float]]:
         page.goto(f"{url}/bars/{SLUG}")
         page.get_by_test_id("drink").nth(DRINKS - 1).wait_for(state="attached")
         page.wait_for_load_state("load")
-        page.wait_for_timeout(3_000)  # the site prepares the search
+        page.wait_for_timeout(3_000)  # the site builds its search index
         page.evaluate(_OBSERVE)
         session = context.new_cdp_session(page)
         session.send("Emulation.setCPUThrottlingRate", {"rate": slower})

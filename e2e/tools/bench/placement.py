@@ -1,6 +1,6 @@
-"""Realistic orders at BiteByte alone, with CPU per process: `python -m bench.placement`.
+"""Measures the CPU per process for realistic orders: `python -m bench.placement`.
 
-Exit codes: 0 measured, 1 a run did not count, 2 wrong usage.
+Exit codes: 0 measured, 1 a run was invalid, 2 wrong usage.
 """
 
 import argparse
@@ -24,11 +24,11 @@ from bitebyte_e2e.cluster import Cluster, running_cluster
 GUESTS_PER_BAR: Final = 64
 LONG_TAB_LINES: Final = 400
 _ORDERS_PER_TAB: Final = 10
-"""In each round of `tab_costs_us`. A tab holds 500 lines."""
+"""The number of orders per tab in each round of `tab_costs_us`. A tab holds 500 lines."""
 
 
 def order_headers(url: str, venue: Venue, token: str, lines: OrderLines) -> dict[str, str]:
-    """Those of the site's order, except for the ones that change with every request."""
+    """Returns the headers that the site sends with an order, except the per-request ones."""
     return BROWSER_HEADERS | {
         "Origin": url,
         "Cookie": f"bitebyte_session={token}; bitebyte_index=1",
@@ -37,7 +37,7 @@ def order_headers(url: str, venue: Venue, token: str, lines: OrderLines) -> dict
 
 
 def seat_guests(url: str, venues: Sequence[Venue], mix: list[OrderLines], load_file: Path) -> None:
-    """Seats new guests, and writes their orders for wrk. Bars and guests take turns."""
+    """Seats new guests and writes their orders for wrk, rotating through bars and guests."""
 
     def seat(venue: Venue) -> list[str]:
         venue = venue.at_new_table(url)
@@ -59,8 +59,8 @@ def seat_guests(url: str, venues: Sequence[Venue], mix: list[OrderLines], load_f
 def tab_costs_us(
     cluster: Cluster, venue: Venue, *, tabs: int = 8, rounds: int = 5
 ) -> tuple[float, float]:
-    """CPU of all nodes and databases for an order on a new tab, and on one of LONG_TAB_LINES.
-    Orders come one at a time, and the two kinds of tab take turns."""
+    """Returns the cluster's CPU per order on a new tab and on a tab of LONG_TAB_LINES lines.
+    Orders are sent one at a time, and rounds alternate between the two kinds of tab."""
     leader = cluster.wait_leader().name
     url, drinks = cluster.urls[leader], list(venue.products)
     used = Counter[str]()

@@ -1,4 +1,4 @@
-"""From single runs to medians, ratios and tables. Pure."""
+"""Pure functions that turn benchmark runs into medians, ratios and tables."""
 
 import statistics
 from collections.abc import Mapping, Sequence
@@ -21,7 +21,7 @@ _ORDER_NAMES = {PLAIN: "plain orders", OURS: "table orders"}
 
 @dataclass(frozen=True)
 class Run:
-    """One measured turn of one system."""
+    """One measurement of one system."""
 
     system: str
     """OURS, PLAIN, or an alternative with its number of uvicorn workers, such as `tuned-2`."""
@@ -31,19 +31,19 @@ class Run:
 
 @dataclass(frozen=True)
 class NodeMemory:
-    """What a node's process holds after the load."""
+    """The memory of a node's process after the load."""
 
     role: str
     """`leader` or `follower`."""
     pss_mib: float
-    """Proportional set: its own memory and its share of what others use too."""
+    """The proportional set size: private memory plus the process's share of shared memory."""
     rss_mib: float
 
 
 @dataclass(frozen=True)
 class Comparison:
-    """Ours against one alternative with its better number of workers, at one number of
-    connections."""
+    """BiteByte compared with one baseline at one number of connections. The baseline uses its
+    faster number of workers."""
 
     connections: int
     system: str
@@ -53,9 +53,9 @@ class Comparison:
     ours_orders_per_s: float
     theirs_orders_per_s: float
     ratio: float
-    """Of the medians."""
+    """The ratio of the two median rates."""
     ratio_min: float
-    """Of the turns of one repeat; the same for the maximum."""
+    """The lowest ratio within a single repeat. `ratio_max` is the highest."""
     ratio_max: float
     ours_p50_ms: float
     theirs_p50_ms: float
@@ -64,8 +64,8 @@ class Comparison:
 
 
 def compare(runs: Sequence[Run]) -> list[Comparison]:
-    """Medians over the repeats, by connections, the obvious alternative before the tuned one. Each
-    counts with its better number of workers."""
+    """Compares the medians over all repeats, ordered by connections, with the obvious baseline
+    before the tuned one. Each baseline uses its faster number of workers."""
     found: list[Comparison] = []
     for connections in sorted({run.measured.connections for run in runs}):
         here = [run for run in runs if run.measured.connections == connections]
@@ -110,8 +110,8 @@ def _compare_with(
 def below(
     comparisons: Sequence[Comparison], alternative: str, demanded: Sequence[tuple[int, float]]
 ) -> list[str]:
-    """What falls short of the demanded ratios (connections, ratio) to this alternative, a sentence
-    each. A number of connections that was not measured falls short too."""
+    """Returns one message for each required (connections, ratio) that BiteByte misses against
+    this baseline. A number of connections that was not measured counts as a miss."""
     reached = {
         row.connections: row.ratio
         for row in comparisons
@@ -130,7 +130,7 @@ def _median(runs: Sequence[Run], system: str, figure: str) -> float:
 
 
 def table(comparisons: Sequence[Comparison]) -> str:
-    """Markdown, readable on a terminal too."""
+    """Formats the comparisons as a Markdown table."""
     lines = [
         "| Connections | System | Orders/s | p50 ms | p99 ms | Against obvious | Against tuned |",
         "|---:|---|---:|---:|---:|---:|---:|",
@@ -163,7 +163,7 @@ def _workers(system: str) -> str:
 
 
 def memory_line(memory: Mapping[str, NodeMemory]) -> str:
-    """`node-1 (leader) 120 MiB (131 resident), ...`"""
+    """Formats memory use as `node-1 (leader) 120 MiB (131 resident), ...`."""
     return ", ".join(
         f"{name} ({held.role}) {held.pss_mib:.0f} MiB ({held.rss_mib:.0f} resident)"
         for name, held in memory.items()
@@ -209,7 +209,7 @@ def as_json(
     comparisons: Sequence[Comparison],
     **more: Any,
 ) -> dict[str, Any]:
-    """Everything, for whoever wants to compute by themselves."""
+    """Returns all runs and comparisons as JSON data, for further analysis."""
     return {
         "comparisons": [asdict(comparison) for comparison in comparisons],
         "runs": [

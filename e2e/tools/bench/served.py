@@ -1,7 +1,7 @@
-"""What a served order costs: `python -m bench.served`.
+"""Measures the total cost of serving an order: `python -m bench.served`.
 
-Bars open (`bench.open_bars`), and serve orders in real time. With several numbers of bars, it shows
-how many one cluster carries. Exit codes: 0 measured, 1 bars could not be opened, 2 wrong usage.
+Simulated bars (`bench.open_bars`) serve orders in real time. Several bar counts show how many
+bars one cluster can handle. Exit codes: 0 measured, 1 bars could not be opened, 2 wrong usage.
 """
 
 import argparse
@@ -30,9 +30,9 @@ from bitebyte_e2e.released_program import unpack_release
 from bitebyte_e2e.waiting import pause
 
 BARS: Final = 80
-"""With fewer, idle CPU dominates. More take long to open."""
+"""With fewer bars, idle CPU dominates. More bars take too long to set up."""
 DURATION_S: Final = 30
-"""Half the time between a bar's orders: with an even number of bars, all steps count alike."""
+"""Half of a bar's order interval. With an even number of bars, every step occurs equally often."""
 
 RELEASE: Final = 3
 """The release that this commit is compared with."""
@@ -49,7 +49,7 @@ HEAD: Final = (
 
 @dataclass(frozen=True)
 class Served:
-    """One turn of one program."""
+    """One measurement of one version of BiteByte."""
 
     program: str
     bars: int
@@ -57,9 +57,9 @@ class Served:
     tally: Tally
     used_us: Counter[str]
     memory_mib: float
-    """Of the largest node."""
+    """The memory of the largest node."""
     idle_cores: float
-    """Used by the same cluster before any bar was opened."""
+    """The cores that the same cluster used before any bar was opened."""
 
     @property
     def orders(self) -> float:
@@ -74,7 +74,7 @@ class Served:
         return self.used_us.total() / 1e3 / self.orders
 
     def row(self) -> str:
-        """Of the table below HEAD."""
+        """Formats a row for the table whose header is HEAD."""
         failures = (+self.tally.failures).most_common(3)
         cells = (
             *(self.program, str(self.bars), f"{self.orders / self.duration_s:.1f}"),
@@ -104,10 +104,10 @@ def _idle_cores(cluster: Cluster, duration_s: float) -> float:
     return (cpu.used_us(cluster, leader).total() - before_us) / 1e6 / duration_s
 
 
-async def _turn(
+async def _measure_bars(
     name: str, cluster: Cluster, bars: OpenBars, duration_s: int, idle_cores: float
 ) -> Served:
-    gc.freeze()  # A pause of this program would count as the cluster's.
+    gc.freeze()  # A GC pause in this client would count as the cluster's latency.
     await bars.play(_WARM_UP_S)
     leader = cluster.wait_leader()
     cpu.announce(cluster, leader.name)
@@ -122,7 +122,7 @@ async def _turn(
 def measure(
     name: str, program: Path | None, counts: Sequence[int], duration_s: int
 ) -> list[Served]:
-    """A turn for each number of bars, on a new cluster. Raises LoadFailed if they cannot open."""
+    """Measures each bar count on one new cluster. Raises LoadFailed if the bars cannot open."""
 
     async def run(cluster: Cluster, idle_cores: float) -> list[Served]:
         turns = list[Served]()
@@ -131,12 +131,12 @@ def measure(
             bars = OpenBars(network, [leader, *set(cluster.urls.values()) - {leader}])
             for count in sorted(counts):
                 await bars.open(count)
-                turns.append(await _turn(name, cluster, bars, duration_s, idle_cores))
+                turns.append(await _measure_bars(name, cluster, bars, duration_s, idle_cores))
                 print(turns[-1].row(), flush=True)
         return turns
 
     if program is not None:
-        # A node that has to compile its modules first would be measured with more memory.
+        # Modules are precompiled, because compiling them would inflate a node's memory.
         command = [sys.executable, "-m", "compileall", "-q", str(program / "app")]
         subprocess.run(command, env=child_environment(), check=True, timeout=300)
     allow_many_connections()
@@ -151,7 +151,7 @@ def measure(
 
 
 def measure_release(counts: Sequence[int], duration_s: int) -> list[Served]:
-    """The same for RELEASE."""
+    """Runs `measure` on the program of RELEASE."""
     return measure(f"release {RELEASE}", unpack_release(RELEASE), counts, duration_s)
 
 

@@ -1,7 +1,5 @@
-"""What one queued span costs the event loop and the heap: the node's own, and the SDK's.
-
-python -m bench.span_cost
-"""
+"""Compares the CPU and memory per queued span of the node's tracer and the OpenTelemetry SDK:
+`python -m bench.span_cost`."""
 
 import os
 import time

@@ -1,6 +1,6 @@
-"""What tracing costs: `python -m bench.traced`. The same orders at one cluster that is started anew
-for each turn, by turns with a collector and without. Two clusters beside each other would not do:
-they differ by more than traces cost, whatever they are started with."""
+"""Measures the overhead of tracing: `python -m bench.traced`. One cluster is restarted for each
+measurement, alternately with and without a collector. Two separate clusters would differ by more
+than the overhead itself."""
 
 import random
 import statistics
@@ -19,7 +19,7 @@ from bitebyte_e2e.otlp_receiver import receiving
 
 ROUNDS: Final = 20
 WARM_UP_S: Final = 2
-"""The first ten requests after a start are all traced."""
+"""A node traces all of its first ten requests, so they must fall into the warm-up."""
 DURATION_S: Final = 4
 CONNECTIONS: Final = (1, 16)
 
@@ -27,16 +27,16 @@ RESAMPLED: Final = 2_000
 
 
 @dataclass(frozen=True)
-class Turn:
-    """What orders took at one start of the cluster."""
+class Measurement:
+    """The latency and CPU of orders after one restart of the cluster."""
 
     run: Measured
     cpu_us: float
-    """Of all nodes' Python processes, per order."""
+    """CPU microseconds per order, summed over the nodes' Python processes."""
 
 
-Turns = Mapping[int, list[Turn]]
-"""By the number of connections."""
+Turns = Mapping[int, list[Measurement]]
+"""Measurements keyed by the number of connections."""
 
 
 def main() -> None:
@@ -54,7 +54,7 @@ def main() -> None:
             for turns, arguments in pair if number % 2 else reversed(pair):
                 target = Target(_restart(cluster, arguments), load_file)
                 run_id = f"{'traced' if turns is traced else 'untraced'}-{number}"
-                _take_turn(cluster, target, turns, run_id=run_id)
+                _measure(cluster, target, turns, run_id=run_id)
         for connections in CONNECTIONS:
             told = "; ".join(ratios(traced[connections], untraced[connections]))
             print(f"{connections} connections: {told}")
@@ -62,7 +62,7 @@ def main() -> None:
 
 
 def _restart(cluster: Cluster, arguments: Sequence[str]) -> str:
-    """The leader's address afterwards."""
+    """Restarts all nodes with `arguments` and returns the leader's URL."""
     for node in cluster.nodes.values():
         node.stop()
     for node in cluster.nodes.values():
@@ -70,7 +70,7 @@ def _restart(cluster: Cluster, arguments: Sequence[str]) -> str:
     return settled_leader_url(cluster)
 
 
-def _take_turn(cluster: Cluster, target: Target, turns: Turns, *, run_id: str) -> None:
+def _measure(cluster: Cluster, target: Target, turns: Turns, *, run_id: str) -> None:
     run_load(target, connections=16, duration_s=WARM_UP_S, run_id=f"{run_id}-warm")
     for connections, found in turns.items():
         before_s = _cpu_s(cluster)
@@ -81,11 +81,11 @@ def _take_turn(cluster: Cluster, target: Target, turns: Turns, *, run_id: str) -
             run_id=f"{run_id}-{connections}",
         )
         cpu_us = (_cpu_s(cluster) - before_s) * 1e6 / run.orders
-        found.append(Turn(run, cpu_us))
+        found.append(Measurement(run, cpu_us))
 
 
-def ratios(traced: Sequence[Turn], untraced: Sequence[Turn]) -> Iterator[str]:
-    """The median of the pairs, and where it lies with a certainty of 95 % (bootstrap)."""
+def ratios(traced: Sequence[Measurement], untraced: Sequence[Measurement]) -> Iterator[str]:
+    """Yields each figure's median ratio with its 95% bootstrap confidence interval."""
     pairs = list(zip(traced, untraced, strict=True))
     chance = random.Random(1)
     for name, values in {
@@ -101,7 +101,7 @@ def ratios(traced: Sequence[Turn], untraced: Sequence[Turn]) -> Iterator[str]:
 
 
 def _cpu_s(cluster: Cluster) -> float:
-    """What the nodes' Python processes have used so far."""
+    """Returns the CPU seconds that the nodes' Python processes have used so far."""
     total_ns = 0
     for node in cluster.nodes.values():
         for task in Path(f"/proc/{node.pid}/task").iterdir():

@@ -1,4 +1,4 @@
-"""A bar as venues run it: table guests, tabs, VAT, a happy hour, and drinks with a choice."""
+"""Sets up a realistic venue: table guests, tabs, VAT, a happy hour, and drinks with a choice."""
 
 import secrets
 from collections.abc import Iterable
@@ -21,7 +21,7 @@ BROWSER_HEADERS: Final = {
     "User-Agent": "Mozilla/5.0 (Linux; Android 10; K) AppleWebKit/537.36 (KHTML, like Gecko)"
     " Chrome/140.0.0.0 Mobile Safari/537.36",
 }
-"""What a browser adds to each request of the site."""
+"""The headers that a browser adds to each of the site's requests."""
 
 _DOUBLE_MINOR: Final = 300
 _HAPPY_HOUR_PERCENT: Final = 20
@@ -51,13 +51,13 @@ class Venue:
         return {"lines": wanted}
 
     def total_minor(self, lines: OrderLines) -> int:
-        """What `cart` costs in the happy hour. Sent as the order's maximum, so that an order is
-        refused if the price rule does not apply."""
+        """Returns the happy hour price of `cart`. It is sent as the order's maximum, so the
+        order is refused if the price rule does not apply."""
         regular = sum(self.prices_minor[self.products[name]] * count for name, count in lines)
         return (regular + _DOUBLE_MINOR * lines[0][1]) * (100 - _HAPPY_HOUR_PERCENT) // 100
 
     def at_new_table(self, url: str) -> "Venue":
-        """For more guests than one table's code admits in a day."""
+        """Adds a table, because one table's code admits only a limited number of guests per day."""
         with Client(url, token=self.owner_token) as owner:
             name = {"name": f"Table {secrets.token_hex(4)}"}
             return replace(
@@ -65,15 +65,15 @@ class Venue:
             )
 
     def seat(self, client: Client) -> str:
-        """A new guest joins the table; their session token."""
+        """Seats a new guest at the table and returns their session token."""
         path = f"/bars/{self.id}/tables/{self.table['id']}/guests"
         seat = {"code": self.table["code"], "display_name": "Guest"}
         return client.expect(201, "POST", path, json=seat)["token"]
 
 
 def menu_file(url: str, *, copies: int = 1) -> Json:
-    """Exported from a bar that is made for it: the drinks that are ordered, each with its choice,
-    and plain copies of them that only make the menu longer."""
+    """Creates a template bar and exports its menu: the ordered drinks with their choices, and
+    plain copies that only make the menu longer."""
     others = (
         replace(one, name=f"{one.name} {number}")
         for number in range(1, copies)
@@ -94,7 +94,7 @@ def open_venues(
     menu: Json,
     stock: tuple[IngredientPlan, ...] = BAR_INGREDIENTS,
 ) -> list[Venue]:
-    """Sets them up through the API, in a time zone where it is noon."""
+    """Creates the venues through the API, in a time zone where it is noon."""
     with ThreadPoolExecutor(4) as pool:
         return list(pool.map(partial(_open_venue, url, menu, stock), numbers))
 
@@ -116,7 +116,8 @@ def _open_venue(url: str, menu: Json, stock: tuple[IngredientPlan, ...], number:
         for setting, body in {
             "tab-settings": {"is_on": True, "tax_classes": [vat]},
             "price-rules": {"rules": [happy_hour]},
-            # The limits are still checked, but a load would reach the default within a second.
+            # The limits are still checked, but the benchmark would hit the defaults within a
+            # second.
             "guest-limits": {"line_quantity_max": 6, "guest_quantity_max": 1000},
         }.items():
             owner.expect(200, "PUT", f"/bars/{bar.id}/{setting}", json=body)

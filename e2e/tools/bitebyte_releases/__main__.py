@@ -1,5 +1,5 @@
-"""`python -m bitebyte_releases NUMBER`: keeps what programs and stored data may rely on from this
-release on. With `level-NUMBER` it keeps only the data, for a format that no release has yet."""
+"""`python -m bitebyte_releases NUMBER` records a release's public interfaces and stored data.
+`level-NUMBER` records only the data, for a format that has not been released yet."""
 
 import asyncio
 import lzma
@@ -12,12 +12,12 @@ from bitebyte_releases.programs import RELEASES, REPOSITORY, keep, today
 from bitebyte_releases.sample import keep_sample
 
 SOURCES = ("app/bitebyte", "web", "pyproject.toml", "README.md", "LICENSE")
-"""Enough for `pip install`."""
+"""The paths that `pip install` needs."""
 OPERATOR_SOURCES = ("operator/bitebyte_operator", "operator/bitebyte_kubectl")
 
 
 def keep_program(folder: Path) -> None:
-    """The sources as they are committed. Not left to the history: a shallow clone has none."""
+    """Archives the committed sources, because a shallow clone cannot get them from Git history."""
     for archive, paths in (("program.tar.xz", SOURCES), ("operator.tar.xz", OPERATOR_SOURCES)):
         command = ["git", "archive", "--format=tar", "HEAD", *paths]
         sources = subprocess.check_output(command, cwd=REPOSITORY)
@@ -25,7 +25,7 @@ def keep_program(folder: Path) -> None:
 
 
 def main() -> None:
-    """Writes the files of a release that has none yet."""
+    """Records a release, unless its folder already exists."""
     if len(sys.argv) != 2 or not re.fullmatch(r"(level-)?\d+", sys.argv[1]):
         sys.exit("usage: python -m bitebyte_releases NUMBER | level-NUMBER")
     folder = RELEASES / sys.argv[1]

@@ -1,4 +1,4 @@
-"""Mailed links, issued directly: a recorded exchange cannot read a secret from a mailbox."""
+"""Issues email links directly, because a recorded exchange cannot read a secret from a mailbox."""
 
 import httpx
 from msgspec.structs import replace
@@ -14,7 +14,7 @@ from bitebyte_releases.scenario import PASSWORD, sign_in
 
 
 async def verify_and_reset(member: OpenMember, client: httpx.AsyncClient, name: str) -> None:
-    """The person verifies their address, and resets their password to the same one."""
+    """Verifies the account's email address, then resets its password to the same value."""
     session = await sign_in(client, name)
     key = Account.at((await client.get("/api/v1/me", headers=session)).json()["id"])
     account, secret = (await member.node.rows([key]))[key], new_token()

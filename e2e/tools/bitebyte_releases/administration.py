@@ -1,4 +1,4 @@
-"""What the site's administrators do before and during the recorded evening."""
+"""The site administration steps of the recorded scenario."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -15,7 +15,8 @@ _ADMIN: Final = "/api/v1/admin"
 
 
 async def set_up_and_delete_a_bar(member: OpenMember, password: str) -> None:
-    """On a site without bars. It leaves commands in the log that no public request makes."""
+    """Sets up an empty site and deletes its first bar, to log commands that no public request
+    produces."""
     services = member.app.services
     await services.first_start.await_first_owner(None)
     setup = Setup("root@night-owl.example", password, "anyone", "anyone", "Trial", "EUR", "UTC")
@@ -29,7 +30,8 @@ async def set_up_and_delete_a_bar(member: OpenMember, password: str) -> None:
 
 
 async def administer(ask: Callable[..., Awaitable[Any]], partner: str, password: str) -> None:
-    """The owner becomes an administrator. `partner` is another merchant's token."""
+    """Makes the owner an administrator and uses the admin routes. `partner` is another
+    merchant's token."""
     owner = await ask("GET", "/api/v1/me")
     await ask("PATCH", f"/admin/v1/site/accounts/{owner['id']}", {"is_administrator": True})
     await ask("PATCH", f"{_ADMIN}/settings", {"bars_per_account_max": 10})

@@ -15,7 +15,7 @@ BURST_ORDERS: Final = 64
 
 
 async def open_busy_bar(member: OpenMember, client: httpx.AsyncClient, at_ms: int) -> str:
-    """Returns the id of its only product."""
+    """Creates the second bar and returns the id of its only product."""
     owner = await sign_in(client, "olga")
     # The API proposes this command only while a member of release 1 is in the cluster.
     command = CreateBar(
@@ -57,6 +57,6 @@ async def place_orders(
 
 
 async def burst(client: httpx.AsyncClient, product_id: str, name: str) -> dict[str, Any]:
-    """Enough new orders to fill batched rows."""
+    """Places enough concurrent orders to fill batched rows."""
     keys = [f"{name}-{number}" for number in range(BURST_ORDERS)]
     return await place_orders(client, product_id, keys)

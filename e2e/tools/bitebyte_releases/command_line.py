@@ -1,4 +1,4 @@
-"""The command line as data, and what a script written against an older one would miss."""
+"""Describes the command line as data, and finds changes that would break existing scripts."""
 
 import argparse
 import re
@@ -13,7 +13,7 @@ from bitebyte_releases.schemas import Json, SchemaComparison
 
 
 def describe_command_line(app: typer.Typer) -> Json:
-    """Every command with its options and arguments, by what is typed: `bitebyte member add`."""
+    """Maps each full command name, such as `bitebyte member add`, to its options and arguments."""
     return dict(_commands("bitebyte", typer.main.get_command(app)))
 
 
@@ -87,14 +87,14 @@ def _parameter(parameter: Any) -> Json:
 
 
 def _plain(default: Any) -> Any:
-    """A folder of whoever runs this is everybody's own."""
+    """Replaces the home directory with `~`, so that the recording is the same for every user."""
     if isinstance(default, Path):
         return str(default).replace(str(Path.home()), "~")
     return default
 
 
 def command_line_breaks(old: Json, new: Json) -> Iterator[str]:
-    """A script that calls the old program fails because of each of these."""
+    """Yields each change that would break a script written for the old command line."""
     schemas = SchemaComparison(old, new)
     for command, before in old.items():
         now = new.get(command)
@@ -130,7 +130,7 @@ def _option_breaks(
 def _argument_breaks(
     command: str, old: list[Json], new: list[Json], schemas: SchemaComparison
 ) -> Iterator[str]:
-    """Arguments have a place, and no name that somebody types."""
+    """Compares arguments by position, because users never type their names."""
     before, now = ([one for one in side if not one["typed"]] for side in (old, new))
     for place, argument in enumerate(before):
         name = f"{command} {argument['name'].upper()}"

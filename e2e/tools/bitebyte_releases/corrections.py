@@ -10,7 +10,7 @@ CORRECTIONS: Final = Path(__file__).parents[2] / "releases" / "corrections.toml"
 
 @dataclass(frozen=True)
 class Correction:
-    """How the name of a break begins, and why it had to be."""
+    """An accepted breaking change: the prefix of its message, and the reason for it."""
 
     release: int | str
     broken: str
@@ -18,12 +18,12 @@ class Correction:
 
 
 def corrections() -> list[Correction]:
-    """All that are written down."""
+    """Reads all entries of `corrections.toml`."""
     found = tomllib.loads(CORRECTIONS.read_text("utf-8")).get("correction", [])
     return [Correction(one["release"], one["break"], one["reason"]) for one in found]
 
 
 def uncorrected(release: int | str, broken: set[str]) -> set[str]:
-    """Breaks of that release that nobody has given a reason for."""
+    """Returns the release's breaking changes that `corrections.toml` does not list."""
     known = tuple(one.broken for one in corrections() if str(one.release) == str(release))
     return {one for one in broken if not one.startswith(known)}

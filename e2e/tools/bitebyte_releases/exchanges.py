@@ -1,7 +1,7 @@
-"""What a program asked a release, written down so that later programs can be asked the same.
+"""Records HTTP requests to a release, so that they can be replayed against later versions.
 
-Ids, tokens and codes are others each time. Where a request holds one that an earlier answer told,
-the written request says where: `{3/token}` is the field `token` of the fourth answer.
+Ids, tokens and codes differ between runs. A recorded request therefore refers to the response
+that supplied the value: `{3/token}` is the field `token` of the fourth response.
 """
 
 import asyncio
@@ -20,53 +20,53 @@ _ID: Final = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _SECRETS: Final = frozenset({"token", "code", "secret"})
 _REFERENCE: Final = re.compile(r"\{(\d+)/([^}]+)\}")
 ONE_TIME_CODE: Final = "one-time code of "
-"""With a secret behind it, in the field `code` of a body: what an authenticator shows then."""
+"""In a body's `code` field, this prefix and a secret are replaced with the current TOTP code."""
 
 
 class Exchange(msgspec.Struct, kw_only=True, omit_defaults=True):
-    """A request and its answer."""
+    """A recorded request and its response."""
 
     method: str
     path: str
     headers: dict[str, str] = {}
     body: Any = None
-    """JSON; a text or picture, byte for character, where the headers have a content type."""
+    """The JSON body. If the headers have a Content-Type, it is raw bytes decoded as Latin-1."""
     until: dict[str, Any] = {}
-    """The request is repeated until the answer has these fields."""
+    """The request is repeated until the response has these field values."""
     passed_s: int = 1
-    """Time that passed before it."""
+    """The seconds by which the clock advances before the request."""
     status: int = 0
     answer: Any = None
 
 
 class Caller:
-    """Asks and writes down, or asks again what was written down."""
+    """Sends and records requests, or replays recorded ones."""
 
     def __init__(self, client: httpx.AsyncClient, pass_time: Callable[[int], int]) -> None:
-        """`pass_time` moves the clock of the program that is asked by seconds, and says what it
-        shows then, in milliseconds."""
+        """`pass_time` advances the server's clock by some seconds and returns the new time in
+        milliseconds."""
         self._client = client
         self._pass_time = pass_time
         self.answers: list[Any] = []
-        """To what was asked again."""
+        """The response bodies of the replayed requests."""
         self._references: dict[str, str] = {}
         self._given: dict[str, str] = {}
         self.exchanges: list[Exchange] = []
 
     def know(self, name: str, value: str) -> None:
-        """A value of this run, such as an address: `{name}` stands for it in what is written."""
+        """Registers a value of this run, such as a URL, that is recorded as `{name}`."""
         self._references[value] = f"{{{name}}}"
         self._given[f"{{{name}}}"] = value
 
-    def told(self, before: str, field: str) -> str:
-        """A path that ends with a number which the last answer told."""
-        told = f"{before}{self.exchanges[-1].answer[field]}"
-        self._references[told] = f"{before}{{{len(self.exchanges) - 1}/{field}}}"
-        return told
+    def path_with_last_field(self, before: str, field: str) -> str:
+        """Appends a field of the last response to a path, and records it as a reference."""
+        path = f"{before}{self.exchanges[-1].answer[field]}"
+        self._references[path] = f"{before}{{{len(self.exchanges) - 1}/{field}}}"
+        return path
 
     async def ask(self, method: str, path: str, body: Any = None, **more: Any) -> Any:
-        """The answer's body. `more`: what else an Exchange has; `token`, of who asks; `status`, if
-        the answer shall not be a success."""
+        """Sends and records a request, and returns the response body. `more` takes other
+        Exchange fields, the caller's `token`, and the expected `status` if it is an error."""
         wanted = more.pop("status", 0)
         if token := more.pop("token", ""):
             more["headers"] = more.get("headers", {}) | {"Authorization": f"Bearer {token}"}
@@ -85,7 +85,7 @@ class Caller:
         return written.answer
 
     async def ask_again(self, written: Exchange) -> httpx.Response:
-        """The answer of today's program to the same request."""
+        """Replays a recorded request against the current program."""
         text = msgspec.json.encode(written).decode()
         for name, value in self._given.items():
             text = text.replace(name, value)
@@ -131,7 +131,7 @@ class Caller:
 
 
 def leaves(value: Any, place: str = "") -> Iterator[tuple[str, str]]:
-    """All texts in a JSON value, with the way to each."""
+    """Yields every string in a JSON value with its path."""
     if isinstance(value, str):
         yield place, value
     elif isinstance(value, dict | list):
@@ -141,7 +141,7 @@ def leaves(value: Any, place: str = "") -> Iterator[tuple[str, str]]:
 
 
 def missing(place: str, old: Any, new: Any) -> set[str]:
-    """Where a reader of the old answer finds nothing in the new one, or another type."""
+    """Lists the fields of the old response that are missing or have another type in the new one."""
     if old is None:
         return set()
     if type(old) is not type(new):
@@ -160,7 +160,7 @@ def missing(place: str, old: Any, new: Any) -> set[str]:
 
 
 def changed(place: str, old: Any, new: Any) -> set[str]:
-    """Where the new answer says something else. What is new in it says nothing else."""
+    """Lists the values that differ between two responses. Added fields are ignored."""
     if isinstance(old, dict) and isinstance(new, dict):
         return {
             line

@@ -22,7 +22,7 @@ _BAR: Final = {"name": "Annex", "slug": "annex", "currency": "EUR", "timezone": 
 
 
 async def inject_faults(member: OpenMember, client: httpx.AsyncClient, clock: HandClock) -> None:
-    """At a bar of their own. The clock is left as it was."""
+    """Injects the faults at a separate bar, and restores the clock afterwards."""
     account = {"email": "mia@night-owl.example", "password": PASSWORD, "display_name": "Mia"}
     (await client.post("/api/v1/accounts", json=account | {"role": "merchant"})).raise_for_status()
     async with asyncio.timeout(DEADLINE_S):
@@ -48,13 +48,13 @@ async def _void_an_entry(member: OpenMember, client: httpx.AsyncClient) -> None:
 async def _reset_a_wrong_clock(
     member: OpenMember, client: httpx.AsyncClient, clock: HandClock
 ) -> None:
-    """The clock is so far ahead that the leader deletes the first session as expired."""
+    """Sets the clock so far ahead that the leader deletes a session as expired, then resets it."""
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     true_ms = clock.at_ms
     clock.at_ms += 2 * ACCOUNT_SESSION_KEPT_MS
     owner = await sign_in(client, "mia")
     bar = (await client.post("/api/v1/bars", json=_BAR, headers=owner)).raise_for_status().json()
-    # The leader proposes this only for what a member of release 2 has left behind.
+    # The leader proposes this command only to clean up after a member of release 2.
     command = RevokeLapsedAccess(id=bar["id"], actor_id="", at_ms=clock.at_ms, bar_id=bar["id"])
     await member.node.propose(command, timeout_s=DEADLINE_S)
     async with asyncio.timeout(DEADLINE_S):

@@ -1,4 +1,4 @@
-"""Compares two OpenAPI documents: what a client of the older one would miss."""
+"""Finds the breaking changes between two OpenAPI documents."""
 
 import re
 from collections.abc import Iterator
@@ -8,7 +8,7 @@ from bitebyte_releases.schemas import Json, SchemaComparison
 
 
 def http_api_breaks(old: Json, new: Json) -> Iterator[str]:
-    """A program that calls the old API fails or misreads because of each of these."""
+    """Yields each change that would make a client of the old API fail or misread a response."""
     schemas = SchemaComparison(old, new)
     paths_now = {_path_key(path): item for path, item in new["paths"].items()}
     for path, item in old["paths"].items():
@@ -20,7 +20,7 @@ def http_api_breaks(old: Json, new: Json) -> Iterator[str]:
                 continue
             yield from _parameter_breaks(name, operation, now, schemas)
             yield from _body_breaks(name, operation, now, schemas)
-            yield from _answer_breaks(name, (operation, old), (now, new), schemas)
+            yield from _response_breaks(name, (operation, old), (now, new), schemas)
             yield from _security_breaks(name, operation, now)
     schemes_now = new["components"].get("securitySchemes", {})
     for name, scheme in old["components"].get("securitySchemes", {}).items():
@@ -30,7 +30,7 @@ def http_api_breaks(old: Json, new: Json) -> Iterator[str]:
 
 
 def _path_key(path: str) -> str:
-    """Parameters of a path have a place, and no name that a client sends."""
+    """Removes the names of path parameters, because clients send them only by position."""
     return re.sub(r"\{[^}]*\}", "{}", path)
 
 
@@ -73,10 +73,10 @@ def _body_breaks(name: str, old: Json, new: Json, schemas: SchemaComparison) -> 
         yield from schemas.taken(f"{name}: body", content.get("schema", {}), schema_now)
 
 
-def _answer_breaks(
+def _response_breaks(
     name: str, old: tuple[Json, Json], new: tuple[Json, Json], schemas: SchemaComparison
 ) -> Iterator[str]:
-    """`old` and `new` are an operation and its document."""
+    """`old` and `new` are each a pair of an operation and its OpenAPI document."""
     answers_now = new[0]["responses"]
     for status, answer in old[0]["responses"].items():
         if status not in answers_now:
@@ -102,7 +102,7 @@ def _shared(answer: Json, document: Json) -> Json:
 
 
 def _security_breaks(name: str, old: Json, new: Json) -> Iterator[str]:
-    """Each way to sign in that was enough has to be enough."""
+    """Checks that every authentication method that was accepted is still accepted."""
     now: list[dict[str, Any]] = new.get("security") or [{}]
     for way in old.get("security") or [{}]:
         if not any(one.keys() <= way.keys() for one in now):

@@ -1,4 +1,4 @@
-"""Charts and the CRD: what a values file or a manifest of an older release would be refused for."""
+"""Finds chart and CRD changes that would break an older release's values file or manifest."""
 
 from collections.abc import Iterator
 from typing import Any, Final
@@ -10,14 +10,14 @@ OWN_IN_EACH_RELEASE: Final = frozenset({"tag"})
 
 
 def chart_breaks(chart: str, old: Json, new: Json) -> Iterator[str]:
-    """`old` and `new` have the chart's `values` and their `schema`."""
+    """Yields a chart's breaking changes. `old` and `new` hold its `values` and `schema`."""
     schemas = SchemaComparison(old["schema"], new["schema"])
     yield from schemas.taken(chart, old["schema"], new["schema"])
     yield from _default_breaks(chart, old["values"], new["values"])
 
 
 def _default_breaks(place: str, old: Any, new: Any) -> Iterator[str]:
-    """Whoever left a value out gets something else. A new key in a map is an addition."""
+    """Yields each changed default value. A new key in a map is not a breaking change."""
     if isinstance(old, dict) and isinstance(new, dict):
         for name, value in old.items():
             if name in new and name not in OWN_IN_EACH_RELEASE:
@@ -27,7 +27,7 @@ def _default_breaks(place: str, old: Any, new: Any) -> Iterator[str]:
 
 
 def crd_breaks(old: Json, new: Json) -> Iterator[str]:
-    """Both are CustomResourceDefinitions."""
+    """Yields the breaking changes between two CustomResourceDefinitions."""
     before, now = old["spec"], new["spec"]
     for key in ("group", "scope"):
         if before[key] != now[key]:
@@ -52,7 +52,7 @@ def _version_breaks(name: str, old: Json, new: Json) -> Iterator[str]:
     before, now = (one["schema"]["openAPIV3Schema"] for one in (old, new))
     schemas = SchemaComparison(before, now)
     status, status_now = (one["properties"]["status"] for one in (before, now))
-    # Written by users but for the status, which the operator writes and programs read.
+    # The status is output that programs read. All other fields are input that users write.
     yield from schemas.taken(name, _without_status(before), _without_status(now))
     yield from schemas.given(f"{name}.status", status, status_now)
 

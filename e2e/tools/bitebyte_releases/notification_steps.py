@@ -8,10 +8,10 @@ from bitebyte.service.notifications.push_keys import make_key_pair, to_text
 
 
 async def set_up_alerts(ask: Callable[..., Awaitable[Any]], providers_url: str) -> None:
-    """`ask` calls as an administrator. Nothing is left on, so a node that opens the recording
-    sends nothing."""
+    """Sets up and removes alert destinations, so that a node that opens the recording sends
+    nothing. `ask` must call as an administrator."""
     server = {"host": "127.0.0.1", "sender": "bar@example.org", "site_url": providers_url}
-    with socket.socket() as closed:  # it does not listen, so the test records an error
+    with socket.socket() as closed:  # nothing listens here, so the test mail records an error
         closed.bind(("127.0.0.1", 0))
         await ask("PUT", "/api/v1/admin/mail", server | {"port": closed.getsockname()[1]})
         await ask("POST", "/api/v1/admin/mail/test")

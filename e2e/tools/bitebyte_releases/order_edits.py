@@ -1,11 +1,11 @@
-"""The part of the evening in which an order on a tab is edited, and a card refunded in cash."""
+"""The scenario steps that edit an order on a tab and refund a card payment in cash."""
 
 from collections.abc import Awaitable, Callable
 from typing import Any
 
 
 async def edit_and_refund(ask: Callable[..., Awaitable[Any]], bar: str, order: Any) -> None:
-    """`order` has three of one drink, and is on a tab."""
+    """`order` must be on a tab and have three of the same drink."""
 
     async def post(path: str, key: str, **body: Any) -> Any:
         return await ask("POST", path, body, headers={"Idempotency-Key": key, "If-Match": "*"})

@@ -1,4 +1,4 @@
-"""The part of the evening in which the owner restricts ordering and a password is forgotten."""
+"""The scenario steps for ordering rules, ingredient merges and password resets."""
 
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -7,7 +7,8 @@ Ask = Callable[..., Awaitable[Any]]
 
 
 async def restrict_ordering(ask: Ask, bar: str, customer_token: str) -> None:
-    """Leaves a cap that refuses no later order, and a former time zone with the same clock."""
+    """Leaves an order limit that no later order reaches, and a former time zone with the same
+    offset."""
     await ask("PATCH", bar, {"timezone": "Europe/Paris"})
     for kind in ("home", "venue"):
         await ask("PATCH", bar, {"kind": kind, "is_listed": kind == "venue"})
@@ -30,5 +31,5 @@ async def tidy_ingredients(ask: Ask, bar: str) -> None:
 
 
 async def grant_reset(ask: Ask, email: str) -> None:
-    """Leaves an unused link."""
+    """Creates a password reset link and leaves it unused."""
     await ask("POST", "/admin/v1/site/password-reset-links", {"email": email}, token="")

@@ -1,4 +1,4 @@
-"""Whether a regular expression still accepts what another one did, by trying."""
+"""Checks by random search whether a regular expression still accepts what an older one did."""
 
 import re
 from typing import Final
@@ -8,7 +8,7 @@ from hypothesis.errors import NoSuchExample
 from hypothesis.strategies import characters, from_regex, one_of, text
 
 EXAMPLES_MAX: Final = 300
-"""Each takes microseconds. What differs in one character class or length shows within a few."""
+"""An example takes microseconds, and a changed character class or length shows within a few."""
 
 _SEARCH: Final = settings(
     max_examples=EXAMPLES_MAX,
@@ -22,12 +22,14 @@ _ASCII: Final = characters(min_codepoint=0x20, max_codepoint=0x7E)
 
 
 def is_narrower(new_pattern: str, old_pattern: str) -> bool:
-    """Whether the new pattern was seen to refuse a text that the old one accepts.
+    """Returns True if it finds a string that the old pattern accepts and the new one rejects.
 
     An empty old pattern accepts everything.
     """
     new = re.compile(_whole(new_pattern))
-    longest = re.sub(r"\{\d+,(\d+)\}", r"{\1}", old_pattern)  # seldom met by chance
+    longest = re.sub(
+        r"\{\d+,(\d+)\}", r"{\1}", old_pattern
+    )  # random search rarely hits the maximum
     accepted = (
         one_of(*(from_regex(_whole(one), alphabet=_ASCII) for one in (old_pattern, longest)))
         if old_pattern
@@ -41,5 +43,5 @@ def is_narrower(new_pattern: str, old_pattern: str) -> bool:
 
 
 def _whole(pattern: str) -> str:
-    """In JSON schemas `$` is the end. In Python a line break may follow it."""
+    """Replaces `$` with a strict end anchor, since Python's `$` also matches before a newline."""
     return re.sub(r"(?<!\\)\$", r"\\Z", pattern)

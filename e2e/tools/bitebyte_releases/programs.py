@@ -1,5 +1,4 @@
-"""All that programs are written against, as data: of a release from its files, of today's program
-from itself."""
+"""Loads the public interfaces as data, from a release's recording or from the current code."""
 
 import json
 from collections.abc import Iterator
@@ -28,17 +27,17 @@ from bitebyte_releases.schemas import Json
 REPOSITORY: Final = Path(bitebyte.__file__).parents[2]
 """The checkout of the installed program, which may be older than this tool."""
 RELEASES: Final = Path(__file__).parents[2] / "releases"
-"""A folder for each release, by its number."""
+"""The directory with one folder per release, named by its number."""
 CRDS: Final = "charts/bitebyte-operator/files/*-crd.yaml"
 CHARTS: Final = ("bitebyte", "bitebyte-operator")
 
 
 @dataclass(frozen=True)
 class Programs:
-    """What a program can rely on.
+    """The public interfaces that other programs can rely on.
 
-    `problems` are the codes of errors with their status; `metrics` have a type and the names of
-    their labels.
+    `problems` maps error codes to HTTP statuses. `metrics` holds each metric's type and label
+    names.
     """
 
     http_api: Json
@@ -48,7 +47,7 @@ class Programs:
     problems: Json
     metrics: Json
     other_crds: dict[str, Json] = field(default_factory=dict[str, Json])
-    """All but BarCluster, by kind. Release 1 had none."""
+    """The CRDs other than BarCluster, by kind. Release 1 had none."""
 
 
 def release_folders() -> list[Path]:
@@ -64,7 +63,7 @@ def release_id(folder: Path) -> str:
 
 
 def today() -> Programs:
-    """Of the checked-out program."""
+    """Describes the interfaces of the checked-out code."""
     documents = (yaml.safe_load(path.read_text("utf-8")) for path in REPOSITORY.glob(CRDS))
     crds = {crd["spec"]["names"]["kind"]: crd for crd in documents}
     return Programs(
@@ -92,7 +91,7 @@ def keep(programs: Programs, folder: Path) -> None:
 
 
 def kept(folder: Path) -> Programs:
-    """What `keep` wrote."""
+    """Reads the release files that `keep` wrote."""
     files = {
         name: folder / f"{name.replace('_', '-')}.json" for name in Programs.__dataclass_fields__
     }
@@ -102,7 +101,7 @@ def kept(folder: Path) -> Programs:
 
 
 def breaks(old: Programs, new: Programs) -> set[str]:
-    """By name, all that a program written against `old` would miss in `new`."""
+    """Returns a message for each breaking change from `old` to `new`."""
     return set(_breaks(old, new))
 
 

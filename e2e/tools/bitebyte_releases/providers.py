@@ -1,4 +1,4 @@
-"""A payment provider and a push service on loopback, for the recorded evening."""
+"""A fake payment provider and push service on loopback, for the recorded scenario."""
 
 import json
 import threading
@@ -28,7 +28,7 @@ class _Handler(BaseHTTPRequestHandler):
 
 @contextmanager
 def providers() -> Generator[str]:
-    """Yields the URL of both."""
+    """Starts the fake server for both services and yields its URL."""
     with ThreadingHTTPServer(("127.0.0.1", 0), _Handler) as server:
         thread = threading.Thread(target=server.serve_forever, args=(0.05,), daemon=True)
         thread.start()

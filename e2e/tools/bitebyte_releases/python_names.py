@@ -26,7 +26,7 @@ def released_sources(folder: Path, archive_name: str = "program.tar.xz") -> dict
 
 
 def lost_names(module_name: str, source: bytes) -> Iterator[str]:
-    """Each class, function, method, field or argument of `source` that is gone."""
+    """Yields each class, function, method, field or argument of `source` that no longer exists."""
     try:
         module = importlib.import_module(module_name)
     except ModuleNotFoundError:

@@ -1,4 +1,4 @@
-"""The recorded evening at the register."""
+"""The register steps of the recorded scenario."""
 
 from collections.abc import Awaitable, Callable
 from typing import Any
@@ -7,9 +7,9 @@ from typing import Any
 async def work_the_register(
     ask: Callable[..., Awaitable[Any]], bar: str, bartender: str, password: str
 ) -> None:
-    """The bartender takes over the owner's tablet by PIN and sells a favourite for cash. The owner
-    undoes one sale and swaps another. `ask` is the owner's, `bar` the bar's path and `bartender` a
-    token."""
+    """The bartender takes over the owner's tablet by PIN and sells a favourite for cash. The
+    owner undoes one sale and swaps another. `ask` calls as the owner, `bar` is the bar's path
+    and `bartender` is a token."""
     own_pin = {"current_password": password, "pin": "2580"}
     await ask("PUT", f"{bar}/register/pin", own_pin, token=bartender)
     account_id = (await ask("GET", "/api/v1/me", token=bartender))["id"]
@@ -41,7 +41,7 @@ async def work_the_register(
     await ask("POST", f"{bar}/sales", pour, headers={"Idempotency-Key": "pour-1"})
     await ask("PATCH", f"{bar}/party-plan", {"is_menu_on": False})
 
-    # An even swap of a paid drink, which is set off.
+    # A paid drink is swapped for one of the same price, so the refund and the charge cancel out.
     queued = sale | {"is_served": False}
     paid = await ask("POST", f"{bar}/sales", queued, headers={"Idempotency-Key": "sale-3"})
     swap = {"changes": [{"line": 0, "action": "swap", "replacement": ticket["lines"][0]}]}

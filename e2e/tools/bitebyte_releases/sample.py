@@ -1,4 +1,4 @@
-"""What a release has stored, and what it said of it: made by the release, read by all later ones.
+"""Records and reads a release's sample data, which every later release must still open.
 
 store.sql.xz      the database of a member, with the end of its log not yet in its tables
 snapshot.xz       the state, as this member sends it to one that joins
@@ -60,18 +60,18 @@ from bitebyte_releases.store import (
 )
 
 BEGIN_MS: Final = 1_797_613_200_000
-"""Friday, 2026-12-18, 18:00 in Berlin."""
+"""The scenario starts on Friday, 2026-12-18, at 18:00 in Berlin."""
 FLUSH_INTERVAL_S: Final = 20.0
-"""So that the last orders are in the log and not yet in the tables when the database is written."""
+"""The interval is long, so that the last orders are only in the log when the database is dumped."""
 _KEY: Final = SealingKey(bytes(range(32)))
 _KEY_UNUSED: Final = format_keys(SealingKeys((_KEY,))).decode()
 _KEY_IN_USE: Final = format_keys(SealingKeys((_KEY,), _KEY)).decode()
 _COMMAND_TAG: Final = re.compile(rb"\xa1c[\xa0-\xbf]([a-z_]+)")
-"""In msgpack: the key `c`, and a short text."""
+"""Matches a command's tag in msgpack: the key `c` followed by a short string."""
 
 
 class Kinds(msgspec.Struct, frozen=True):
-    """By their names in the store."""
+    """Sets of entity, command and event kinds, by their stored names."""
 
     entities: frozenset[str]
     commands: frozenset[str]
@@ -79,29 +79,29 @@ class Kinds(msgspec.Struct, frozen=True):
 
 
 class Snapshot(msgspec.Struct, frozen=True):
-    """A snapshot as it is sent."""
+    """A snapshot in the form in which it is sent to a joining member."""
 
     meta: SnapshotMeta
     pieces: tuple[bytes, ...]
 
 
 class Sample(msgspec.Struct, frozen=True):
-    """The evening, as programs saw it."""
+    """The contents of `sample.json`: everything that clients saw during the scenario."""
 
     known: Kinds
     """All kinds that the release knows."""
     begin_ms: int
     end_ms: int
-    """By the clock of the evening."""
+    """The end of the scenario on its simulated clock."""
     exchanges: tuple[Exchange, ...]
     webhooks: dict[str, Any]
-    """A body for each kind of event."""
+    """One webhook body for each kind of event."""
     state_hashes: dict[int, str]
-    """By index."""
+    """The state hash at each log index."""
     answers: dict[str, Any]
-    """What `evening.look` was told afterwards."""
+    """The responses that `scenario.look` got after the scenario."""
     level: int = 2
-    """Up to which its members read commands. The first release did not write it down."""
+    """The highest command level that the release reads. Release 1 did not record it."""
     sealing_keys: str = ""
     """The key file that decrypts its secrets."""
     burst_orders: dict[str, Any] = {}
@@ -109,7 +109,7 @@ class Sample(msgspec.Struct, frozen=True):
 
 
 def known_kinds() -> Kinds:
-    """Of the checked-out program."""
+    """Returns the kinds that the checked-out code defines."""
     domain = REPOSITORY / "app" / "bitebyte" / "domain"
     source = "".join(path.read_text("utf-8") for path in domain.rglob("*.py"))
     emitted = re.findall(r"changes\.emit\(\s*\"([a-z._]+)\"", source)
@@ -121,14 +121,14 @@ def known_kinds() -> Kinds:
 
 
 def sample_folders() -> list[Path]:
-    """Of all releases, and of the formats that came between them, oldest first."""
+    """Returns the sample folders of all releases and unreleased levels, oldest first."""
     folders = [path.parent for path in RELEASES.glob("*/sample.json")]
     return sorted(folders, key=lambda folder: (read_sample(folder).level, folder.name.isdigit()))
 
 
 def lacking(known: Kinds, stored: Kinds, folder: Path) -> list[str]:
-    """The known kinds that the sample in `folder` should hold and does not. A command that an
-    older sample holds may have been superseded."""
+    """Returns the known kinds that are missing from the sample in `folder`. A command in an
+    older sample is exempt, because it may have been superseded."""
     older = takewhile(lambda other: other != folder, sample_folders())
     recorded = {name for other in older for name in read_sample(other).known.commands}
     return sorted(
@@ -139,13 +139,13 @@ def lacking(known: Kinds, stored: Kinds, folder: Path) -> list[str]:
 
 
 async def stored_kinds(dsn: str) -> Kinds:
-    """Of what lies in a database."""
+    """Returns the kinds that occur in a database."""
     connection = await asyncpg.connect(dsn)
     try:
         commands = await stored_commands(connection)
         applied = await connection.fetch("SELECT * FROM applied_entry")
         tables = await connection.fetch("SELECT tablename FROM pg_tables")
-        there = {name for (name,) in tables}  # others come with the migrations of later programs
+        there = {name for (name,) in tables}  # later migrations add the other tables
         filled = {
             kind
             for kind, table in TABLES.items()
@@ -175,7 +175,7 @@ async def stored_commands(connection: asyncpg.Connection) -> dict[int, str]:
 
 
 async def keep_sample(folder: Path) -> None:
-    """Plays the evening with the checked-out program and writes the files."""
+    """Runs the scenario on the checked-out code and writes the sample files."""
     with (
         tempfile.TemporaryDirectory() as scratch,
         receiving(unanswered=0) as receiver,
@@ -265,17 +265,17 @@ async def _back_up_under_load(
 
 
 def read_sample(folder: Path) -> Sample:
-    """What the release was asked and said."""
+    """Reads a release's `sample.json`."""
     return msgspec.json.decode((folder / "sample.json").read_bytes(), type=Sample)
 
 
 def read_store(folder: Path) -> str:
-    """The database as SQL."""
+    """Reads a release's database dump as SQL."""
     return lzma.decompress((folder / "store.sql.xz").read_bytes()).decode()
 
 
 def read_snapshot(folder: Path) -> Snapshot:
-    """The state as it is sent."""
+    """Reads a release's recorded snapshot."""
     return msgspec.msgpack.decode(
         lzma.decompress((folder / "snapshot.xz").read_bytes()), type=Snapshot
     )

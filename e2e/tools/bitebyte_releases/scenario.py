@@ -20,7 +20,7 @@ from bitebyte_releases.register_steps import work_the_register
 BAR: Final = "/api/v1/bars/night-owl"
 BUSY_BAR: Final = "/api/v1/bars/corner"
 PASSWORD: Final = "stirred-not-shaken-71"
-"""Of everybody in the evening."""
+"""The password of every account in the scenario."""
 HOUR_S: Final = 3600
 MENU: Final = """section,product,description,price,ingredient,amount,unit
 Sours,Gimlet,Short and sharp.,9.50,Gin,60,ml
@@ -31,22 +31,22 @@ Long,Highball,,8.00,Whisky,40,ml
 
 
 class Scenario:
-    """Who is there, and what they do."""
+    """The scenario's accounts and steps."""
 
     def __init__(self, caller: Caller, receiver_url: str, providers_url: str) -> None:
-        """`receiver_url` takes what webhooks send, `providers_url` payments and push messages."""
+        """`receiver_url` receives webhooks. `providers_url` receives payments and pushes."""
         self._providers_url = providers_url
         self._caller = caller
         self._receiver_url = receiver_url
         self._keys = 0
         self.owner = self.partner = self.bartender = self.guest = self.regular = ""
-        """Their tokens."""
+        """The session tokens of the scenario's accounts."""
         self.ingredients: dict[str, str] = {}
         self.products: dict[str, str] = {}
 
     async def play(self) -> None:
-        """From the first account to the last order."""
-        await self._arrive()
+        """Runs every step, from the first sign-up to the last order."""
+        await self._create_accounts()
         await self._open()
         await administer(self.ask, self.partner, PASSWORD)
         await set_up_alerts(self.ask, self._providers_url)
@@ -55,7 +55,7 @@ class Scenario:
         await self._menu()
         await self._orders()
         await self._tables()
-        await self._count()
+        await self._stocktake()
         await self._batches()
         await self._branding()
         await self._menu_editing()
@@ -66,18 +66,18 @@ class Scenario:
         await self._tabs()
         await work_the_register(self.ask, BAR, self.bartender, PASSWORD)
         await edit_and_refund(self.ask, BAR, await self.order("Gin & Tonic", 3))
-        await self._look_after_accounts()
+        await self._account_security()
         await restrict_ordering(self.ask, BAR, self.guest)
         await grant_reset(self.ask, "ada@night-owl.example")
         await self._members()
         await self._last_orders()
 
     async def ask(self, method: str, path: str, body: Any = None, **more: Any) -> Any:
-        """By the owner, unless said otherwise."""
+        """Sends a request as the owner, unless `more` has another `token`."""
         return await self._caller.ask(method, path, body, **{"token": self.owner} | more)
 
     async def order(self, name: str, quantity: int = 1, **more: Any) -> Any:
-        """Of one drink."""
+        """Orders one kind of drink, as the guest by default."""
         self._keys += 1
         return await self.ask(
             "POST",
@@ -88,7 +88,7 @@ class Scenario:
         )
 
     async def move(self, order: Any, *path: str, **body: Any) -> None:
-        """From one status to the next."""
+        """Moves the order through the statuses in `path`."""
         for version, to in enumerate(path, order["version"]):
             await self.ask(
                 "POST",
@@ -104,7 +104,7 @@ class Scenario:
         session = await self.ask("POST", "/api/v1/session", account, token="")
         return session["token"]
 
-    async def _arrive(self) -> None:
+    async def _create_accounts(self) -> None:
         self.owner = await self._sign_up("Olga", "merchant")
         self.partner = await self._sign_up("Pedro", "merchant")
         self.bartender = await self._sign_up("Bea", "customer")
@@ -161,7 +161,7 @@ class Scenario:
         brine = {"abv_permille": 0, "allergens": ["sulphites"]}
         await self.ask("PUT", f"/api/v1/ingredients/{self.ingredients['Olive']}/contents", brine)
 
-    def _takes(self, name: str, amount: str, **more: Any) -> Any:
+    def _recipe_line(self, name: str, amount: str, **more: Any) -> Any:
         return {"ingredient_id": self.ingredients[name], "amount": amount, "unit": "ml"} | more
 
     async def _menu(self) -> None:
@@ -171,16 +171,19 @@ class Scenario:
             "hours": [{"days": ["fri"], "from": "17:00", "until": "02:00"}],
             "translations": [{"locale": "zh-CN", "name": "马提尼"}],
         }  # fmt: skip
-        tonic, vermouth = self._takes("Tonic", "150"), self._takes("Vermouth", "10", optional=True)
+        tonic, vermouth = (
+            self._recipe_line("Tonic", "150"),
+            self._recipe_line("Vermouth", "10", optional=True),
+        )
         for name, section, price_minor, recipe, more in (
-            ("Martini", "Short", 1200, [self._takes("Gin", "60"), vermouth], details),
-            ("Gin & Tonic", "Long", 900, [self._takes("Gin", "50"), tonic], {}),
+            ("Martini", "Short", 1200, [self._recipe_line("Gin", "60"), vermouth], details),
+            ("Gin & Tonic", "Long", 900, [self._recipe_line("Gin", "50"), tonic], {}),
         ):
             drink = {"name": name, "section": section, "price_minor": price_minor}
             made = await self.ask("POST", f"{BAR}/products", drink | {"recipe": recipe} | more)
             self.products[name] = made["id"]
         martini = f"/api/v1/products/{self.products['Martini']}"
-        await self.ask("PATCH", martini, {"recipe": [self._takes("Gin", "55"), vermouth]})
+        await self.ask("PATCH", martini, {"recipe": [self._recipe_line("Gin", "55"), vermouth]})
         await self._upload_picture(f"{martini}/image")
         csv = {"Content-Type": "text/csv"}
         uploaded = await self.ask("POST", f"{BAR}/menu-imports", MENU, headers=csv)
@@ -223,7 +226,7 @@ class Scenario:
         pisco = await self.ask("POST", f"{BAR}/ingredients", untracked)
         for level in ({"packs": "1"}, {"correction": "empty"}, {"correction": "new_bottle"}):
             await self.ask("POST", f"/api/v1/ingredients/{pisco['id']}/level", level)
-        # The 18 Martinis are short of gin until the last of these.
+        # The order of 18 Martinis is short of gin until the last of these levels.
         for level in ({"packs": "0.25"}, {"correction": "some_left"}, {"packs": "4"}):
             await self.ask("POST", f"/api/v1/ingredients/{self.ingredients['Gin']}/level", level)
         await self.ask("PATCH", f"/api/v1/ingredients/{pisco['id']}", {"default_threshold": True})
@@ -245,14 +248,15 @@ class Scenario:
         await self.ask("DELETE", f"{BAR}/tables/{window['id']}/party")
         await self.ask("POST", f"{BAR}/tables", {"name": "Patio", "code_kind": "permanent"})
 
-    async def _count(self) -> None:
+    async def _stocktake(self) -> None:
         counted = await self.ask("POST", f"{BAR}/stocktakes")
         path = f"/api/v1/stocktakes/{counted['id']}"
         vermouth = {"ingredient_id": self.ingredients["Vermouth"], "amount": "640", "unit": "ml"}
         mistake = vermouth | {"amount": "1400", "cost_minor": 5600}
         key = {"Idempotency-Key": "mistaken-delivery"}
         delivery = await self.ask("POST", f"{BAR}/deliveries", {"lines": [mistake]}, headers=key)
-        # In the delivery's millisecond, so that the sample has a `LedgerTie`.
+        # The count is in the same millisecond as the delivery, so that the sample has a
+        # `LedgerTie`.
         await self.ask("POST", f"{path}/counts", {"counts": [vermouth]}, passed_s=0)
         rough = vermouth | {"amount": "630", "precision_base": 70_000}
         await self.ask("POST", f"{path}/counts", {"counts": [rough]})
@@ -263,11 +267,14 @@ class Scenario:
         for name in ("Honey", "Honey syrup", "Cordial"):
             body = {"name": name, "unit": "ml", "tracking": "exact"}
             self.ingredients[name] = (await self.ask("POST", f"{BAR}/ingredients", body))["id"]
-        honey = self._takes("Honey", "1000", cost_minor=900)
+        honey = self._recipe_line("Honey", "1000", cost_minor=900)
         await self._post_once("deliveries", lines=[honey], note="Market")
         alias = {"name": "Miel", "ingredient_id": self.ingredients["Honey"]}
         await self.ask("PUT", f"{BAR}/ingredient-aliases", alias)
-        recipe = {"makes": {"amount": "500", "unit": "ml"}, "lines": [self._takes("Honey", "250")]}
+        recipe = {
+            "makes": {"amount": "500", "unit": "ml"},
+            "lines": [self._recipe_line("Honey", "250")],
+        }
         syrup, cordial = (
             f"/api/v1/ingredients/{self.ingredients[name]}" for name in ("Honey syrup", "Cordial")
         )
@@ -276,7 +283,7 @@ class Scenario:
         await self.ask("DELETE", f"{cordial}/batch-recipe")
         key = {"Idempotency-Key": "batch-1"}
         await self.ask("POST", f"{syrup}/batches", {"batches": "1"}, headers=key)
-        thinner = {**recipe, "lines": [self._takes("Honey", "200")]}
+        thinner = {**recipe, "lines": [self._recipe_line("Honey", "200")]}
         await self.ask("PUT", f"{syrup}/batch-recipe", thinner)
 
     async def _upload_picture(self, path: str) -> None:
@@ -403,7 +410,7 @@ class Scenario:
         await self.ask("POST", f"{BAR}/payment-links/{link['id']}/check", until={"status": "paid"})
         await self._post_once("till/reports", number=1, counted_minor=10_200)
 
-    async def _look_after_accounts(self) -> None:
+    async def _account_security(self) -> None:
         await self.ask("GET", "/api/v1/me", passed_s=2 * HOUR_S)
         gone = await self._sign_up("Dora", "customer")
         password = {"current_password": PASSWORD}
@@ -422,18 +429,18 @@ class Scenario:
         await self.ask("POST", path, password, token=self.partner)
 
     async def _members(self) -> None:
-        """A learner that never comes is described, meant to vote, and removed."""
+        """Adds, promotes and removes a learner that never connects, then verifies the state."""
         members = "/admin/v1/members"
         learner = {"id": "99", "name": "node-2", "peer_address": "127.0.0.1:1"}
         await self.ask("POST", members, learner | {"wants_vote": False}, token="")
         await self.ask("POST", f"{members}/99/promote", token="")
         await self.ask("DELETE", f"{members}/99", token="")
         await self.ask("POST", "/admin/v1/verify", token="")
-        path = self._caller.told("/admin/v1/verify/", "index")
+        path = self._caller.path_with_last_field("/admin/v1/verify/", "index")
         await self.ask("GET", path, token="", until={"is_equal": True})
 
     async def _last_orders(self) -> None:
-        """Nothing happens by itself any more."""
+        """Waits for open orders to expire, turns the webhook off and places the last orders."""
         (webhook,) = (await self.ask("GET", f"{BAR}/webhooks"))["items"]
         await self.ask("GET", f"{BAR}/orders?status=placed", until={"items": []})
         await self.ask("PATCH", f"{BAR}/webhooks/{webhook['id']}", {"is_on": False})
@@ -460,7 +467,7 @@ LOOKS: Final = {
         f"{BAR}/my-tabs",
     ),
 }  # fmt: skip
-"""What people are shown afterwards, by who they are."""
+"""The paths that are read after the scenario, by account name."""
 
 
 async def sign_in(client: httpx.AsyncClient, name: str) -> dict[str, str]:
@@ -471,7 +478,7 @@ async def sign_in(client: httpx.AsyncClient, name: str) -> dict[str, str]:
 
 
 async def look(client: httpx.AsyncClient) -> dict[str, Any]:
-    """Everything in LOOKS, and each thing that has a page of its own."""
+    """Reads every path in LOOKS, and the detail page of each listed item."""
     seen: dict[str, Any] = {}
     for name, paths in LOOKS.items():
         headers = await sign_in(client, name)
@@ -486,7 +493,7 @@ async def look(client: httpx.AsyncClient) -> dict[str, Any]:
 
 
 def _pages(path: str, body: Any) -> Iterator[str]:
-    """Of what a list holds."""
+    """Yields the detail paths of the items in a list response."""
     of = path.rpartition("/")[2]
     if of in ("orders", "ingredients", "products", "stocktakes"):
         yield from (f"/api/v1/{of}/{one['id']}" for one in body["items"])

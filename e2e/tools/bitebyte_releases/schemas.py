@@ -1,9 +1,8 @@
-"""Compares two JSON schemas as a program sees them that was written against the older one.
+"""Finds the changes between two JSON schemas that break a program written for the older one.
 
-There are two directions. What is *taken* (requests, options, chart values) may only become more:
-all that was accepted has to be accepted. What is *given* (answers, status) may only become more
-certain: a field that was read is there, and has a type that its reader expects. An answer may have
-new fields, and new values of an enum.
+Input (`taken`: requests, options, chart values) must still accept everything that it accepted.
+Output (`given`: responses, status) must keep every field, with a type that its reader expects.
+Output may gain fields and enum values.
 """
 
 from collections.abc import Iterator
@@ -36,7 +35,7 @@ ANYTHING: Final = "anything"
 
 
 class SchemaComparison:
-    """Two documents, into which references of their schemas point."""
+    """Compares schemas, resolving their `$ref`s in an old and a new document."""
 
     def __init__(self, old_document: Json, new_document: Json) -> None:
         self._old_document = old_document
@@ -44,21 +43,21 @@ class SchemaComparison:
         self._known: dict[tuple[Direction, str, str], Breaks] = {}
 
     def taken(self, place: str, old: Json, new: Json) -> Breaks:
-        """Why something that the old schema accepts would be refused, or mean something else."""
+        """Lists the input that the old schema accepts and the new one rejects or reinterprets."""
         return self._compare("taken", place, old, new)
 
     def given(self, place: str, old: Json, new: Json) -> Breaks:
-        """Why a reader of the old schema would miss or misread something."""
+        """Lists the output changes that a reader of the old schema would miss or misread."""
         return self._compare("given", place, old, new)
 
     def _compare(self, direction: Direction, place: str, old: Json, new: Json) -> Breaks:
-        """A schema with a name is compared once for each direction, and told by that name."""
+        """Compares a named schema only once per direction, and reports it under its name."""
         compare = self._taken if direction == "taken" else self._given
         if "$ref" not in old or "$ref" not in new:
             return compare(place, old, new)
         pair = (direction, old["$ref"], new["$ref"])
         if pair not in self._known:
-            self._known[pair] = frozenset()  # it may hold itself
+            self._known[pair] = frozenset()  # stops recursion in a self-referencing schema
             self._known[pair] = compare(old["$ref"].rpartition("/")[2], old, new)
         return self._known[pair]
 
@@ -80,7 +79,7 @@ class SchemaComparison:
         return frozenset(found)
 
     def _taken_as(self, place: str, old: Json, new: Json) -> Breaks:
-        """Both have one type."""
+        """Compares two input schemas that each have exactly one type."""
         found = set(_narrowed(place, old, new))
         if "items" in old and "items" in new:
             found |= self._compare("taken", f"{place}[]", old["items"], new["items"])
@@ -135,7 +134,7 @@ class SchemaComparison:
 
 
 def alternatives(schema: Json, document: Json) -> Iterator[Json]:
-    """The schema as a choice of schemas, each with exactly one type."""
+    """Splits a schema into its alternatives, each with exactly one type."""
     whole = _resolved(schema, document)
     choice = whole.pop("anyOf", None) or whole.pop("oneOf", None)
     if choice:
@@ -155,7 +154,7 @@ def alternatives(schema: Json, document: Json) -> Iterator[Json]:
 
 
 def _resolved(schema: Json, document: Json) -> Json:
-    """Without references; parts that must all hold are put together."""
+    """Resolves `$ref` and merges the parts of `allOf`."""
     whole = dict(schema)
     while "$ref" in whole:
         target: Any = document
@@ -172,7 +171,7 @@ def _holds(wider: str, narrower: str) -> bool:
 
 
 def _narrowed(place: str, old: Json, new: Json) -> Iterator[str]:
-    """What the new schema refuses of the old one's values, fields and items apart."""
+    """Yields each tightened constraint. Properties and array items are compared elsewhere."""
     if "enum" in new and "enum" not in old:
         yield f"{place} takes only {new['enum']} now"
     elif "enum" in new:
@@ -187,7 +186,7 @@ def _narrowed(place: str, old: Json, new: Json) -> Iterator[str]:
     if pattern_now and pattern_now != pattern and is_narrower(pattern_now, pattern):
         yield f"{place} has to match {pattern_now}, and had to match {pattern or 'nothing'}"
     rules = {_words(one["rule"]) for one in old.get("x-kubernetes-validations", ())}
-    # An object of the old schema has none of the new fields, so it passes a rule that starts thus.
+    # An old object has none of the new fields, so it passes any rule that starts with such a guard.
     new_fields = new.get("properties", {}).keys() - old.get("properties", {}).keys()
     guards = tuple(f"!has(self.{name}) || " for name in new_fields)
     for one in new.get("x-kubernetes-validations", ()):
@@ -195,7 +194,8 @@ def _narrowed(place: str, old: Json, new: Json) -> Iterator[str]:
         if rule not in rules and not (rule.startswith(guards) and "?" not in rule):
             yield f"{place} has a new rule: {rule}"
     for name in sorted((old.keys() | new.keys()) - COMPARED_APART - WITHOUT_EFFECT):
-        # What only the old schema asks for was given up, unless it says how the server merges.
+        # Dropping a keyword only relaxes the schema, except for `x-` keywords, which control
+        # merging.
         if old.get(name) != new.get(name) and (name in new or name.startswith("x-")):
             yield f"{place} has {name} {new.get(name)!r}, and had {old.get(name)!r}"
 

@@ -1,5 +1,4 @@
-"""A member of the checked-out program in this process, on a clock that is moved by hand, and its
-database as a file."""
+"""Runs an in-process member on a manual clock, and dumps and restores its database."""
 
 import contextlib
 import subprocess
@@ -26,7 +25,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 CLUSTER_ID: Final = 4242
 OWNER_ID: Final = 17
-"""Of the only member."""
+"""The id of the cluster's only member."""
 IDENTITY: Final = Identity(CLUSTER_ID, OWNER_ID, "node-1")
 PROMPT: Final = RetryPolicy(look_every_s=0.05, record_every_s=0.1, retry_s_min=0.05)
 KEYS_FILE: Final = "sealing-keys"
@@ -34,20 +33,20 @@ ADMIN_PREFIX: Final = "/admin/"
 
 
 class HandClock:
-    """What the program takes for the time of day."""
+    """A manual clock that replaces the program's wall clock."""
 
     def __init__(self, at_ms: int) -> None:
         self.at_ms = at_ms
 
     def pass_time(self, seconds: int) -> int:
-        """Moves on, and says where to."""
+        """Advances the clock and returns the new time in milliseconds."""
         self.at_ms += seconds * 1000
         return self.at_ms
 
 
 @contextlib.contextmanager
 def clock_at(at_ms: int) -> Generator[HandClock]:
-    """Stands still in between, so that answers that depend on the time are the same each time."""
+    """Freezes the wall clock between steps, so that time-dependent responses are reproducible."""
     clock = HandClock(at_ms)
     with mock.patch.object(SystemClock, "now_ms", side_effect=lambda: clock.at_ms):
         yield clock
@@ -63,7 +62,7 @@ async def opened(
     identity: Identity = IDENTITY,
     ntfy_server: str = "off",
 ) -> AsyncGenerator[tuple[OpenMember, httpx.AsyncClient]]:
-    """The member, leading, and a client of its API and its admin API."""
+    """Starts a leading member, and yields it with a client for its public and admin APIs."""
     dsn_file = folder / "dsn"
     dsn_file.write_text(dsn)
     keys_file = folder / KEYS_FILE
@@ -105,12 +104,12 @@ async def opened(
 
 
 def dump(dsn: str) -> str:
-    """A database as SQL."""
+    """Dumps a database as SQL."""
     return _run("pg_dump", dsn, "--no-owner", "--no-privileges")
 
 
 async def restore(server: EmbeddedPostgres, database: str, dump: str) -> str:
-    """A new database with what the dump holds; its DSN."""
+    """Loads the dump into a new database and returns its DSN."""
     connection = await asyncpg.connect(server.dsn)
     try:
         await connection.execute(f'CREATE DATABASE "{database}" TEMPLATE template0')
@@ -122,7 +121,7 @@ async def restore(server: EmbeddedPostgres, database: str, dump: str) -> str:
 
 
 async def state_hashes(member: OpenMember) -> dict[int, str]:
-    """The state hash after each entry that is applied by now."""
+    """Returns the state hash after each entry that has been applied so far."""
     await member.node.progress.wait_flushed(member.node.applied_index, timeout_s=DEADLINE_S)
     hashes = await member.database.state.hashes(member.node.applied_index)
     return {index: state_hash.hex() for index, state_hash in hashes}

@@ -1,6 +1,6 @@
-"""What BiteByte is compared with: the same route on one PostgreSQL primary with two synchronous
-standbys (ANY 1), with FastAPI and asyncpg, written twice.
+"""Two baselines that implement the order route with FastAPI and asyncpg, on a PostgreSQL primary
+with two synchronous standbys (ANY 1).
 
-`obvious` is what a competent team writes first; `tuned` is what is left when every round trip and
-every lock that can go is gone. Both are filled with the same bars and answer the same requests.
+`obvious` is a competent first implementation. `tuned` removes every avoidable round trip and
+lock. Both hold the same bars and serve the same requests.
 """

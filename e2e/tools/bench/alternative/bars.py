@@ -1,4 +1,4 @@
-"""Fills an alternative's database: bars with menu and stock, and customers who are signed in."""
+"""Fills a baseline's database with bars, menus, stock and signed-in customers."""
 
 import hashlib
 import os
@@ -19,7 +19,7 @@ async def open_bar(
     accounts: int,
     ingredients: Sequence[IngredientPlan] = BAR_INGREDIENTS,
 ) -> Shop:
-    """One bar, and `accounts` customers."""
+    """Inserts one bar and `accounts` customers."""
     bar_id = uuid.uuid4()
     await connection.execute(
         "INSERT INTO bar (id, slug, currency, timezone) VALUES ($1, $2, 'EUR', 'UTC')",
@@ -71,7 +71,7 @@ async def _fill_menu(
 
 
 async def _sign_in(connection: Any, bar: int, guest: int) -> str:
-    """A new customer; the token of their session."""
+    """Inserts a customer and returns their session token."""
     token = hashlib.sha256(os.urandom(32)).hexdigest()
     account_id = uuid.uuid4()
     await connection.execute(

@@ -1,5 +1,4 @@
--- The bar, its menu and its customers, the same for both alternatives: all that is there before
--- the first order.
+-- The tables for bars, menus and customers, shared by both baselines.
 CREATE TABLE account (
     id uuid PRIMARY KEY,
     email text NOT NULL UNIQUE,

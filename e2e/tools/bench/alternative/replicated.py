@@ -22,7 +22,7 @@ SETTINGS = {
     "synchronous_commit": "on",
     "wal_level": "replica",
     "max_wal_senders": "6",
-    # Both alternatives' pools stay connected, also while the other one is measured.
+    # The pools of both baselines stay connected, even while the other one is measured.
     "max_connections": "200",
     "shared_buffers": "256MB",
     "max_wal_size": "2GB",
@@ -33,13 +33,13 @@ SETTINGS = {
     "wal_sender_timeout": "0",
     "wal_receiver_timeout": "0",
 }
-"""More memory and rarer checkpoints than BiteByte gives its own servers."""
+"""The baselines get more memory and fewer checkpoints than BiteByte's own databases."""
 
 STANDBYS = ("s1", "s2")
 
 
 class ReplicatedPostgres:
-    """The running servers. Made by `start`; `close` ends all that was started."""
+    """A primary and two standbys. `start` launches them and `close` stops them."""
 
     def __init__(self, folder: Path) -> None:
         self._folder = folder
@@ -53,7 +53,7 @@ class ReplicatedPostgres:
         return self._folder / f"{name}-socket"
 
     def start(self) -> None:
-        """Primary and standbys, until both stream and commits wait for one of them."""
+        """Starts the servers, and waits until both standbys replicate synchronously."""
         self._folder.mkdir(parents=True, exist_ok=True)
         self._launch = find_launch(self._folder)
         self._launch.hand_over(self._folder)
@@ -97,7 +97,7 @@ class ReplicatedPostgres:
         return subprocess.run(command, check=False, cwd="/").returncode == 0
 
     def _demand_synchronous(self) -> None:
-        """Only now is it demanded, so that setting up could not wait for a missing standby."""
+        """Turns on synchronous commits. This comes last so that setup cannot block on a standby."""
         names = f"ANY 1 ({', '.join(STANDBYS)})"
 
         async def demand(connection: Any) -> None:
@@ -120,7 +120,7 @@ class ReplicatedPostgres:
         )
 
     def run(self, job: Callable[[Any], Awaitable[T]], *, database: str = "postgres") -> T:
-        """What `job` returns, given a connection of its own to the primary."""
+        """Runs `job` on a new connection to the primary and returns its result."""
 
         async def connected() -> T:
             connection = await asyncpg.connect(self.dsn(database))
@@ -132,7 +132,7 @@ class ReplicatedPostgres:
         return asyncio.run(connected())
 
     def close(self) -> None:
-        """Standbys, then primary."""
+        """Stops the standbys, then the primary."""
         end(self._processes)
 
 
@@ -151,7 +151,7 @@ def spawn(command: list[str], log_path: Path, **environment: str) -> subprocess.
 
 
 def end(processes: list[subprocess.Popen[bytes]]) -> None:
-    """The last started first, each by its own pid; kill -9 after a deadline."""
+    """Stops the processes in reverse order, and kills any that misses the deadline."""
     for process in reversed(processes):
         if process.poll() is None:
             process.send_signal(signal.SIGINT)  # PostgreSQL's fast shutdown, uvicorn's Ctrl-C

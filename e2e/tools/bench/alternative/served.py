@@ -1,4 +1,4 @@
-"""What both alternatives' servers share: the request, refusals, the pool, the collector."""
+"""Code shared by both baselines: the request body, refusals, the pool and GC settings."""
 
 import gc
 import os
@@ -15,7 +15,7 @@ from pydantic import BaseModel, ConfigDict, Field
 
 
 class Line(BaseModel):
-    """One wanted drink."""
+    """One line of an order request."""
 
     model_config = ConfigDict(extra="forbid", strict=True)
     product_id: Annotated[uuid.UUID, Field(strict=False)]
@@ -31,7 +31,7 @@ class NewOrder(BaseModel):
 
 
 class Refusal(Exception):
-    """Answers with a problem instead of an order."""
+    """An error that becomes a problem+json response."""
 
     def __init__(self, status: int, code: str, **more: Any) -> None:
         super().__init__(code)
@@ -40,15 +40,15 @@ class Refusal(Exception):
 
 
 def pooled_app() -> FastAPI:
-    """An application with `state.pool` and answers for refusals. Takes BENCH_DSN and BENCH_POOL
-    (connections of this worker) from the environment."""
+    """Creates an application with `state.pool` and a refusal handler. It reads BENCH_DSN and
+    BENCH_POOL (connections per worker) from the environment."""
 
     @asynccontextmanager
     async def lifespan(app: FastAPI) -> AsyncGenerator[None]:
         size = int(os.environ["BENCH_POOL"])
         pool = await asyncpg.create_pool(os.environ["BENCH_DSN"], min_size=size, max_size=size)
         app.state.pool = pool
-        # The same tuning of the collector that BiteByte's nodes have.
+        # BiteByte's nodes tune the garbage collector in the same way.
         gc.collect()
         gc.freeze()
         gc.set_threshold(50_000, 20, 100)
@@ -65,7 +65,7 @@ def pooled_app() -> FastAPI:
 
 
 def uuid7() -> uuid.UUID:
-    """Time-ordered (RFC 9562, section 5.7), so that the primary key's index grows at its end."""
+    """Returns a time-ordered UUID (RFC 9562, 5.7), so that inserts append to the index."""
     milliseconds = time.time_ns() // 1_000_000
     value = (milliseconds << 80) | int.from_bytes(os.urandom(10))
     return uuid.UUID(int=value & ~(0xF << 76) & ~(0x3 << 62) | (0x7 << 76) | (0x2 << 62))

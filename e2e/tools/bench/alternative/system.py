@@ -1,4 +1,4 @@
-"""An alternative as it is run: its database on the shared primary, and uvicorn."""
+"""Runs a baseline: its database on the shared primary, and its uvicorn servers."""
 
 import subprocess
 import sys
@@ -17,14 +17,14 @@ from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import wait_until
 
 POOL_BY_WORKERS = {1: 24, 2: 12}
-"""Connections a worker: more only wait for the same rows."""
+"""The pool size per worker. More connections would only wait for the same row locks."""
 
 _HERE = Path(__file__).parent
 
 
 class Alternative:
-    """`obvious` or `tuned`, with a database of that name. `close` ends the servers that `serve`
-    has started; the primary belongs to the caller."""
+    """The `obvious` or `tuned` baseline, with a database of that name. `close` stops the servers
+    that `serve` started. The caller owns the primary."""
 
     def __init__(self, name: str, postgres: ReplicatedPostgres, folder: Path) -> None:
         self.name = name
@@ -32,7 +32,7 @@ class Alternative:
         self._folder = folder
         self._processes: list[subprocess.Popen[bytes]] = []
         self.urls: dict[int, str] = {}
-        """Where uvicorn answers, by its number of workers."""
+        """The URL of each uvicorn server, keyed by its number of workers."""
 
     def fill(
         self,
@@ -60,11 +60,11 @@ class Alternative:
         return self._postgres.run(fill, database=self.name)
 
     def serve(self, *, workers: Sequence[int]) -> None:
-        """One uvicorn for each number of workers, until all answer."""
+        """Starts one uvicorn server per worker count, and waits until all respond."""
         for count in workers:
             self.urls[count] = self._start_uvicorn(count)
         for url in self.urls.values():
-            wait_until(lambda url=url: _answers(url), what=f"{url} answers", timeout_s=30)
+            wait_until(lambda url=url: _is_up(url), what=f"{url} answers", timeout_s=30)
 
     def _start_uvicorn(self, workers: int) -> str:
         [port] = free_ports(1)
@@ -83,21 +83,21 @@ class Alternative:
         return f"http://127.0.0.1:{port}"
 
     def orders_count(self) -> int:
-        """Of all orders that are committed."""
+        """Counts the committed orders."""
         return self.query("SELECT count(*) FROM customer_order")
 
     def query(self, sql: str, *arguments: Any) -> Any:
-        """The single value that `sql` gives."""
+        """Runs `sql` and returns its single value."""
         return self._postgres.run(
             lambda connection: connection.fetchval(sql, *arguments), database=self.name
         )
 
     def close(self) -> None:
-        """Ends its servers."""
+        """Stops the uvicorn servers."""
         end(self._processes)
 
 
-def _answers(url: str) -> bool:
+def _is_up(url: str) -> bool:
     try:
         return httpx.get(f"{url}/openapi.json").status_code == 200
     except httpx.TransportError:

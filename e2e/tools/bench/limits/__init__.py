@@ -1,1 +1,1 @@
-"""Every command and quote at its limits: how long it holds the event loop."""
+"""Measures how long each command and quote blocks the event loop at its size limits."""

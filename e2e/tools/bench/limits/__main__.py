@@ -25,7 +25,7 @@ BUDGET_S: Final = _DEFAULTS.election_ticks * _DEFAULTS.tick_s / 4
 
 
 def _commands(names: list[str]) -> Iterator[tuple[str, float]]:
-    """The longest hold of each kind of command in each case."""
+    """Yields the longest event loop block for each command type in each case."""
     full, missing = FullBar(), set(HANDLERS)
     gc.freeze()
     gc.set_threshold(*GC_THRESHOLDS)
@@ -50,7 +50,7 @@ def _requests() -> Iterator[tuple[str, float]]:
 
 
 def _report(title: str, figures: Iterable[tuple[str, float]]) -> int:
-    """Prints them, and returns how many are over the budget."""
+    """Prints the figures and returns how many are over the budget."""
     print(f"{title} (budget: {BUDGET_S * 1000:.0f} ms)")
     over = 0
     for name, held_s in figures:

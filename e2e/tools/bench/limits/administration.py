@@ -9,7 +9,7 @@ from bitebyte.domain.kernel.limits import ORDER_NOTE_LENGTH_MAX
 
 
 def administration(bar: FullBar) -> Iterator[AnyCommand]:
-    """With as many invitations as the site's row holds."""
+    """Yields the administration commands, with the maximum number of site invitations."""
     yield bar.say(first_administrator.AwaitFirstOwner)
     yield bar.say(
         first_administrator.CreateAdministrator,

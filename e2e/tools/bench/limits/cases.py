@@ -250,7 +250,8 @@ def _reversal(bar: FullBar, delivery: Delivery) -> AnyCommand:
 
 
 def _batches(bar: FullBar) -> Steps:
-    """All recipes, on all levels. Each above the first has all bought ingredients in it."""
+    """Uses the maximum number and depth of batch recipes. Each nested recipe depends on every
+    purchased ingredient."""
     every = [batch_recipe.BatchLine(one, 1_000, "1", "ml") for one in bar.ingredient_ids]
     sources, width = batch_recipe.BATCH_SOURCES_MAX, batch_recipe.BATCH_LINES_MAX
     made = every[sources : sources + batch_recipe.BATCH_RECIPES_MAX]
@@ -268,7 +269,7 @@ def _batches(bar: FullBar) -> Steps:
 
 
 def _merge(bar: FullBar) -> Steps:
-    """An ingredient of all drinks and of the largest orders."""
+    """Merges an ingredient that all drinks and the largest orders use."""
     bar.do(membership.SetClusterVersion, level=LEVEL_NEWEST)
     source_id, into_id = bar.ingredient_ids[0], bar.ingredient_ids[-1]
     drink_ids = list(bar.product_ids)
@@ -329,7 +330,7 @@ def _menu(bar: FullBar) -> Steps:
 
 
 def _file(drinks: int, price_minor: int, *, is_new: bool) -> dict[str, Any]:
-    """All rows that a file may have. Its names are as long as its size then allows."""
+    """Builds a menu file with the maximum number of rows and the longest names that fit."""
     rows, count = limits.MENU_FILE_ROWS_MAX, limits.SUBSTITUTES_MAX
     length = limits.MENU_FILE_BYTES_MAX // rows // (count + 2) // 2
 
@@ -354,7 +355,7 @@ def _import(bar: FullBar, drinks: int, *, is_new: bool = False) -> Steps:
     yield (upload := bar.say(import_commands.CreateMenuImport, **_file(drinks, 1, is_new=is_new)))
     yield bar.say(import_commands.CommitMenuImport, import_id=upload.id)
     file = _file(drinks, 2, is_new=is_new)
-    # So many drinks with all their choices fill a file.
+    # Sixteen drinks with all their choices reach the file size limit.
     choices = tuple(
         NamedChoices(one.name, full_bar.groups_of(0, SHAPES["adding"]))
         for one in file["products"][:16]
@@ -412,7 +413,7 @@ def _long_tab(bar: FullBar) -> Steps:
         bar.execute(
             say(manual_charges.CorrectTab, kind="discount", reason="A", amount_minor=999, **of)
         )
-    # No command gets a tab from here to its limit in one step, so its corrections are repeated.
+    # No single command takes the tab to its line limit, so its corrections are copied in directly.
     longest = _lengthened(tab())
     bar.state.store([longest, summarize(longest)])
     yield say(manual_charges.ChargeTab, kind="extra", name="Nuts", price_minor=1, **of)
@@ -514,7 +515,7 @@ def _recovery(bar: FullBar) -> Steps:
 
 
 def _undone_sale(bar: FullBar) -> Steps:
-    """A full tab that was paid in as many parts as one undoing refunds."""
+    """Undoes a full tab that has the maximum number of payments that one undo can refund."""
     say, each = _till(bar), TAB_CHARGES_MAX // limits.ORDER_LINES_MAX
     order = bar.execute(say(counter_sales.RingUp, lines=bar.order(each)["lines"]))
     tab = _tab_of(bar, order.id)
@@ -623,7 +624,7 @@ def _people(bar: FullBar) -> Steps:
     yield (guest := bar.say(seating_commands.JoinTable, business_day=DAY, **of, **seat, **later))
     yield bar.say(seating_commands.SendGuestAway, guest_id=guest.id, code_key="F")
     yield bar.say(seating_commands.ClearTable, **of)
-    # The owner who has issued all the invitations leaves, in each of three ways.
+    # The owner who issued all the invitations leaves the bar in each of three ways.
     before = bar.state.fork()
     leave = {"account_id": bar.owner_id, "role": "", "actor_id": bar.guest_id}
     yield bar.say(staff.ChangeStaffRole, replaces_permanent_codes=True, **leave)

@@ -37,7 +37,7 @@ _TIMEOUT_S = 120
 
 
 class _Storage:
-    """Encodes a flush as for PostgreSQL, and sends nothing."""
+    """A fake storage that encodes each flush for PostgreSQL but does not send it."""
 
     def __init__(self, bar: FullBar) -> None:
         self._rows = bar.state.rows
@@ -60,9 +60,10 @@ class _Storage:
 
 
 async def longest_hold_s(bar: FullBar, command: AnyCommand) -> float:
-    """Applies the command to the bar, with no row cached. It has to be accepted."""
+    """Applies the command with a cold row cache and returns the longest event loop block. The
+    command must be accepted."""
     storage = _Storage(bar)
-    longest_s = await _longest_turn_s(_carry_out(bar, storage, command))
+    longest_s = await _longest_turn_s(_apply(bar, storage, command))
     bar.state.store(storage.flushed)
     bar.state.applied_index += 1
     return longest_s
@@ -86,7 +87,7 @@ def _entry(index: int, command: AnyCommand) -> Entry:
     return Entry(1, index, encode_change(change), EntryKind.CONF_CHANGE)
 
 
-async def _carry_out(bar: FullBar, storage: _Storage, command: AnyCommand) -> None:
+async def _apply(bar: FullBar, storage: _Storage, command: AnyCommand) -> None:
     outcome = asyncio.Future[Result]()
     applier = Applier(
         storage,
@@ -105,7 +106,7 @@ async def _carry_out(bar: FullBar, storage: _Storage, command: AnyCommand) -> No
     )
     applier.start()
     entry = _entry(applier.applied_index + 1, command)
-    await asyncio.sleep(_TICK_S)  # replication
+    await asyncio.sleep(_TICK_S)  # simulates the wait for replication
     applier.submit([entry])
     result = await asyncio.wait_for(outcome, _TIMEOUT_S)
     assert isinstance(result, Accepted), f"{type(command).__name__}: {result}"
@@ -115,7 +116,8 @@ async def _carry_out(bar: FullBar, storage: _Storage, command: AnyCommand) -> No
 
 
 async def _respond(bar: FullBar, answer: Any) -> None:
-    """The large responses that take too long to reach over HTTP. `requests.py` has the others."""
+    """Encodes large responses whose setup would be too slow over HTTP. `requests.py` covers the
+    others."""
     place = require(bar.state, Bar, bar.id)
     seen = Seen[Any](answer, place, bar.owner_id, is_staff=True, names={}, own_tab_id="")
     if isinstance(answer, Tab):

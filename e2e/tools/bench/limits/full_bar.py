@@ -25,11 +25,11 @@ DAY: Final = "2025-11-24"
 PASSWORD_HASH: Final = "$argon2id$"
 
 Changes = Callable[[int, int], list[RecipeChange]]
-"""Those of an option, by the numbers of its product and of itself."""
+"""Returns an option's recipe changes, given the product's and the option's number."""
 
 
 def text(start: object, length: int = limits.NAME_LENGTH_MAX) -> str:
-    """The longest, and not ASCII, which has fast paths."""
+    """Returns a text of maximum length. It is not ASCII, because ASCII has fast paths."""
     return f"{start} ".ljust(length, "É")
 
 
@@ -42,7 +42,7 @@ def add(number: int) -> RecipeChange:
 
 
 def scale(number: int | None, option: int) -> RecipeChange:
-    """Of an ingredient or of the whole recipe, by factors that do not cancel."""
+    """Scales one ingredient, or the whole recipe, by factors that do not cancel out."""
     name = "" if number is None else ingredient_name(number)
     return RecipeChange("scale", name, "", 97 if option % 2 else 103)
 
@@ -56,7 +56,7 @@ SHAPES: Final[dict[str, Changes]] = {
         *[add(50 + drink)] * 4,
     ],
 }
-"""What the options of a drink do. Each makes another part of the work largest."""
+"""The kinds of recipe change that options make. Each maximises a different part of the work."""
 
 
 def groups_of(drink: int, changes: Changes) -> Groups:
@@ -76,7 +76,7 @@ def groups_of(drink: int, changes: Changes) -> Groups:
 
 
 def all_but(number: int) -> tuple[Choice, ...]:
-    """Every option by its name, but for one."""
+    """Selects every option by name, except option `number`."""
     return tuple(
         Choice(
             group.name,
@@ -91,7 +91,7 @@ def all_but(number: int) -> tuple[Choice, ...]:
 
 
 def price_rules(percent: int) -> tuple[PriceRule, ...]:
-    """Each would lower the price, and none is for the section of the drinks."""
+    """Returns the maximum number of discount rules. None matches the drinks' section."""
     length = limits.SECTION_LENGTH_MAX
     return tuple(
         PriceRule(
@@ -105,7 +105,7 @@ def price_rules(percent: int) -> tuple[PriceRule, ...]:
 
 
 class FullBar:
-    """1,000 ingredients, all price rules, and 50 drinks of 50 lines with all substitutes."""
+    """A bar with 1,000 ingredients, all price rules, and 50 drinks of 50 lines with substitutes."""
 
     def __init__(self) -> None:
         self.state = MemoryState()
@@ -131,7 +131,7 @@ class FullBar:
         return f"0199c82c-c000-7000-8000-{self._count:012x}"
 
     def say(self, kind: type[AnyCommand], /, **fields: Any) -> AnyCommand:
-        """By the owner and of this bar, unless `fields` say otherwise."""
+        """Builds a command. The actor defaults to the owner, and the bar to this bar."""
         self.at_ms += 1
         usual: dict[str, Any] = {"id": self.new_id(), "at_ms": self.at_ms}
         if "bar_id" in kind.__struct_fields__:
@@ -140,7 +140,7 @@ class FullBar:
         return kind(**usual | fields)
 
     def do(self, kind: type[AnyCommand], /, **fields: Any) -> Any:
-        """Applies it, and returns its answer."""
+        """Builds and applies a command, and returns its result."""
         return self.execute(self.say(kind, **fields))
 
     def execute(self, command: AnyCommand) -> Any:
@@ -182,7 +182,7 @@ class FullBar:
             self.do(SetChoices, product_id=product_id, groups=groups_of(drink, changes))
 
     def run_out(self) -> None:
-        """Of an ingredient that has substitutes, and that no option adds."""
+        """Empties an ingredient that has substitutes and that no option adds."""
         self.do(RecordStockMovement, **self.movement(0, "count", 0))
 
     def movement(self, number: int, kind: str, quantity_base: int) -> dict[str, Any]:
@@ -191,7 +191,7 @@ class FullBar:
         return {"ingredient_id": self.ingredient_ids[number], **said}
 
     def order(self, quantity: int = limits.ORDER_LINE_QUANTITY_MAX) -> dict[str, Any]:
-        """The fields of `PlaceOrder`: another drink on every line, so that no work is shared."""
+        """Returns `PlaceOrder` fields with a different drink per line, so no work is shared."""
         note = text("", limits.ORDER_NOTE_LENGTH_MAX)
         return {
             "lines": tuple(OrderLineInput(one, quantity, note) for one in self.product_ids),

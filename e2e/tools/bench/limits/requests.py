@@ -22,13 +22,14 @@ _POLL_S = 0.002
 
 
 def silences_s(cluster: Cluster) -> Iterator[tuple[str, float]]:
-    """For each request, the longest time between two responses of the leader's `/livez`."""
+    """Yields the longest gap between two `/livez` responses of the leader during each request."""
     leader = cluster.wait_leader().name
     url, term = cluster.urls[leader], partial(_term_at, cluster, leader)
     before = term()
     with Client(url, timeout_s=120) as client, _polling(url) as poller:
         for name in _requests(client):
-            # A list waits for the flush, which follows the response and counts too.
+            # A list request waits for the flush, which follows the response and must be measured
+            # too.
             client.expect(200, "GET", f"{_BAR}/stock-movements", params={"limit": "1"})
             poller.send(None)
             silence_s = poller.recv()
@@ -43,7 +44,8 @@ def _term_at(cluster: Cluster, name: str) -> int:
 
 @contextmanager
 def _polling(url: str) -> Generator["Connection[Any, Any]"]:
-    """In a process, because this one holds the GIL while it decodes a large response."""
+    """Polls from a subprocess, because this process holds the GIL while decoding large
+    responses."""
     ours, theirs = multiprocessing.Pipe()
     process = multiprocessing.get_context("spawn").Process(target=_poll, args=(url, theirs))
     process.start()
@@ -72,7 +74,7 @@ def _poll(url: str, asker: "Connection[Any, Any]") -> None:
 
 
 def _requests(client: Client) -> Iterator[str]:
-    """Yields the name of what it has just done; an empty one after preparations."""
+    """Sends each request and yields its name. Setup steps yield an empty name."""
     plans = tuple(
         IngredientPlan(ingredient_name(n), "ml", "1000000000", "1")
         for n in range(STOCKTAKE_LINES_MAX)

@@ -1,1 +1,1 @@
-"""The obvious alternative: normal tables, foreign keys, one statement a step."""
+"""The obvious baseline: normalised tables, foreign keys and one statement per step."""

@@ -1,8 +1,8 @@
-"""The obvious alternative's server, as a competent team writes it first.
+"""The server of the obvious baseline, written as a competent first implementation.
 
-One transaction an order, one statement a step, rows locked in one order, pydantic for the answer.
-Nothing is left out that an order needs, and nothing is slow on purpose. What BiteByte also does
-and this does not: events for the merchant, a state hash.
+It uses one transaction per order, one statement per step, a fixed lock order and pydantic
+responses. It omits nothing that an order needs and is not slow on purpose. Unlike BiteByte, it
+emits no merchant events and keeps no state hash.
 """
 
 import hashlib
@@ -20,8 +20,8 @@ from bench.alternative.obvious import statements
 from bench.alternative.served import NewOrder, Refusal, pooled_app, uuid7
 
 
-class LineAnswer(BaseModel):
-    """A line as it was sold."""
+class LineResponse(BaseModel):
+    """An order line with its price at the time of sale."""
 
     product_id: uuid.UUID
     name: str
@@ -31,32 +31,32 @@ class LineAnswer(BaseModel):
     total_minor: int
 
 
-class StatusAnswer(BaseModel):
-    """A step of the order."""
+class StatusResponse(BaseModel):
+    """One status change in an order's history."""
 
     status: str
     at: datetime
 
 
-class OrderAnswer(BaseModel):
-    """An order."""
+class OrderResponse(BaseModel):
+    """The response body for a placed order."""
 
     id: uuid.UUID
     number: int
     bar_id: uuid.UUID
     customer_id: uuid.UUID
     status: str
-    lines: list[LineAnswer]
+    lines: list[LineResponse]
     total_minor: int
     currency: str
     version: int
     placed_at: datetime
-    history: list[StatusAnswer]
+    history: list[StatusResponse]
 
 
 @dataclass(frozen=True)
 class Attempt:
-    """Who orders where, and the key that makes a repeat the same order."""
+    """The bar, the customer and the idempotency key of an order request."""
 
     bar_id: uuid.UUID
     account_id: uuid.UUID
@@ -66,18 +66,18 @@ class Attempt:
 
 @dataclass(frozen=True)
 class Outcome:
-    """What the transaction led to. A refusal is committed too: a repeat is answered the same."""
+    """The transaction's result. Refusals are committed too, so a retry gets the same one."""
 
-    order: OrderAnswer | None = None
+    order: OrderResponse | None = None
     refusal: Refusal | None = None
     is_replay: bool = False
 
 
 def create_app() -> FastAPI:
-    """For `uvicorn --factory`."""
+    """The application factory for `uvicorn --factory`."""
     app = pooled_app()
 
-    @app.post("/api/v1/bars/{bar_id}/orders", status_code=201, response_model=OrderAnswer)
+    @app.post("/api/v1/bars/{bar_id}/orders", status_code=201, response_model=OrderResponse)
     async def place_order(
         bar_id: uuid.UUID,
         order: NewOrder,
@@ -85,12 +85,12 @@ def create_app() -> FastAPI:
         response: Response,
         authorization: Annotated[str, Header()] = "",
         idempotency_key: Annotated[str, Header(max_length=128)] = "",
-    ) -> OrderAnswer:
+    ) -> OrderResponse:
         if not idempotency_key:
             raise Refusal(400, "idempotency_key_required")
         request_hash = hashlib.sha256(bar_id.bytes + await request.body()).digest()
         async with app.state.pool.acquire() as connection:
-            account_id = await _signed_in(connection, authorization)
+            account_id = await _authenticate(connection, authorization)
             attempt = Attempt(bar_id, account_id, idempotency_key, request_hash)
             async with connection.transaction():
                 outcome = await _place(connection, attempt, order)
@@ -104,8 +104,8 @@ def create_app() -> FastAPI:
     return app
 
 
-async def _signed_in(connection: Any, authorization: str) -> uuid.UUID:
-    """The id of the account."""
+async def _authenticate(connection: Any, authorization: str) -> uuid.UUID:
+    """Returns the id of the account that owns the bearer token."""
     token_hash = hashlib.sha256(authorization.removeprefix("Bearer ").encode()).digest()
     account = await connection.fetchrow(statements.SESSION, token_hash)
     if account is None:
@@ -114,7 +114,7 @@ async def _signed_in(connection: Any, authorization: str) -> uuid.UUID:
 
 
 async def _place(connection: Any, attempt: Attempt, order: NewOrder) -> Outcome:
-    """The steps of an order, within a transaction."""
+    """Places the order. The caller must have opened a transaction."""
     order_id = uuid7()
     now = datetime.now(UTC)  # noqa: TID251 - the alternative has no log to take time from
     is_new = await connection.fetchval(
@@ -142,7 +142,7 @@ async def _place(connection: Any, attempt: Attempt, order: NewOrder) -> Outcome:
         )
         return Outcome(refusal=refusal)
     numbered = await connection.fetchrow(statements.NEXT_NUMBER, attempt.bar_id, now.date())
-    answer = OrderAnswer(
+    answer = OrderResponse(
         id=order_id,
         number=numbered["number"],
         bar_id=attempt.bar_id,
@@ -153,7 +153,7 @@ async def _place(connection: Any, attempt: Attempt, order: NewOrder) -> Outcome:
         currency=bar["currency"],
         version=1,
         placed_at=now,
-        history=[StatusAnswer(status="placed", at=now)],
+        history=[StatusResponse(status="placed", at=now)],
     )
     await _store(connection, answer, numbered["order_day"], demand)
     return Outcome(answer)
@@ -161,8 +161,8 @@ async def _place(connection: Any, attempt: Attempt, order: NewOrder) -> Outcome:
 
 async def _price(
     connection: Any, bar_id: uuid.UUID, order: NewOrder
-) -> tuple[list[LineAnswer], Counter[uuid.UUID]]:
-    """The lines at the menu's prices, and what they take of each counted ingredient."""
+) -> tuple[list[LineResponse], Counter[uuid.UUID]]:
+    """Returns the priced lines and the quantity needed of each counted ingredient."""
     ids = list({line.product_id for line in order.lines})
     products: dict[uuid.UUID, Any] = {}
     recipes: dict[uuid.UUID, list[tuple[uuid.UUID, int]]] = {product_id: [] for product_id in ids}
@@ -172,12 +172,12 @@ async def _price(
             recipes[row["id"]].append((row["ingredient_id"], row["quantity"]))
     if len(products) != len(ids):
         raise Refusal(409, "product_not_available")
-    lines: list[LineAnswer] = []
+    lines: list[LineResponse] = []
     demand: Counter[uuid.UUID] = Counter()
     for line in order.lines:
         product = products[line.product_id]
         lines.append(
-            LineAnswer(
+            LineResponse(
                 product_id=line.product_id,
                 name=product["name"],
                 quantity=line.quantity,
@@ -192,7 +192,7 @@ async def _price(
 
 
 async def _reserve(connection: Any, demand: Counter[uuid.UUID], now: datetime) -> None:
-    """Takes all of it, or raises a refusal that names what is short."""
+    """Reserves all ingredients, or raises a refusal that lists the shortages."""
     locked = await connection.fetch(statements.LOCK_INGREDIENTS, list(demand))
     shortages = [
         {
@@ -217,7 +217,7 @@ async def _reserve(connection: Any, demand: Counter[uuid.UUID], now: datetime) -
 
 
 async def _store(
-    connection: Any, order: OrderAnswer, business_day: Any, demand: Counter[uuid.UUID]
+    connection: Any, order: OrderResponse, business_day: Any, demand: Counter[uuid.UUID]
 ) -> None:
     await connection.execute(
         statements.INSERT_ORDER,
@@ -254,7 +254,7 @@ async def _store(
 
 
 async def _replay(connection: Any, attempt: Attempt) -> Outcome:
-    """What the key was answered with before."""
+    """Returns the outcome that is stored under the idempotency key."""
     found = await connection.fetchrow(statements.REMEMBERED, attempt.account_id, attempt.key)
     if found["request_hash"] != attempt.request_hash:
         raise Refusal(422, "idempotency_key_reused")
@@ -265,14 +265,14 @@ async def _replay(connection: Any, attempt: Attempt) -> Outcome:
     return Outcome(order, is_replay=True)
 
 
-async def _read_order(connection: Any, account_id: uuid.UUID, order_id: uuid.UUID) -> OrderAnswer:
-    """An order of that account."""
+async def _read_order(connection: Any, account_id: uuid.UUID, order_id: uuid.UUID) -> OrderResponse:
+    """Reads an order, or raises a 404 if it does not belong to the account."""
     order = await connection.fetchrow(statements.ORDER, order_id)
     if order is None or order["customer_id"] != account_id:
         raise Refusal(404, "order_not_found")
     lines = await connection.fetch(statements.LINES, order_id)
     history = await connection.fetch(statements.HISTORY, order_id)
-    return OrderAnswer.model_validate(
+    return OrderResponse.model_validate(
         dict(order)
         | {"lines": [dict(line) for line in lines], "history": [dict(step) for step in history]}
     )

@@ -1,4 +1,4 @@
--- Orders in normal form. Indexes: keys, and what lists orders by customer or status needs.
+-- Normalised order tables, indexed by key and for listing orders by customer or status.
 CREATE TABLE customer_order (
     id uuid PRIMARY KEY,
     bar_id uuid NOT NULL REFERENCES bar,
@@ -39,7 +39,7 @@ CREATE TABLE order_status (
     at timestamptz NOT NULL,
     PRIMARY KEY (order_id, position)
 );
--- A key is taken before its order exists, so the order is looked up at the commit.
+-- The key is inserted before its order, so the foreign key check is deferred to the commit.
 CREATE TABLE idempotency (
     account_id uuid NOT NULL REFERENCES account,
     key text NOT NULL,

@@ -1,11 +1,11 @@
-"""The SQL of an order, a statement a step. asyncpg prepares each once a connection and keeps it."""
+"""The SQL for an order, one statement per step. asyncpg prepares each once per connection."""
 
 SESSION = """
 SELECT a.id FROM session s JOIN account a ON a.id = s.account_id
 WHERE s.token_hash = $1 AND s.expires_at > now() AND s.ended_at IS NULL
 """
 
-# Waits for another transaction that has the same key at hand, so a repeat sees its answer.
+# This blocks on a concurrent transaction with the same key, so that a retry sees its response.
 TAKE_KEY = """
 INSERT INTO idempotency (account_id, key, request_hash, order_id, created_at)
 VALUES ($1, $2, $3, $4, $5)
@@ -32,7 +32,7 @@ LEFT JOIN ingredient i ON i.id = r.ingredient_id
 WHERE p.bar_id = $1 AND p.id = ANY($2::uuid[]) AND p.status = 'active'
 """
 
-# Always in the same order, so that two orders never wait for each other.
+# Rows are always locked in id order, so that two orders cannot deadlock.
 LOCK_INGREDIENTS = """
 SELECT id, name, on_hand - reserved AS available, threshold
 FROM ingredient WHERE id = ANY($1::uuid[]) ORDER BY id FOR UPDATE
@@ -44,7 +44,7 @@ FROM unnest($1::uuid[], $2::bigint[]) AS w(id, quantity)
 WHERE i.id = w.id
 """
 
-# A day that is already over (an order that was built before midnight) counts in the newer one.
+# An order that was built before midnight is numbered in the new day if that has already begun.
 NEXT_NUMBER = """
 UPDATE bar SET
     order_number_last = CASE WHEN order_day >= $2 THEN order_number_last + 1 ELSE 1 END,

@@ -1,1 +1,1 @@
-"""The tuned alternative: an order is one row, written by a transaction of two statements."""
+"""The tuned baseline: an order is one row, written by a transaction of two statements."""

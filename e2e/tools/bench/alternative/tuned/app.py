@@ -1,10 +1,9 @@
-"""The tuned alternative's server: one route, with as few round trips and as short locks as SQL
-allows.
+"""The server of the tuned baseline: one route, with minimal round trips and lock times.
 
-It checks the session, takes prices and recipes from the database, sums the demand of all lines,
-reserves all or nothing, numbers the order, and remembers the answer under its key, in one
-transaction that is confirmed once the primary and one standby have it on disk.
-What BiteByte also does and this does not: events for the merchant, a state hash.
+It checks the session, reads prices and recipes, reserves all ingredients or none, numbers the
+order and stores the response under its idempotency key. The transaction commits once the primary
+and one standby have it on disk. Unlike BiteByte, it emits no merchant events and keeps no state
+hash.
 """
 
 import hashlib
@@ -23,7 +22,7 @@ from bench.alternative.tuned import statements
 
 
 def create_app() -> FastAPI:
-    """For `uvicorn --factory`."""
+    """The application factory for `uvicorn --factory`."""
     app = pooled_app()
 
     @app.post("/api/v1/bars/{bar_id}/orders")
@@ -42,14 +41,14 @@ def create_app() -> FastAPI:
             account = await connection.fetchrow(statements.SESSION, token_hash)
             if account is None:
                 raise Refusal(401, "unauthenticated")
-            placing = _Placing(connection, bar_id, account, idempotency_key, request_hash)
+            placing = _OrderPlacement(connection, bar_id, account, idempotency_key, request_hash)
             return await placing.run(order)
 
     return app
 
 
-class _Placing:
-    """One order on its way."""
+class _OrderPlacement:
+    """Handles one order request."""
 
     def __init__(
         self,

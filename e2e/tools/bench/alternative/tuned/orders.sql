@@ -1,8 +1,8 @@
--- Rows that every order changes: room on each page, so that an update touches no index.
+-- Every order updates these rows. A low fill factor allows HOT updates, which touch no index.
 ALTER TABLE bar SET (fillfactor = 50);
 ALTER TABLE ingredient SET (fillfactor = 50);
--- Lines, reservation and history never change apart from their order: one row, as BiteByte has it.
--- No foreign keys: they would be looked up, and their rows locked, for each order.
+-- Lines, reservation and history only change with their order, so they share its row, as in BiteByte.
+-- There are no foreign keys, because each would cost a lookup and a row lock per order.
 CREATE TABLE customer_order (
     id uuid PRIMARY KEY,
     bar_id uuid NOT NULL,

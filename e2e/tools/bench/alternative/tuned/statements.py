@@ -1,7 +1,6 @@
-"""The SQL of an order. asyncpg prepares each once a connection and keeps it.
+"""The SQL for an order. asyncpg prepares each statement once per connection.
 
-Few round trips, and locks as late and as short as they can be: the reads are outside the
-transaction, which is then two statements long.
+To keep locks short, reads happen outside the transaction, which has only two statements.
 """
 
 SESSION = """
@@ -20,9 +19,9 @@ WHERE p.bar_id = $1 AND p.id = ANY($2::uuid[]) AND p.status = 'active'
 GROUP BY p.id
 """
 
-# Rows are locked in id order (the sort is below the lock), so two orders never deadlock.
-# FOR UPDATE reads the newest committed version of each row, and nothing changes unless all
-# suffice. Short ones come back with `is_short`.
+# Rows are locked in id order (the sort is below the lock), so two orders never deadlock. FOR UPDATE
+# reads the newest committed version of each row. Nothing changes unless every ingredient is in
+# stock, and `is_short` marks those that are not.
 RESERVE = """
 WITH wanted AS (
     SELECT * FROM unnest($1::uuid[], $2::bigint[]) AS w(id, quantity)
@@ -40,7 +39,7 @@ SELECT id, name, quantity, available, available < quantity AS is_short,
 FROM locked
 """
 
-# A day that is already over (an order that was built before midnight) counts in the newer one.
+# An order that was built before midnight is numbered in the new day if that has already begun.
 PLACE = """
 WITH numbered AS (
     UPDATE bar SET
