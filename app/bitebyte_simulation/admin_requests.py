@@ -56,7 +56,7 @@ def verify(world: World, member: Member) -> None:
     async def work(node: Node) -> None:
         await node.propose(node.keeper.commands.new(Checkpoint), timeout_s=TIMEOUT_S)
 
-    _ask(world, member, "a checkpoint", work, lambda _: True)
+    _send_request(world, member, "a checkpoint", work, lambda _: True)
 
 
 def _add(world: World, member: Member, joiner: int, *, wants_vote: bool) -> None:
@@ -64,12 +64,12 @@ def _add(world: World, member: Member, joiner: int, *, wants_vote: bool) -> None
 
     async def work(node: Node) -> None:
         await node.members.add_learner(
-            joiner, *_described(joiner), wants_vote=wants_vote, timeout_s=TIMEOUT_S
+            joiner, *_name_and_address(joiner), wants_vote=wants_vote, timeout_s=TIMEOUT_S
         )
 
     was_removed = joiner in world.removed_ids()
 
-    _ask(
+    _send_request(
         world,
         member,
         f"to add {joiner}",
@@ -80,14 +80,14 @@ def _add(world: World, member: Member, joiner: int, *, wants_vote: bool) -> None
 
 def _replace(world: World, member: Member, old: int, joiner: int) -> None:
     world.note_asked(_change(ChangeKind.ADD_LEARNER, joiner))
-    name, address = _described(joiner)
+    name, address = _name_and_address(joiner)
 
     async def work(node: Node) -> None:
         await node.members.replace(
             old, joiner, name=name, peer_address=address, timeout_s=TIMEOUT_S
         )
 
-    _ask(
+    _send_request(
         world,
         member,
         f"to replace {old} by {joiner}",
@@ -100,7 +100,7 @@ def _promote(world: World, member: Member, learner: int) -> None:
     async def work(node: Node) -> None:
         await node.members.promote(learner, timeout_s=TIMEOUT_S)
 
-    _ask(
+    _send_request(
         world,
         member,
         f"to promote {learner}",
@@ -115,7 +115,7 @@ def _demote(world: World, member: Member, voter: int) -> None:
     async def work(node: Node) -> None:
         await node.members.demote(voter, timeout_s=TIMEOUT_S)
 
-    _ask(
+    _send_request(
         world,
         member,
         f"to demote {voter}",
@@ -130,7 +130,7 @@ def _remove(world: World, member: Member, other: int) -> None:
     async def work(node: Node) -> None:
         await node.members.remove(other, timeout_s=TIMEOUT_S)
 
-    _ask(
+    _send_request(
         world,
         member,
         f"to remove {other}",
@@ -143,7 +143,7 @@ def _change(kind: ChangeKind, member_id: int) -> ConfChange:
     return ConfChange(changes=(SingleChange(kind, member_id),))
 
 
-def _described(member_id: int) -> tuple[str, str]:
+def _name_and_address(member_id: int) -> tuple[str, str]:
     """Returns the name and address that the member reports for itself."""
     return f"member-{member_id}", f"member-{member_id}:7080"
 
@@ -159,7 +159,7 @@ def _may_vote_soon(node: Node, member_id: int) -> bool:
     return has_wish or is_voter(node.conf_state, member_id) or member is None
 
 
-def _ask(
+def _send_request(
     world: World,
     member: Member,
     what: str,

@@ -38,7 +38,7 @@ def change_membership(world: World, member: Member, random: Random) -> None:
     conf_state = life.process.raw.conf_state
     if not conf_state.voters or is_membership_frozen(world):
         return
-    change = _draw(world, conf_state, random)
+    change = _random_change(world, conf_state, random)
     if change is not None and world.plan.world != "wide":
         change = _without_empty_voters(world, change)
     if change is not None:
@@ -77,7 +77,7 @@ def toggle_voter(world: World, member: Member, random: Random) -> None:
             change = ConfChange()
         elif member.id in conf_state.voters:
             change = ConfChange((SingleChange(ChangeKind.ADD_LEARNER, member.id),), transition)
-        elif member.id in conf_state.learners and _knows_itself(member):
+        elif member.id in conf_state.learners and _is_in_own_configuration(member):
             change = ConfChange((SingleChange(ChangeKind.ADD_VOTER, member.id),), transition)
         else:
             return
@@ -125,7 +125,7 @@ def ask(member: Member, work: Callable[[RawNode], object]) -> None:
     life.loop.call_soon(do)
 
 
-def _draw(world: World, conf_state: ConfState, random: Random) -> ConfChange | None:
+def _random_change(world: World, conf_state: ConfState, random: Random) -> ConfChange | None:
     if is_joint(conf_state) and random.random() < 0.7:
         return ConfChange()
     voters, learners = list(conf_state.voters), list(conf_state.learners)
@@ -166,13 +166,13 @@ def _without_empty_voters(world: World, change: ConfChange) -> ConfChange:
     The core's contract requires this: a small cluster could otherwise have no electable member.
     """
     for part in change.changes:
-        if part.kind == ChangeKind.ADD_VOTER and not _knows_itself(world.members[part.member_id]):
+        if part.kind == ChangeKind.ADD_VOTER and not _is_in_own_configuration(world.members[part.member_id]):
             learner = SingleChange(ChangeKind.ADD_LEARNER, part.member_id)
             return ConfChange((learner,), change.transition)
     return change
 
 
-def _knows_itself(member: Member) -> bool:
+def _is_in_own_configuration(member: Member) -> bool:
     return member.id in ids_of(member.disk.conf_state)
 
 

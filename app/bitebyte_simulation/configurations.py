@@ -53,11 +53,11 @@ def reachable(found: Iterable[ConfState], changes: Iterable[ConfChange]) -> list
 
 def pending_promotions(cluster: Cluster) -> list[ConfChange]:
     """Returns the pending promotions, which a leader may propose on its own at any time."""
-    wishes: list[ConfChange] = []
+    promotions: list[ConfChange] = []
     for member in cluster.members:
         if member.wants_vote:
             parts = [SingleChange(ChangeKind.ADD_VOTER, member.id)]
             if member.replaces_id != NONE_ID:
                 parts.append(SingleChange(ChangeKind.REMOVE, member.replaces_id))
-            wishes.append(ConfChange(changes=tuple(parts)))
-    return wishes
+            promotions.append(ConfChange(changes=tuple(parts)))
+    return promotions

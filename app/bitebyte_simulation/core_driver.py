@@ -68,7 +68,7 @@ class CoreDriver:
         self,
         raw: RawNode,
         session: DiskSession,
-        surroundings: DriverEnvironment,
+        environment: DriverEnvironment,
         *,
         tick_s: float,
         kept_entries: int,
@@ -78,7 +78,7 @@ class CoreDriver:
         self._loop = asyncio.get_running_loop()
         self._raw = raw
         self._session = session
-        self._surroundings = surroundings
+        self._environment = environment
         self._tick_s = tick_s
         self._kept_entries = kept_entries
         self._random = random
@@ -88,13 +88,13 @@ class CoreDriver:
         self._writer = LogWriter(
             session,
             on_durable=self._on_durable,
-            on_fatal=surroundings.fail,
+            on_fatal=environment.fail,
             on_install=self._install,
             hard_state=session.disk.hard_state,
             meter=meter,
         )
         self._fetches = LogFetches(
-            session, own_id=raw.id, on_read=self._on_fetched, on_fatal=surroundings.fail
+            session, own_id=raw.id, on_read=self._on_fetched, on_fatal=environment.fail
         )
         self._applied_index = raw.applied_index
         self._conf_state = raw.conf_state
@@ -108,7 +108,7 @@ class CoreDriver:
     def step(self, *messages: PeerMessage | LocalMessage) -> None:
         for message in messages:
             if isinstance(message, MsgProp) and message.kind != EntryKind.NORMAL:
-                self._raw.step(refuse_retired(message, self._surroundings.retired_ids()))
+                self._raw.step(refuse_retired(message, self._environment.retired_ids()))
             else:
                 self._raw.step(message)
         self.schedule_turn()
@@ -139,9 +139,9 @@ class CoreDriver:
     def _turn(self) -> None:
         self._is_turn_due = False
         while self._raw.has_ready():
-            self._carry_out(self._raw.ready())
+            self._process_ready(self._raw.ready())
 
-    def _carry_out(self, ready: Ready) -> None:
+    def _process_ready(self, ready: Ready) -> None:
         self._post(ready.messages)
         if ready.append is not None:
             self._writer.submit(ready.append)
@@ -156,7 +156,7 @@ class CoreDriver:
 
     def _post(self, messages: Sequence[PeerMessage | LocalMessage]) -> None:
         own_id = self._raw.id
-        self._surroundings.send(
+        self._environment.send(
             [one for one in messages if one.to != own_id and not isinstance(one, LocalMessage)]
         )
         if own := [one for one in messages if one.to == own_id]:
@@ -168,7 +168,7 @@ class CoreDriver:
     def _on_fetched(self, answer: LocalMessage) -> None:
         self._later(self._fetch_s_max, self.step, answer)
 
-    # The state -------------------------------------------------------------------------------
+    # The state machine -----------------------------------------------------------------------
 
     def _apply(self) -> None:
         count = self._random.choice((1, len(self._unapplied), len(self._unapplied)))
@@ -213,7 +213,7 @@ class CoreDriver:
         await asyncio.sleep(self._delay_s(self._stream_s_max))
         own_id, peer_id = self._raw.id, request.peer_id
         snapshot = Snapshot(meta.index, meta.term, meta.conf_state)
-        has_arrived = meta.index >= request.index_min and self._surroundings.hand_over(
+        has_arrived = meta.index >= request.index_min and self._environment.hand_over(
             MsgSnap(to=peer_id, sender=own_id, term=request.term, snapshot=snapshot)
         )
         # The acknowledgement may be lost even though the snapshot arrived.
@@ -239,7 +239,7 @@ class CoreDriver:
         self._loop.call_later(self._delay_s(delay_s_max), work, *arguments)
 
     def _delay_s(self, delay_s_max: float) -> float:
-        if self._surroundings.is_calm():
+        if self._environment.is_calm():
             delay_s_max = min(delay_s_max, *DELAYS_S_MAX)
         return self._random.random() ** 2 * delay_s_max
 
@@ -248,7 +248,7 @@ class CoreDriver:
             try:
                 await work(*arguments)
             except Exception as error:  # noqa: BLE001  whatever goes wrong ends the member
-                self._surroundings.fail(error)
+                self._environment.fail(error)
 
         task = self._loop.create_task(guarded())
         self._tasks.add(task)

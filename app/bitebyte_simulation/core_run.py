@@ -29,7 +29,7 @@ class CoreRun(BaseRun):
         self._heal()
         self._wait(self._is_not_joint, self._bound_s, "no configuration stays joint")
         self._commit_among(sorted(self.world.members))
-        self._wait(self._is_of_one_mind, self._bound_s, "all members are equal after all faults")
+        self._wait(self._has_converged, self._bound_s, "all members are equal after all faults")
 
     def _begin_operations(self) -> None:
         for operation in self.plan.operations:
@@ -60,7 +60,7 @@ class CoreRun(BaseRun):
 
         self._wait(has_committed, self._bound_s, f"one of {member_ids} commits an entry")
 
-    def _is_of_one_mind(self) -> bool:
+    def _has_converged(self) -> bool:
         lives = [member.life for member in self.world.participants()]
         raws = [life.process.raw for life in lives if life is not None]
         leaders = {raw.leader_id for raw in raws}

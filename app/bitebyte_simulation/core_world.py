@@ -34,7 +34,7 @@ class CoreWorld(World):
         life.driver = CoreDriver(
             raw,
             life.session,
-            _Surroundings(self, member, life),
+            _Environment(self, member, life),
             tick_s=self.plan.tick_s,
             kept_entries=self.plan.bounds.get(KEPT_ENTRIES, KEPT_ENTRIES_DEFAULT),
             random=self.random(f"driver {member.id}.{member.starts}"),
@@ -63,7 +63,7 @@ class CoreWorld(World):
         return tuple(sorted(ever - ids_of(conf_states[-1])))
 
 
-class _Surroundings:
+class _Environment:
     """Implements `DriverEnvironment` for one process."""
 
     def __init__(self, world: CoreWorld, member: Member, life: Incarnation) -> None:

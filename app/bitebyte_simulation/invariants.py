@@ -101,7 +101,7 @@ class Invariants:
         log = core.log
         node = process.node
         applied = node.applied_index if node is not None else process.applied_index
-        self._look_at_core(process)
+        self._check_core(process)
         seen = (core.term, core.role, log.committed, log.last_index, log.last_term, applied)
         if seen == process.seen:
             return False
@@ -111,14 +111,14 @@ class Invariants:
             self.report("monotonic term", f"{_name(process)} fell to term {core.term}")
         process.term = core.term
         if log.committed != process.commit_index:
-            self._look_at_commit(process)
+            self._check_commit(process)
         if core.role is Role.LEADER:
-            self._look_at_leader(process)
+            self._check_leader(process)
         if applied != process.applied_index:
-            self._look_at_applied(process, applied)
+            self._check_applied(process, applied)
         return True
 
-    def _look_at_core(self, process: Process) -> None:
+    def _check_core(self, process: Process) -> None:
         """Checks the core's view of its disk and its configuration against the actual ones."""
         core = process.raw.core
         log = core.log
@@ -145,7 +145,7 @@ class Invariants:
                     f" {expected}",
                 )
 
-    def _look_at_leader(self, process: Process) -> None:
+    def _check_leader(self, process: Process) -> None:
         core = process.raw.core
         log = core.log
         if process.led_term != core.term:
@@ -180,7 +180,7 @@ class Invariants:
                 f" of term {entry.term}, which is committed",
             )
 
-    def _look_at_commit(self, process: Process) -> None:
+    def _check_commit(self, process: Process) -> None:
         core = process.raw.core
         log = core.log
         first = process.commit_index + 1
@@ -241,7 +241,7 @@ class Invariants:
             if other.raw.role is Role.LEADER and other.raw.term > entry.term:
                 self._check_holds(other, entry)
 
-    def _look_at_applied(self, process: Process, applied: int) -> None:
+    def _check_applied(self, process: Process, applied: int) -> None:
         node = process.node
         assert node is not None
         if applied < process.applied_index:
@@ -333,11 +333,11 @@ class Invariants:
             if not message.is_rejected and (not is_held or stored.term < message.term):
                 self.report("acknowledged is durable", f"{_name(process)}: {message}")
         elif isinstance(message, MsgTimeoutNow):
-            self._check_heir(process, message)
+            self._check_transferee(process, message)
         elif isinstance(message, MsgVote) and not message.is_pre and stored.term < message.term:
             self.report("votes are durable", f"{_name(process)} asks before: {message}")
 
-    def _check_heir(self, leader: Process, message: MsgTimeoutNow) -> None:
+    def _check_transferee(self, leader: Process, message: MsgTimeoutNow) -> None:
         log = leader.raw.core.log
         has_all = self._disks[message.to].has(log.last_index, log.last_term)
         if not has_all and message.to not in self.forgetful_ids:

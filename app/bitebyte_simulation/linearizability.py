@@ -132,7 +132,7 @@ def _explain(
     best: _Search | None = None
     while good < bad - 1 or best is None:
         middle = (good + bad) // 2
-        search = _Search(_beginning(operations, returns, middle), model_type, steps_max)
+        search = _Search(_history_before(operations, returns, middle), model_type, steps_max)
         match search.run():
             case Verdict.OK:
                 good, best = middle, search
@@ -144,7 +144,7 @@ def _explain(
     return Failure(culprit=returns[bad - 1], prefix=best.order(), state=repr(best.state))
 
 
-def _beginning(
+def _history_before(
     operations: Sequence[Operation], returns: Sequence[Operation], count: int
 ) -> list[Operation]:
     """Returns the history just before `returns[count]`, with pending operations marked unknown."""
@@ -255,7 +255,7 @@ class _Search:
                 continue
             if not self._path:
                 return Verdict.VIOLATED
-            node, unknown = self._take_back(node)
+            node, unknown = self._backtrack(node)
         return Verdict.OK
 
     def _place(self, node: _Node) -> bool:
@@ -292,7 +292,7 @@ class _Search:
         self._path.append((place, before))
         return True
 
-    def _take_back(self, at: _Node) -> tuple[_Node, int]:
+    def _backtrack(self, at: _Node) -> tuple[_Node, int]:
         """Backtracks by one operation and returns the position at which to resume."""
         what, self.state = self._path.pop()
         if isinstance(what, int):

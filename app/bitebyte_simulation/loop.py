@@ -19,7 +19,7 @@ STEPS_AT_ONCE_MAX = 10_000
 """The maximum number of callbacks at one simulated instant. The highest in 60 seeds was 157."""
 
 THREAD_WORK_S = 0.02
-"""How long work in a thread takes: long enough for messages, writes and faults to come between."""
+"""The simulated duration of work in a thread. Messages, writes and faults can occur meanwhile."""
 
 
 class SimulatedHandle(asyncio.TimerHandle):

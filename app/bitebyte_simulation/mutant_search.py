@@ -34,7 +34,7 @@ BLIND_S = 60.0
 """The CPU budget per mutant in a blind search. Twenty take at most ten minutes on two cores."""
 
 
-def _as_it_is(plan: Plan) -> Plan:
+def _unchanged(plan: Plan) -> Plan:
     return plan
 
 
@@ -46,7 +46,7 @@ class Mutant(msgspec.Struct, frozen=True, kw_only=True):
     """The system in which the bug was seen, or the rule that it breaks."""
     patch: Callable[[], AbstractContextManager[None]]
     """Returns a context manager that injects the bug while it is active."""
-    focus: Callable[[Plan], Plan] = _as_it_is
+    focus: Callable[[Plan], Plan] = _unchanged
     """Biases a seed's plan towards the bug, for example by adding faults of one kind."""
     world: str = "wide"
     first_seed: int = 0

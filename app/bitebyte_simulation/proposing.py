@@ -16,16 +16,16 @@ class BatchingProposer:
 
     def __init__(self, *, in_groups: bool) -> None:
         self._in_groups = in_groups
-        self._gathering: dict[Node, tuple[list[PlaceOrder], asyncio.Task[list[Outcome]]]] = {}
+        self._batches: dict[Node, tuple[list[PlaceOrder], asyncio.Task[list[Outcome]]]] = {}
 
     async def propose(self, node: Node, command: AnyCommand, *, timeout_s: float) -> Proposed:
         """Proposes a command like `node.propose`. Must be called on that node's loop."""
         if not (self._in_groups and isinstance(command, PlaceOrder)):
             return await node.propose(command, timeout_s=timeout_s)
-        if node not in self._gathering:
+        if node not in self._batches:
             placing = asyncio.get_running_loop().create_task(self._place(node, timeout_s))
-            self._gathering[node] = [], placing
-        commands, placing = self._gathering[node]
+            self._batches[node] = [], placing
+        commands, placing = self._batches[node]
         position = len(commands)
         commands.append(command)
         outcome = (await placing)[position]
@@ -35,5 +35,5 @@ class BatchingProposer:
 
     async def _place(self, node: Node, timeout_s: float) -> list[Outcome]:
         await asyncio.sleep(BATCH_WINDOW_S)
-        commands, _ = self._gathering.pop(node)
+        commands, _ = self._batches.pop(node)
         return await node.propose_orders(commands, timeout_s=timeout_s)

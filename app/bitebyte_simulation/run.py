@@ -141,22 +141,22 @@ class Run(BaseRun):
         )
         probes.is_over = True
 
-    def _are_operators_answered(self) -> bool:
+    def _are_admin_requests_done(self) -> bool:
         """Returns whether all admin requests have ended. A late one could remove a member."""
         return all(is_over() for is_over in self.world.requests)
 
     def _settle(self) -> None:
         """Checks that the healed cluster elects one leader, converges and takes orders."""
         bound_s = self._bound_s
-        self._wait(self._are_operators_answered, bound_s, "operators are answered")
+        self._wait(self._are_admin_requests_done, bound_s, "operators are answered")
         self._wait(self._is_not_joint, bound_s, "no configuration stays joint")
         self._wait(
             lambda: self.workload.busy_clients == 0,
             bound_s + 2 * self.plan.fault_s + 60,
             "all clients finish",
         )
-        self._wait(self._are_wishes_fulfilled, bound_s, "who is meant to vote does")
-        self._wait(self._is_of_one_mind, bound_s, "all members are equal after all faults ended")
+        self._wait(self._are_promotions_done, bound_s, "who is meant to vote does")
+        self._wait(self._has_converged, bound_s, "all members are equal after all faults ended")
         self._read_from_a_new_leader(bound_s)
         probes = self.workload.probe([member.id for member in self.world.participants()])
         self._wait(
@@ -166,7 +166,7 @@ class Run(BaseRun):
         )
         self._wait(self._is_flushed, bound_s, "all members flush the same state")
 
-    def _are_wishes_fulfilled(self) -> bool:
+    def _are_promotions_done(self) -> bool:
         """Returns whether all pending promotions are done, except for members that lost entries."""
         leader = self.world.leader()
         if leader is None or leader.node is None:
@@ -184,14 +184,14 @@ class Run(BaseRun):
         former = world.leader()
         if world.verdict.is_over or former is None or former.node is None:
             return
-        heirs = {*former.node.conf_state.voters} - {former.id} - world.invariants.forgetful_ids
-        if not heirs:
+        transferees = {*former.node.conf_state.voters} - {former.id} - world.invariants.forgetful_ids
+        if not transferees:
             return
 
         def has_moved() -> bool:
             leader = world.leader()
             if leader is former:
-                transfer(former, min(heirs))
+                transfer(former, min(transferees))
             return leader is not None and leader is not former
 
         self._wait(has_moved, bound_s, "leadership moves when that is asked for")
@@ -202,7 +202,7 @@ class Run(BaseRun):
             "every member reads from a new leader before anybody writes",
         )
 
-    def _is_of_one_mind(self) -> bool:
+    def _has_converged(self) -> bool:
         members = self.world.participants()
         raws = [m.life.process.raw for m in members if m.life is not None]
         nodes = [member.node for member in members]
@@ -211,9 +211,9 @@ class Run(BaseRun):
         leaders = {raw.leader_id for raw in raws}
         if len(leaders) != 1 or NONE_ID in leaders:
             return False
-        minds = {(raw.last_index, raw.commit_index, raw.conf_state) for raw in raws}
+        states = {(raw.last_index, raw.commit_index, raw.conf_state) for raw in raws}
         applied = {node.applied_index for node in nodes if node is not None}
-        return len(minds) == len(applied) == 1 and all(
+        return len(states) == len(applied) == 1 and all(
             raw.commit_index == raw.last_index for raw in raws
         )
 

@@ -47,10 +47,10 @@ class ScenarioUnreadable(ValueError):
 
 def write_scenario(plan: Plan, notes: Sequence[str] = ()) -> str:
     """Formats a plan as a scenario, with `notes` as leading comments."""
-    fields = _chosen(plan)
+    fields = _non_default_fields(plan)
     parts = {name: fields.pop(name, {}) for name in ("faults", "operations", *_SECTIONS)}
     for name in ("network", "disk"):
-        parts[name] = _chosen(getattr(plan, name))
+        parts[name] = _non_default_fields(getattr(plan, name))
     lines = [f"# {line}" for note in notes for line in note.splitlines()]
     lines.append(_line("run", fields))
     lines += [_line(name, parts[name]) for name in _SECTIONS if parts[name]]
@@ -60,7 +60,7 @@ def write_scenario(plan: Plan, notes: Sequence[str] = ()) -> str:
     return "\n".join(lines) + "\n"
 
 
-def _chosen(options: msgspec.Struct) -> dict[str, Any]:
+def _non_default_fields(options: msgspec.Struct) -> dict[str, Any]:
     """Returns the fields that differ from their defaults."""
     values = {field.name: getattr(options, field.name) for field in msgspec.structs.fields(options)}
     defaults = {field.name: field.default for field in msgspec.structs.fields(options)}
@@ -72,7 +72,7 @@ def _line(first: str, fields: Mapping[str, Any]) -> str:
 
 
 def _fault_line(fault: Fault) -> str:
-    fields = _chosen(fault)
+    fields = _non_default_fields(fault)
     at_s, kind = fields.pop("at_s"), fields.pop("kind")
     if fault.members:
         fields["members"] = ",".join(_WORD_OF.get(i, str(i)) for i in fault.members)
@@ -80,7 +80,7 @@ def _fault_line(fault: Fault) -> str:
 
 
 def _operation_line(operation: Operation) -> str:
-    fields = _chosen(operation)
+    fields = _non_default_fields(operation)
     at_s, client, kind = fields.pop("at_s"), fields.pop("client"), fields.pop("kind")
     return _line(f"at {at_s} client {client} {kind}", fields)
 

@@ -112,10 +112,10 @@ class Specification:
         member = self.member(start.member)
         self.require(not member.is_running, rule, "it is running already")
         if is_first:
-            self._be_born(member, start)
+            self._check_first_start(member, start)
         stored = member.stored
         hard_state = start.hard_state
-        self.require(_words(hard_state) == _words(stored.hard_state), rule, "term or vote differ")
+        self.require(_binding_state(hard_state) == _binding_state(stored.hard_state), rule, "term or vote differ")
         self.require(start.last_index == len(stored.log), rule, "the log ends elsewhere")
         self.require(
             start.entries == tuple(stored.log[start.applied_index :]), rule, "entries differ"
@@ -136,7 +136,7 @@ class Specification:
             self.require(configuration == expected, rule, "at the applied index it is another")
         self.members[member.id] = member.restarted(start, configuration)
 
-    def _be_born(self, member: SpecifiedMember, start: Started) -> None:
+    def _check_first_start(self, member: SpecifiedMember, start: Started) -> None:
         """Checks the first start of a founding member, or of an empty member that joins later."""
         rule = "a new member has voted for nobody and acknowledged nothing"
         has_beginning = bool(self._beginning) and start.last_index == len(self._beginning)
@@ -398,7 +398,7 @@ class Specification:
         self.require(list(step.entries) == entries, rule, "the log goes on differently")
         if step.hard_state is not None:
             words = (member.term, member.vote, member.knows_loss)
-            self.require(_words(step.hard_state) == words, rule, f"they are {words}")
+            self.require(_binding_state(step.hard_state) == words, rule, f"they are {words}")
             rule = "a saved commit index is the member's"
             self.require(step.hard_state.commit <= member.commit, rule, "it is higher")
         member.writes.append(step)
@@ -426,7 +426,7 @@ class Specification:
         hard_state = step.hard_state
         if head.hard_state is not None:
             self.require(
-                hard_state is not None and _words(hard_state) == _words(head.hard_state),
+                hard_state is not None and _binding_state(hard_state) == _binding_state(head.hard_state),
                 rule,
                 f"the next is {head}",
             )
@@ -490,6 +490,6 @@ class Specification:
     }
 
 
-def _words(hard_state: HardState) -> tuple[int, int, bool]:
+def _binding_state(hard_state: HardState) -> tuple[int, int, bool]:
     """Returns the binding part of the hard state. The commit index is only a hint."""
     return hard_state.term, hard_state.vote, hard_state.has_lost_log

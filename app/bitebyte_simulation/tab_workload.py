@@ -45,7 +45,8 @@ _STOCK_CALLS = {
 
 
 class TabWorkload(Workload):
-    """`told` maps each idempotency key to the receipt that the client got, or None if refused."""
+    """Runs the tab clients. `told` maps each idempotency key to the receipt that the client got,
+    or to None if the request was refused."""
 
     def __init__(self, world: World) -> None:
         super().__init__(world)
@@ -67,7 +68,7 @@ class TabWorkload(Workload):
     async def _open_bar(self) -> None:
         await super()._open_bar()
         self.is_set_up = False
-        await self._certainly(lambda: self._complete(SetTabTerms(terms=TERMS), ""))
+        await self._set_up_with(lambda: self._complete(SetTabTerms(terms=TERMS), ""))
         self.is_set_up = True
 
     async def _operate(self, operation: Operation, key: str) -> None:
@@ -77,7 +78,7 @@ class TabWorkload(Workload):
             await self._edit(operation, key)
         elif (command := self._decide(operation, key)) is not None:
             call = self.history.invoke(operation.client, operation.kind, key, operation.quantity)
-            result = await self._repeat(operation, call, lambda: self._complete(command, key))
+            result = await self._retry(operation, call, lambda: self._complete(command, key))
             if result is not None and isinstance(command, PayTab | RefundPayment):
                 self.told[key] = result.answer if isinstance(result, Accepted) else None
 
@@ -95,7 +96,7 @@ class TabWorkload(Workload):
         call = self.history.invoke(
             operation.client, _STOCK_CALLS[action], take.ingredient_id, servings
         )
-        result = await self._repeat(operation, call, lambda: self._complete(command, key))
+        result = await self._retry(operation, call, lambda: self._complete(command, key))
         if isinstance(result, Accepted):
             self._order_versions[order.id] = result.answer
         elif result is not None and result.code != "insufficient_stock":
@@ -143,7 +144,7 @@ class TabWorkload(Workload):
         clients' history leaves it out, and the state's invariants check it."""
         bar = self.bar
         ingredient_id = await self._create_ingredient("Garnish", has_threshold=False)
-        await self._certainly(
+        await self._set_up_with(
             lambda: RecordStockMovement(
                 id=self._new_id(),
                 at_ms=self._now_ms(),

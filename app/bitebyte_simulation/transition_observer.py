@@ -46,7 +46,7 @@ Record = Callable[[Transition], None]
 """A callback that receives each transition as it happens."""
 
 
-class _Seen(NamedTuple):
+class _CoreState(NamedTuple):
     """The parts of the core's state that a call can change."""
 
     term: int
@@ -161,9 +161,9 @@ class TracedRawNode(RawNode):
 
     @contextmanager
     def _observed(self) -> Generator[None]:
-        before = _look(self.core)
+        before = _state_of(self.core)
         yield
-        after = _look(self.core)
+        after = _state_of(self.core)
         if after == before:
             return
         # Record this first: a transferee may campaign as soon as it has applied these entries.
@@ -183,7 +183,7 @@ class TracedRawNode(RawNode):
             # A leader may append as a result of the commit, so record the append afterwards.
             self._note_log(before, after)
 
-    def _note_role(self, before: _Seen, after: _Seen) -> None:
+    def _note_role(self, before: _CoreState, after: _CoreState) -> None:
         member, record, term, role = self.id, self._record, after.term, after.role
         own_term = term - (role in (Role.CANDIDATE, Role.LEADER))
         if (term, role) != (before.term, before.role):
@@ -202,7 +202,7 @@ class TracedRawNode(RawNode):
         self._terms = [*[0] * snapshot.index, snapshot.term]
         self._record(Restored(member=self.id, snapshot=snapshot))
 
-    def _note_log(self, before: _Seen, after: _Seen) -> None:
+    def _note_log(self, before: _CoreState, after: _CoreState) -> None:
         if (before.last_index, before.last_term, before.offered) == (
             after.last_index,
             after.last_term,
@@ -222,9 +222,9 @@ class TracedRawNode(RawNode):
             self._record(Appended(member=self.id, entries=entries))
 
 
-def _look(core: Core) -> _Seen:
+def _state_of(core: Core) -> _CoreState:
     log = core.log
-    return _Seen(
+    return _CoreState(
         core.term,
         core.role,
         core.vote,

@@ -71,7 +71,7 @@ class WatchedRawNode(RawNode):
             return
         if kind is MsgAppResp or kind is MsgHeartbeatResp or kind is MsgVoteResp:
             if message.term < core.term:
-                self._step_late(message)
+                self._step_stale_response(message)
                 return
             if isinstance(message, MsgVoteResp):
                 self._step_vote(message)
@@ -117,7 +117,7 @@ class WatchedRawNode(RawNode):
                 f"member {self.id} commits {log.committed} by {answer}",
             )
 
-    def _step_late(self, answer: PeerMessage | LocalMessage) -> None:
+    def _step_stale_response(self, answer: PeerMessage | LocalMessage) -> None:
         """Checks that a response from an earlier term is ignored.
 
         It may still advance the commit index, which is valid in any term. If that commits a

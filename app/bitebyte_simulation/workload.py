@@ -144,7 +144,7 @@ class Workload:
         key = f"probe-{self._probe_count}"
         call = self.history.invoke(PROBE_CLIENT, "reserve", self.bar.ingredient_ids[0], 1)
         while not probes.is_over:
-            command = self._ordering(self.bar.guest_ids[0], 0, 1, key)
+            command = self._order_command(self.bar.guest_ids[0], 0, 1, key)
             try:
                 result, index = await self._propose(member, command)
             except (RequestFailed, IndeterminateOutcome):
@@ -169,7 +169,7 @@ class Workload:
         bar.merchant_id = await self._register("merchant", "merchant")
         for number in range(self.world.plan.client_count):
             bar.guest_ids.append(await self._register(f"guest-{number}", "customer"))
-        created = await self._certainly(
+        created = await self._set_up_with(
             lambda: OpenBar(
                 id=self._new_id(),
                 at_ms=self._now_ms(),
@@ -188,8 +188,8 @@ class Workload:
         if self.world.plan.has_choices:
             for said in offering(bar.bar_id, bar.product_ids, bar.guest_ids[0]):
                 owners = replace(said, at_ms=self._now_ms(), actor_id=bar.merchant_id)
-                await self._certainly(lambda said=owners: replace(said, id=self._new_id()))
-        await self._certainly(
+                await self._set_up_with(lambda said=owners: replace(said, id=self._new_id()))
+        await self._set_up_with(
             lambda: SetDayBegin(
                 id=self._new_id(),
                 at_ms=self._now_ms(),
@@ -202,7 +202,7 @@ class Workload:
         self.is_set_up = True
 
     async def _register(self, name: str, role: str) -> str:
-        account = await self._certainly(
+        account = await self._set_up_with(
             lambda: RegisterAccount(
                 id=self._new_id(),
                 at_ms=self._now_ms(),
@@ -220,7 +220,7 @@ class Workload:
 
     async def _create_ingredient(self, name: str, *, has_threshold: bool) -> str:
         """Creates a tracked liquid without stock, and returns its id."""
-        created = await self._certainly(
+        created = await self._set_up_with(
             lambda: CreateIngredient(
                 id=self._new_id(),
                 at_ms=self._now_ms(),
@@ -244,11 +244,11 @@ class Workload:
         bar.ingredient_ids.append(ingredient_id)
         servings = self.world.plan.stock_servings
         call = self.history.invoke(SET_UP_CLIENT, "restock", ingredient_id, servings)
-        result, index = await self._certainly_at(
-            lambda: self._restocking(number, servings, f"first-{number}")
+        result, index = await self._set_up_with_index(
+            lambda: self._restock_command(number, servings, f"first-{number}")
         )
         self.history.end(call, index, Accepted(result))
-        product = await self._certainly(
+        product = await self._set_up_with(
             lambda: CreateProduct(
                 id=self._new_id(),
                 at_ms=self._now_ms(),
@@ -272,11 +272,11 @@ class Workload:
         )
         bar.product_ids.append(product.id)
 
-    async def _certainly(self, make: Callable[[], Command[R]]) -> R:
+    async def _set_up_with(self, make: Callable[[], Command[R]]) -> R:
         """Retries a setup command until a member accepts it. Use it only before the fault phase."""
-        return (await self._certainly_at(make))[0]
+        return (await self._set_up_with_index(make))[0]
 
-    async def _certainly_at(self, make: Callable[[], Command[R]]) -> tuple[R, int]:
+    async def _set_up_with_index(self, make: Callable[[], Command[R]]) -> tuple[R, int]:
         member_ids = sorted(self.world.members)
         for attempt in range(50):
             member = self.world.members[member_ids[attempt % len(member_ids)]]
@@ -323,15 +323,15 @@ class Workload:
         call = self.history.invoke(
             operation.client, "reserve", self.bar.ingredient_ids[product], operation.quantity
         )
-        result = await self._repeat(
-            operation, call, lambda: self._ordering(actor_id, product, operation.quantity, key)
+        result = await self._retry(
+            operation, call, lambda: self._order_command(actor_id, product, operation.quantity, key)
         )
         if isinstance(result, Accepted):
             self.acked_orders.append(result.answer)
             self._order_versions[result.answer.id] = result.answer
             self._ingredient_of[result.answer.id] = self.bar.ingredient_ids[product]
 
-    def _ordering(self, actor_id: str, product: int, quantity: int, key: str) -> PlaceOrder:
+    def _order_command(self, actor_id: str, product: int, quantity: int, key: str) -> PlaceOrder:
         plain = PlaceOrder(
             id=self._new_id(),
             at_ms=self._now_ms(),
@@ -351,10 +351,10 @@ class Workload:
         )
         # A single pack would mean "a new bottle", which does not simply add to the stock.
         is_one_tap = operation.quantity > 1 and operation.target % 2 == 1
-        make = self._buying if is_one_tap and not self.world.plan.first_level else self._restocking
-        await self._repeat(operation, call, lambda: make(number, operation.quantity, key))
+        make = self._purchase_command if is_one_tap and not self.world.plan.first_level else self._restock_command
+        await self._retry(operation, call, lambda: make(number, operation.quantity, key))
 
-    def _buying(self, number: int, servings: int, key: str) -> CorrectStockLevel:
+    def _purchase_command(self, number: int, servings: int, key: str) -> CorrectStockLevel:
         return CorrectStockLevel(
             id=self._new_id(),
             at_ms=self._now_ms(),
@@ -367,7 +367,7 @@ class Workload:
             request_hash=f"{number}+{servings}",
         )
 
-    def _restocking(self, number: int, servings: int, key: str) -> RecordStockMovement:
+    def _restock_command(self, number: int, servings: int, key: str) -> RecordStockMovement:
         return RecordStockMovement(
             id=self._new_id(),
             at_ms=self._now_ms(),
@@ -400,7 +400,7 @@ class Workload:
         else:
             to = next_normal_status(order.status) or OrderStatus.COMPLETED
             call = self.history.invoke(operation.client, str(to), order.id, order.version)
-        result = await self._repeat(
+        result = await self._retry(
             operation,
             call,
             lambda: command(
@@ -474,7 +474,7 @@ class Workload:
 
     # Requests to members ---------------------------------------------------------------------
 
-    async def _repeat(
+    async def _retry(
         self,
         operation: Operation,
         call: Call,

@@ -173,7 +173,7 @@ class World:
         self.other_loops: list[SimulatedLoop] = [self.loop]
         """The event loops that do not belong to a member."""
         self._lives: dict[SimulatedLoop, tuple[Member, Incarnation]] = {}
-        self._corpses: list[asyncio.Task[Any]] = []
+        self._dead_tasks: list[asyncio.Task[Any]] = []
         self._random = self.random("world")
         # All members share these metrics, because the simulator never reads them.
         self._meters = (RaftMetrics(Registry()), PeerMetrics(Registry()))
@@ -344,23 +344,23 @@ class World:
         self.crashes += 1
         self.note(f"member {member.id} dies")
         member.life = None
-        self._bury(life.loop)
+        self._kill_loop(life.loop)
         del self._lives[life.loop]
         self.invariants.end(member.id)
         life.session.crash()
         self.record(Stopped(member=member.id))
 
-    def _bury(self, loop: SimulatedLoop) -> None:
+    def _kill_loop(self, loop: SimulatedLoop) -> None:
         loop.is_dead = True
-        self._corpses.extend(asyncio.all_tasks(loop))
+        self._dead_tasks.extend(asyncio.all_tasks(loop))
 
     def close(self) -> None:
         """Stops all loops and closes their coroutines, so that they raise no warnings."""
         for life in [life for _, life in self._lives.values()]:
-            self._bury(life.loop)
+            self._kill_loop(life.loop)
         for loop in self.other_loops:
-            self._bury(loop)
-        for task in self._corpses:
+            self._kill_loop(loop)
+        for task in self._dead_tasks:
             with contextlib.suppress(RuntimeError, asyncio.CancelledError):
                 task.get_coro().close()
 
