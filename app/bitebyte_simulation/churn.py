@@ -166,7 +166,9 @@ def _without_empty_voters(world: World, change: ConfChange) -> ConfChange:
     The core's contract requires this: a small cluster could otherwise have no electable member.
     """
     for part in change.changes:
-        if part.kind == ChangeKind.ADD_VOTER and not _is_in_own_configuration(world.members[part.member_id]):
+        if part.kind == ChangeKind.ADD_VOTER and not _is_in_own_configuration(
+            world.members[part.member_id]
+        ):
             learner = SingleChange(ChangeKind.ADD_LEARNER, part.member_id)
             return ConfChange((learner,), change.transition)
     return change

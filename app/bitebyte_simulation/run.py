@@ -184,7 +184,9 @@ class Run(BaseRun):
         former = world.leader()
         if world.verdict.is_over or former is None or former.node is None:
             return
-        transferees = {*former.node.conf_state.voters} - {former.id} - world.invariants.forgetful_ids
+        transferees = (
+            {*former.node.conf_state.voters} - {former.id} - world.invariants.forgetful_ids
+        )
         if not transferees:
             return
 

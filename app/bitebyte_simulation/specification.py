@@ -115,7 +115,11 @@ class Specification:
             self._check_first_start(member, start)
         stored = member.stored
         hard_state = start.hard_state
-        self.require(_binding_state(hard_state) == _binding_state(stored.hard_state), rule, "term or vote differ")
+        self.require(
+            _binding_state(hard_state) == _binding_state(stored.hard_state),
+            rule,
+            "term or vote differ",
+        )
         self.require(start.last_index == len(stored.log), rule, "the log ends elsewhere")
         self.require(
             start.entries == tuple(stored.log[start.applied_index :]), rule, "entries differ"
@@ -426,7 +430,8 @@ class Specification:
         hard_state = step.hard_state
         if head.hard_state is not None:
             self.require(
-                hard_state is not None and _binding_state(hard_state) == _binding_state(head.hard_state),
+                hard_state is not None
+                and _binding_state(hard_state) == _binding_state(head.hard_state),
                 rule,
                 f"the next is {head}",
             )

@@ -1,6 +1,6 @@
-"""A real Kubernetes of several nodes on one Linux machine, for the end-to-end tests.
+"""A real multi-node Kubernetes cluster on one Linux host, for the end-to-end tests.
 
-`python -m bitebyte_cluster up` installs the programs that it needs and starts machines as sets of
-namespaces that can be killed, frozen and cut off. README.md beside this file tells how it works.
-Nothing here knows BiteByte.
+`python -m bitebyte_cluster up` installs the required programs and starts each machine as a set
+of namespaces that can be killed, frozen and partitioned. See README.md in this folder. This
+package does not depend on BiteByte.
 """

@@ -1,4 +1,4 @@
-"""Keys and certificates of the cluster: one authority, one certificate for each part of it."""
+"""Creates the cluster's certificate authority and one certificate per component."""
 
 import base64
 import json
@@ -9,7 +9,7 @@ from bitebyte_cluster.commands import run
 from bitebyte_cluster.network import CONTROL_PLANE, Network, in_url
 
 _VALID_DAYS = "30"
-"""A test cluster lives for hours."""
+"""Short validity is enough, because a test cluster runs for only hours."""
 _API_SERVER_NAMES = ",".join(
     (
         "DNS:localhost",
@@ -23,8 +23,8 @@ _API_SERVER_NAMES = ",".join(
 
 
 def issue_all(folder: Path, nodes: list[str], network: Network) -> None:
-    """Makes what is missing: the authority, the signing key of service accounts, and for each part
-    NAME.key, NAME.crt and NAME.kubeconfig."""
+    """Creates any missing files: the CA, the service account signing key, and NAME.key, NAME.crt
+    and NAME.kubeconfig for each component."""
     folder.mkdir(parents=True, exist_ok=True)
     folder.chmod(0o700)
     if not (folder / "sa.pub").exists():
@@ -44,7 +44,7 @@ def issue_all(folder: Path, nodes: list[str], network: Network) -> None:
 
 
 def _make_authority(folder: Path) -> None:
-    """Without a key usage, as many clusters have theirs: a client that asks for one fails here."""
+    """Creates a CA with no key usage, as many clusters do, so a client that requires one fails."""
     _make_key(folder / "ca.key")
     run(
         *("openssl", "req", "-x509", "-new", "-key", folder / "ca.key", "-days", _VALID_DAYS),

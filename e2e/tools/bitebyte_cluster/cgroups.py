@@ -1,6 +1,5 @@
-"""A control group for each machine, in every hierarchy of the host (version 1), so that a machine
-can be frozen as a whole, and its containers' limits work.
-"""
+"""Creates a cgroup per machine in each cgroup v1 hierarchy of the host, so that a whole machine
+can be frozen and its containers' resource limits work."""
 
 import os
 from collections.abc import Generator
@@ -12,14 +11,14 @@ from bitebyte_cluster.commands import ClusterError
 ROOT = Path("/sys/fs/cgroup")
 _OURS = "bitebyte-cluster"
 _CPU_SHARES = "8192"
-"""Eight times the usual weight: pods that share a busy host would starve, and time out."""
+"""Eight times the default weight. Otherwise pods on a busy host would starve and time out."""
 _CUSTOMERS_CPU_SHARES = "3072"
-"""Of that, beside 1024 for each of three machines."""
+"""The load generator's weight within our cgroup, equal to three machines at 1024 each."""
 _CPU = {"cpu", "cpu,cpuacct"}
 
 
 def hierarchies() -> list[Path]:
-    """The mounted version 1 hierarchies. Raises ClusterError where there are none."""
+    """Returns the mounted cgroup v1 hierarchies. Raises ClusterError if there are none."""
     found = [
         folder
         for folder in sorted(ROOT.iterdir())
@@ -34,12 +33,12 @@ def hierarchies() -> list[Path]:
 
 
 def make(machine: str) -> list[Path]:
-    """The machine's groups, made if need be; one a hierarchy."""
+    """Returns the machine's cgroup in each hierarchy, creating it if necessary."""
     groups: list[Path] = []
     for hierarchy in hierarchies():
         ours = hierarchy / _OURS
         ours.mkdir(exist_ok=True)
-        if hierarchy.name == "cpuset":  # empty sets hold no process
+        if hierarchy.name == "cpuset":  # an empty cpuset cannot contain processes
             for name in ("cpuset.cpus", "cpuset.mems"):
                 (ours / name).write_text((hierarchy / name).read_text())
             (ours / "cgroup.clone_children").write_text("1")
@@ -53,7 +52,8 @@ def make(machine: str) -> list[Path]:
 
 @contextmanager
 def as_much_cpu_as_machines() -> Generator[None]:
-    """For this process, which plays the customers: if it starved, it would measure itself."""
+    """Raises the CPU weight of this load-generating process. If it starved, a test would measure
+    the load generator instead of the cluster."""
     homes = [hierarchy for hierarchy in hierarchies() if hierarchy.name in _CPU]
     for home in homes:
         group = home / _OURS / "customers"
@@ -68,12 +68,12 @@ def as_much_cpu_as_machines() -> Generator[None]:
 
 
 def freeze(machine: str) -> None:
-    """Every process of the machine stops where it is."""
+    """Suspends every process of the machine."""
     _freezer(machine).write_text("FROZEN")
 
 
 def thaw(machine: str) -> None:
-    """They go on. Harmless where nothing is frozen or nothing is there."""
+    """Resumes the machine's processes. Does nothing if the machine is absent or not frozen."""
     if _freezer(machine).exists():
         _freezer(machine).write_text("THAWED")
 
@@ -88,7 +88,7 @@ def _freezer(machine: str) -> Path:
 
 
 def remove(machine: str | None = None) -> bool:
-    """Removes the groups of a machine, or all of ours. False while some are still in use."""
+    """Removes one machine's cgroups, or all of ours. Returns False if any is still in use."""
     done = True
     for hierarchy in hierarchies():
         top = hierarchy / _OURS / (machine or "")

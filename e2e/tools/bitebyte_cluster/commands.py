@@ -1,4 +1,4 @@
-"""Other programs, run to their end, and waiting for what they bring about."""
+"""Helpers that run external commands and poll for conditions."""
 
 import os
 import subprocess
@@ -13,11 +13,11 @@ POLL_PAUSE_S = 0.1
 
 
 _SYSTEM_FOLDERS = "/usr/sbin:/sbin"
-"""Where Debian keeps iptables and its like; not on every user's PATH."""
+"""The folders in which Debian installs tools such as iptables. Not every PATH includes them."""
 
 
 class ClusterError(Exception):
-    """The cluster cannot go on; the text says what is wrong and where to look."""
+    """A cluster operation failed. The message says what is wrong and where to look."""
 
 
 def run(
@@ -27,7 +27,7 @@ def run(
     cwd: Path | None = None,
     timeout_s: float = 600.0,
 ) -> str:
-    """The command's output. Raises ClusterError with what it said if it fails or hangs."""
+    """Returns the command's stdout. Raises ClusterError if the command fails or times out."""
     words = [str(word) for word in command]
     try:
         done = subprocess.run(
@@ -55,7 +55,7 @@ def _environment(more: Mapping[str, str]) -> dict[str, str]:
 
 
 def succeeds(*command: str | Path) -> bool:
-    """Whether the command ends with 0; what it says is dropped."""
+    """Returns whether the command exits with status 0. Its output is discarded."""
     words = [str(word) for word in command]
     done = subprocess.run(
         words, check=False, capture_output=True, timeout=DEADLINE_S, env=_environment({})
@@ -64,7 +64,7 @@ def succeeds(*command: str | Path) -> bool:
 
 
 def wait_for(condition: Callable[[], bool], *, what: str) -> None:
-    """Polls until it holds. Raises ClusterError, naming `what`."""
+    """Polls until `condition` is true. On timeout, raises a ClusterError that includes `what`."""
     deadline = time.monotonic() + DEADLINE_S
     while not condition():
         if time.monotonic() > deadline:

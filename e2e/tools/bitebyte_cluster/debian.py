@@ -1,4 +1,4 @@
-"""The Debian packages that the cluster stands on, installed where they are missing."""
+"""Installs the Debian packages that the cluster needs, if they are missing."""
 
 import os
 import shutil
@@ -26,8 +26,8 @@ def require_root() -> None:
 
 
 def install_for_machines() -> None:
-    """All that `up` calls, and a busybox that is linked dynamically: a static one of Debian cannot
-    look names up."""
+    """Installs the tools that `up` runs, and a dynamically linked busybox, because Debian's
+    static build cannot resolve host names."""
     missing = _missing(_NEEDED_BY_MACHINES)
     if not BUSYBOX.exists() or not succeeds("ldd", BUSYBOX):
         missing.append("busybox")
@@ -39,7 +39,8 @@ def install_for_base_image() -> None:
 
 
 def install_for_tests() -> None:
-    """The above, and the Prometheus that scrapes the operator in the API server tests."""
+    """Installs the packages for machines and the base image, plus Prometheus, which scrapes the
+    operator in the API server tests."""
     install_for_machines()
     _install(_missing(_NEEDED_BY_BASE_IMAGE | {"prometheus": "prometheus"}))
 

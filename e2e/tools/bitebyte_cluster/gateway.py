@@ -9,18 +9,19 @@ _CRD_FOLDERS = {
     "sigs.k8s.io/gateway-api": "config/crd/standard",
     "github.com/cert-manager/cert-manager": "deploy/crds",
 }
-"""By Go module."""
+"""The folder that contains the CRDs in each Go module."""
 
 
 def add_gateway_api_and_cert_manager(paths: Paths) -> None:
-    """Returns when both run. The first call on a host compiles cert-manager, for some minutes."""
+    """Installs both and waits until they run. The first call on a host takes several minutes,
+    because it compiles cert-manager."""
     for name, program in install_programs(paths, ["cert-manager"]).items():
         place_program(program, paths.bin / name)
     for module, folder in _CRD_FOLDERS.items():
         crds = module_directory(paths, module, pinned_by="cert-manager") / folder
         run(*kubectl(paths), "apply", "--server-side", "-f", crds)
     run(*kubectl(paths), "wait", "--for=condition=Established", "crd", "--all")
-    # Under its own field manager, so that it adds to Traefik's Deployment and removes nothing.
+    # Use a separate field manager, so that this only adds fields to Traefik's Deployment.
     apply_addons(paths, ["gateway-api", "cert-manager"], manager="gateway")
     wait_for_deployment(paths, "ingress", "traefik")
     wait_for_deployment(paths, "cert-manager", "cert-manager")

@@ -1,5 +1,5 @@
-"""Images without a registry: the small one that add-ons run in, the Debian base that ours are built
-on, and copying any image into the nodes."""
+"""Builds the add-on image and the Debian base image, and loads images into the nodes without a
+registry."""
 
 import os
 import shutil
@@ -17,8 +17,8 @@ from bitebyte_cluster.services import INFRA_IMAGE
 BASE_IMAGE = "localhost/debian:trixie-slim"
 _RELEASE = "trixie"
 _HOST_AUTHORITIES = "usr/local/share/host-ca.pem"
-"""The host's certificate bundle in the base image, for builds behind a proxy. A path of its own:
-what lies below /etc/ssl/certs belongs to the ca-certificates package."""
+"""The path of the host's CA bundle in the base image, for builds behind a proxy. It is outside
+/etc/ssl/certs, which the ca-certificates package owns."""
 _NOT_NEEDED = (
     "var/cache/apt/archives",
     "var/lib/apt/lists",
@@ -28,11 +28,11 @@ _NOT_NEEDED = (
 
 _CTR = ("ctr", "-n", "k8s.io")
 _IMAGE_ID = "bitebyte.io/image-id"
-"""Label of an image in a node: which of buildah's it is."""
+"""The label that records buildah's image id on an image in a node."""
 
 
 def infra_image(paths: Paths) -> Path:
-    """A busybox with its libraries, as an archive in the cache. It is the pause image too."""
+    """Returns a cached archive of the busybox image, which also serves as the pause image."""
     target = paths.store / "infra.tar"
     if target.exists():
         return target
@@ -47,7 +47,7 @@ def infra_image(paths: Paths) -> Path:
         for library in [BUSYBOX, *(Path(word) for word in libraries if word.startswith("/"))]:
             copy = root / library.relative_to("/")
             copy.parent.mkdir(parents=True, exist_ok=True)
-            shutil.copy(library, copy)  # what a link leads to
+            shutil.copy(library, copy)  # follows symbolic links
         for applet in run(BUSYBOX, "--list").split():
             if applet != "busybox":
                 (root / "bin" / applet).symlink_to("busybox")
@@ -61,7 +61,7 @@ def infra_image(paths: Paths) -> Path:
 
 
 def base_image(*, again: bool = False) -> None:
-    """Makes `localhost/debian:trixie-slim` with debootstrap, where it is not there yet."""
+    """Builds `localhost/debian:trixie-slim` with debootstrap, unless it already exists."""
     if not again and succeeds("buildah", "inspect", BASE_IMAGE):
         return
     began_s = time.monotonic()
@@ -75,7 +75,7 @@ def base_image(*, again: bool = False) -> None:
                     shutil.rmtree(entry)
                 else:
                     entry.unlink()
-        # Licences ask that their notices are passed on.
+        # Keep the copyright files, because the licences require their notices to be included.
         run(
             "find", root / "usr/share/doc", "!", "-xtype", "d", "!", "-name", "copyright", "-delete"
         )
@@ -100,15 +100,15 @@ def _commit(root: Path, image: str, *settings: str) -> None:
 
 
 def _export(image: str, target: Path) -> None:
-    """As a docker-archive: its layers stay uncompressed, which loads faster."""
+    """Exports the image as a docker-archive, whose uncompressed layers load faster."""
     unfinished = target.with_suffix(f".{os.getpid()}.part")
     run("buildah", "push", "-q", image, f"docker-archive:{unfinished}:{image}")
     unfinished.rename(target)
 
 
 def load_image(machines: Machines, image: str, nodes: list[str] | None = None) -> None:
-    """Copies an image from buildah's storage into every node, or into those named, all at once;
-    but not into one that has it already."""
+    """Copies an image from buildah's storage into the given nodes (default: all) in parallel,
+    skipping nodes that already have it."""
     began_s = time.monotonic()
     image_id = run("buildah", "inspect", "--format", "{{.FromImageID}}", image).strip()
     same = f'name=="{image}",labels."{_IMAGE_ID}"=="{image_id}"'

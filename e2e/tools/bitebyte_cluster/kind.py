@@ -1,7 +1,7 @@
-"""The same cluster by kind, where Docker is there: one control plane and three workers.
+"""Creates the test cluster with kind on a host with Docker: one control plane, three workers.
 
-Written against the sources of kind 0.33, and never run: the machines that run our tests have no
-Docker. There is no ingress, and the API server cannot be stopped alone.
+This was written against the sources of kind 0.33 and has never been run, because our test
+machines have no Docker. It has no ingress and cannot stop the API server on its own.
 """
 
 import json
@@ -27,15 +27,15 @@ _AUDIT_POLICY = {
 
 
 def is_usable() -> bool:
-    """Whether Docker runs here and kind is installed."""
+    """Returns whether Docker is running and kind is installed."""
     return shutil.which("kind") is not None and succeeds("docker", "info")
 
 
 def configuration(audit_folder: Path, *, workers: int) -> str:
-    """For `kind create cluster`. The API server writes down who changes what, into a folder of the
-    host that holds `policy.yaml`. JSON is YAML, too."""
+    """Returns the configuration for `kind create cluster`, as JSON (which is valid YAML). The
+    API server writes its audit log to `audit_folder`, which must contain `policy.yaml`."""
     arguments = {
-        "runtime-config": "",  # kind's own, which this list takes the place of
+        "runtime-config": "",  # kind's default, which this list would otherwise drop
         "audit-log-path": f"{_AUDIT_FOLDER}/audit.log",
         "audit-policy-file": f"{_AUDIT_FOLDER}/policy.yaml",
     }
@@ -74,7 +74,7 @@ def configuration(audit_folder: Path, *, workers: int) -> str:
 
 
 def up(paths: Paths, *, workers: int) -> None:
-    """Creates the cluster, unless it is there, with kubeconfig and kubectl where ours has them."""
+    """Creates the cluster if necessary, and puts its kubeconfig and kubectl in the usual paths."""
     paths.bin.mkdir(parents=True, exist_ok=True)
     audit_folder = paths.machine(CONTROL_PLANE) / "log"
     audit_folder.mkdir(parents=True, exist_ok=True)
@@ -89,18 +89,18 @@ def up(paths: Paths, *, workers: int) -> None:
 
 
 def down(paths: Paths) -> None:
-    """Removes it. Safe to call again."""
+    """Deletes the cluster. Calling this twice is safe."""
     run("kind", "delete", "cluster", "--name", CLUSTER)
     shutil.rmtree(paths.state, ignore_errors=True)
 
 
 def load_image(image: str) -> None:
-    """Copies an image of Docker's into every node."""
+    """Copies an image from Docker's storage into every node."""
     run("kind", "load", "docker-image", image, "--name", CLUSTER)
 
 
 class KindMachines(Machines):
-    """Machines that are containers of Docker, with the faults that Docker can make."""
+    """Machines that are Docker containers. Only the faults that Docker supports are available."""
 
     @property
     def names(self) -> list[str]:
@@ -140,7 +140,7 @@ class KindMachines(Machines):
         raise ClusterError(f"kind cannot stop {service} alone; the cluster without Docker can")
 
     def resume_service(self, name: str, service: str) -> None:
-        """None was stopped."""
+        """Does nothing, because kind cannot stop a single service."""
 
 
 def _docker(name: str, what: str) -> str:

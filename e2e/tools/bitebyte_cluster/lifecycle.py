@@ -1,4 +1,4 @@
-"""`up`, `down` and `status` of a cluster whose machines are namespaces."""
+"""Implements `up`, `down` and `status` for a cluster whose machines are Linux namespaces."""
 
 import json
 import os
@@ -24,11 +24,11 @@ _HOST_SETTINGS = (
     "kernel.keys.root_maxkeys",
     "kernel.keys.root_maxbytes",
 )
-"""The kubelet changes these for the whole host; `down` puts them back."""
+"""The host-wide sysctls that the kubelet changes and `down` restores."""
 
 
 def up(paths: Paths, *, level: str, node_count: int) -> None:
-    """Starts a cluster, or whatever is missing of the one that runs."""
+    """Starts a cluster, or the missing parts of a running one."""
     if level not in CLUSTER_LEVELS:
         raise ClusterError(f"{level} is no level of a cluster: {', '.join(CLUSTER_LEVELS)}")
     if not 1 <= node_count <= NODES_MAX:
@@ -64,7 +64,7 @@ def _stopwatch() -> Callable[[str], None]:
 
 
 def _prepare_state(paths: Paths, binaries: dict[str, Path], nodes: list[str]) -> None:
-    """Binaries, keys and the administrator's kubeconfig in the state directory."""
+    """Puts the binaries, keys and admin kubeconfig in the state directory."""
     paths.bin.mkdir(parents=True, exist_ok=True)
     paths.state.chmod(0o700)
     if nodes:
@@ -79,7 +79,7 @@ def _prepare_state(paths: Paths, binaries: dict[str, Path], nodes: list[str]) ->
 
 
 def place_program(source: Path, target: Path) -> None:
-    """A hard link where that is possible, else a copy; not a symbolic link, for it is mounted."""
+    """Hard-links or copies a program. A symbolic link would break inside a bind mount."""
     if target.exists() and target.samefile(source):
         return
     fresh = target.with_suffix(".new")
@@ -93,13 +93,13 @@ def place_program(source: Path, target: Path) -> None:
 
 
 def kubectl(paths: Paths) -> tuple[str, ...]:
-    """The beginning of a command line as the administrator."""
+    """Returns the kubectl command prefix with admin credentials."""
     flags = (f"--kubeconfig={paths.kubeconfig}", "--request-timeout=30s")
     return (str(paths.bin / "kubectl"), *flags)
 
 
 def apply_addons(paths: Paths, names: list[str], *, manager: str = "kubectl") -> None:
-    """Applies these files of the `addons` folder."""
+    """Applies the named manifests from the `addons` folder."""
     values = {
         "DNS_ADDRESS": paths.network.dns_address,
         "CONTROL_PLANE_ADDRESS": paths.network.address_of(CONTROL_PLANE),
@@ -116,7 +116,7 @@ def apply_addons(paths: Paths, names: list[str], *, manager: str = "kubectl") ->
 
 def _start_addons(paths: Paths, level: str) -> None:
     apply_addons(paths, ["nodeagent", "dns"] + (["traefik"] if level == "ingress" else []))
-    if level == "ingress":  # nobody else plays the load balancer here
+    if level == "ingress":  # there is no load balancer controller to set the address
         control_plane = paths.network.address_of(CONTROL_PLANE)
         address = {"status": {"loadBalancer": {"ingress": [{"ip": control_plane}]}}}
         patch = ("patch", "service", "traefik", "--subresource=status", "--type=merge")
@@ -138,13 +138,13 @@ def _wait_for_addons(paths: Paths, level: str) -> None:
 
 
 def wait_for_deployment(paths: Paths, namespace: str, name: str) -> None:
-    """Waits until its rollout is complete."""
+    """Waits until the Deployment's rollout is complete."""
     status = ("rollout", "status", "deployment", name, "--timeout=300s")
     run(*kubectl(paths), "-n", namespace, *status)
 
 
 def down(paths: Paths) -> None:
-    """Stops everything and removes every trace but the cache. Safe to call again."""
+    """Stops the cluster and removes everything except the cache. Calling this twice is safe."""
     debian.require_root()
     machines = Machines(paths)
     for name in machines.names:
@@ -161,7 +161,7 @@ def down(paths: Paths) -> None:
 
 
 def status(paths: Paths) -> str:
-    """A line for each machine; raises ClusterError where there is no cluster."""
+    """Returns one status line per machine. Raises ClusterError if there is no cluster."""
     machines = Machines(paths)
     if not machines.names:
         raise ClusterError(f"no cluster in {paths.state}")

@@ -1,8 +1,8 @@
-"""Process 1 of one machine: `python -m bitebyte_cluster.machine NAME STATE LEVEL FAMILY`.
+"""The init process of one machine: `python -m bitebyte_cluster.machine NAME STATE LEVEL FAMILY`.
 
-Started inside new network, pid, mount, uts and cgroup namespaces. It makes the mounts private,
-waits for its network card, and then is an init system: it starts services, starts those again that
-end, and reaps orphans. SIGKILL to it takes everything of the machine along.
+It starts in new network, pid, mount, uts and cgroup namespaces. It makes the mounts private,
+waits for its network interface, then starts services, restarts those that exit, and reaps
+orphans. Sending it SIGKILL kills every process of the machine.
 """
 
 import contextlib
@@ -31,7 +31,7 @@ from bitebyte_cluster.services import (
 
 RESTART_PAUSE_S = 1.0
 _POLL_S = 0.25
-"""How soon a service that may run again is noticed."""
+"""The interval at which the supervisor checks whether a stopped service may restart."""
 
 
 def main() -> None:
@@ -66,7 +66,7 @@ def _write(path: str, text: str) -> None:
 
 
 def _make_mounts_private(name: str, state: Path) -> None:
-    """/run and /var of its own, /proc, /sys and control groups of its namespaces."""
+    """Mounts a private /run and /var, and this machine's own /proc, /sys and cgroups."""
     run("mount", "--make-rprivate", "/")
     run("mount", "-t", "tmpfs", "-o", "mode=755", "tmpfs", "/mnt")
     top = Path("/mnt/machine")
@@ -87,7 +87,7 @@ def _make_mounts_private(name: str, state: Path) -> None:
     run("mount", "-t", "tmpfs", "-o", "mode=755", "cgroup", "/sys/fs/cgroup")
     for line in Path("/proc/self/cgroup").read_text().splitlines():
         controller = line.split(":")[1]
-        if not controller:  # version 2, beside the others
+        if not controller:  # skip the cgroup v2 hierarchy
             continue
         folder = Path("/sys/fs/cgroup") / controller.removeprefix("name=")
         folder.mkdir()
@@ -102,7 +102,7 @@ def _bring_network_up(name: str, network: Network) -> None:
     run("ip", "link", "set", "lo", "up")
     run("ip", "addr", "add", *network.card_of(name), "dev", "eth0")
     run("ip", "link", "set", "eth0", "up")
-    # kube-proxy translates it before it leaves.
+    # kube-proxy rewrites Service addresses before a packet leaves the interface.
     run("ip", "route", "add", network.services, "dev", "eth0")
     for node in node_names(NODES_MAX):
         if node != name:
@@ -123,13 +123,13 @@ class _State:
 
 
 class Supervisor:
-    """Keeps services running. A file `stopped/NAME` in the machine's folder keeps one down."""
+    """Keeps services running, except those with a `stopped/NAME` file in the machine's folder."""
 
     def __init__(self) -> None:
         self._states: list[_State] = []
         self._wake, wake_writer = os.pipe2(os.O_NONBLOCK | os.O_CLOEXEC)
         signal.set_wakeup_fd(wake_writer, warn_on_full_buffer=False)
-        signal.signal(signal.SIGCHLD, _note)  # a handler, so that the pipe is written
+        signal.signal(signal.SIGCHLD, _note)  # only a handled signal writes to the wakeup pipe
 
     def add(self, services: list[Service]) -> None:
         self._states += [_State(service) for service in services]
@@ -142,7 +142,7 @@ class Supervisor:
                 os.read(self._wake, 4096)
 
     def work(self) -> None:
-        """Reaps what ended, and starts what is due."""
+        """Reaps exited processes and starts the services that are due."""
         self._reap()
         now_s = time.monotonic()
         for state in self._states:
@@ -165,7 +165,7 @@ class Supervisor:
 
 
 def _note(_signal: int, _frame: object) -> None:
-    """What matters is that the signal came."""
+    """Does nothing. The handler exists only so that the signal wakes the supervisor."""
 
 
 def _start(service: Service) -> int:
@@ -184,7 +184,7 @@ def _start(service: Service) -> int:
             setsigdef=[
                 signal.SIGPIPE,
                 signal.SIGXFSZ,
-            ],  # Python ignores both, and that is inherited
+            ],  # Python ignores both, and a child would inherit that
         )
     _write(f"pids/{service.name}", str(pid))
     return pid

@@ -1,7 +1,7 @@
-"""Machines from the host's side: boot, power off, freeze, cut off, stop one service.
+"""Controls machines from the host: boot, power off, freeze, partition, or stop one service.
 
-A machine is process 1 of its own namespaces (machine.py). Its disk is a folder, so it boots again
-with what it had.
+A machine is PID 1 of its own namespaces (machine.py). Its disk is a host folder, so its data
+survives a reboot.
 """
 
 import contextlib
@@ -20,14 +20,14 @@ _HEALTHY_FOLDERS = (CONTROL_PLANE, *node_names(NODES_MAX))
 
 
 class Machines:
-    """The machines of one state directory. Several threads may use it on different machines."""
+    """The machines in one state directory. Threads may act on different machines concurrently."""
 
     def __init__(self, paths: Paths) -> None:
         self._paths = paths
 
     @property
     def names(self) -> list[str]:
-        """Of all that were ever booted, running or not."""
+        """The names of all machines that have ever booted, whether or not they are running."""
         return [name for name in _HEALTHY_FOLDERS if self._paths.machine(name).is_dir()]
 
     @property
@@ -35,11 +35,11 @@ class Machines:
         return [name for name in self.names if name != CONTROL_PLANE]
 
     def pid(self, name: str) -> int | None:
-        """The host's number of its process 1; None while it is off."""
+        """Returns the host PID of the machine's init process, or None if the machine is off."""
         return live_pid(self._paths.machine(name) / "init.pid", _mark(name))
 
     def boot(self, name: str, *, with_nodes: bool = True) -> None:
-        """Switches a machine on, from its disk if it has one. Does nothing to one that runs."""
+        """Boots a machine, reusing its disk if it has one. Does nothing if it is running."""
         if self.pid(name) is not None:
             return
         folder = self._paths.machine(name)
@@ -64,8 +64,8 @@ class Machines:
         switch.plug_in(self._paths, name, pid)
 
     def power_off(self, name: str) -> None:
-        """No goodbye of any kind: the cable is cut, then every process is gone at once."""
-        cgroups.thaw(name)  # what is frozen ignores SIGKILL
+        """Simulates a power cut: disconnects the network, then kills every process at once."""
+        cgroups.thaw(name)  # a frozen process does not react to SIGKILL
         pid = self.pid(name)
         if pid is None:
             return
@@ -85,16 +85,16 @@ class Machines:
         return ("nsenter", "-t", str(pid), "-m", "-u", "-n", "-p", "-C", "--")
 
     def freeze(self, name: str) -> None:
-        """Every process of it, pods included, stops between two instructions."""
+        """Suspends every process on the machine, including its pods."""
         cgroups.freeze(name)
 
     def thaw(self, name: str) -> None:
-        """It goes on, and does not know that time has passed."""
+        """Resumes a frozen machine, whose processes are unaware of the pause."""
         cgroups.thaw(name)
 
     def cut_off(self, name: str, *peers: str) -> None:
-        """Drops every packet between a machine and these peers (`host`, `cp`, nodes), or all, in
-        both directions."""
+        """Drops all packets in both directions between a machine and `peers` (`host`, `cp` or
+        node names). With no peers, isolates the machine completely."""
         drops = [("raw", "PREROUTING", "-i", "eth0"), ("mangle", "POSTROUTING", "-o", "eth0")]
         blocks = [block for peer in peers for block in self.blocks_of(peer)]
         for block in blocks or [self._paths.network.everywhere]:
@@ -103,20 +103,20 @@ class Machines:
                 self.iptables(name, "-t", table, "-A", chain, *rule)
 
     def iptables(self, name: str, *arguments: str) -> None:
-        """Changes a machine's rules for the cluster's family of addresses."""
+        """Runs iptables or ip6tables on the machine, to match the cluster's IP family."""
         self.inside(name, self._paths.network.iptables, "-w", *arguments)
 
     def blocks_of(self, peer: str) -> list[str]:
-        """Every address that it speaks from."""
+        """Returns all source addresses and CIDR blocks that `peer` uses."""
         return self._paths.network.blocks_of(peer)
 
     def heal(self, name: str) -> None:
-        """Takes back every `cut_off`. Nothing else writes to these two chains."""
+        """Undoes every `cut_off` by flushing two chains that nothing else uses."""
         self.iptables(name, "-t", "raw", "-F", "PREROUTING")
         self.iptables(name, "-t", "mangle", "-F", "POSTROUTING")
 
     def stop_service(self, name: str, service: str) -> None:
-        """kill -9 of one service, which stays down until `resume_service`."""
+        """Kills one service with SIGKILL and keeps it down until `resume_service`."""
         folder = self._paths.machine(name)
         stopped = folder / "stopped" / service
         stopped.parent.mkdir(exist_ok=True)
@@ -129,8 +129,7 @@ class Machines:
 
 
 def kill_marked(container_id: str) -> int:
-    """kill -9 of all processes whose control group names this container; returns when they are
-    gone, and how many there were."""
+    """Kills a container's processes with SIGKILL, waits until they exit and returns their count."""
     pids = container_pids(container_id)
     for pid in pids:
         with contextlib.suppress(ProcessLookupError):
@@ -141,7 +140,7 @@ def kill_marked(container_id: str) -> int:
 
 
 def container_pids(container_id: str) -> list[int]:
-    """The host's numbers of a container's processes."""
+    """Returns the host PIDs of the processes whose cgroup names this container."""
     assert len(container_id) >= 32, f"{container_id} may match more than one container"
     found: list[int] = []
     for entry in Path("/proc").iterdir():

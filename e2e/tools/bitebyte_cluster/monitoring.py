@@ -11,7 +11,8 @@ _OPERATOR_MODULE = "github.com/prometheus-operator/prometheus-operator"
 
 
 def add_monitoring(paths: Paths, alertmanager_config: str) -> None:
-    """Starts all but Prometheus. The first call on a host compiles two programs, for minutes."""
+    """Starts every component except Prometheus. The first call on a host takes several minutes,
+    because it compiles two programs."""
     programs = install_programs(paths, ["otelcol", "prometheus", "prometheus-operator"])
     programs["prometheus-alertmanager"] = install_alertmanager()
     for name, program in programs.items():
@@ -37,8 +38,8 @@ def add_monitoring(paths: Paths, alertmanager_config: str) -> None:
 
 
 def start_prometheus(paths: Paths) -> None:
-    """With the configuration that the Prometheus Operator has generated so far. Returns when all
-    four components run."""
+    """Starts Prometheus with the configuration that the Prometheus Operator has generated so
+    far, and waits until all four components run."""
     run(*kubectl(paths), "-n", NAMESPACE, "scale", "deployment", "prometheus", "--replicas=1")
     for name in ("collector", "alertmanager", "prometheus"):
         wait_for_deployment(paths, NAMESPACE, name)

@@ -1,7 +1,7 @@
 """The addresses of the cluster's private network.
 
-Machines hang on one bridge in a network namespace of its own; the host has one leg in it. There is
-no default route anywhere, so that no packet leaves the host.
+The machines and the host connect to one bridge, which has its own network namespace. There is no
+default route, so no packet can leave the host.
 """
 
 from dataclasses import dataclass
@@ -10,7 +10,7 @@ from ipaddress import ip_network
 from bitebyte_cluster.commands import ClusterError
 
 NODES_MAX = 9
-"""One digit, so that names sort and addresses stay readable."""
+"""Node numbers have one digit, so that names sort correctly and addresses stay readable."""
 
 HOST_LINK = "bitebyte0"
 CONTROL_PLANE = "cp"
@@ -18,21 +18,21 @@ CONTROL_PLANE = "cp"
 
 @dataclass(frozen=True)
 class Network:
-    """All addresses of a cluster, which are of one family."""
+    """The address ranges of a cluster, which uses a single IP family."""
 
     family: str
-    """As Kubernetes spells it."""
+    """`IPv4` or `IPv6`, spelled as in Kubernetes."""
     machines: str
     pods: str
     node_pods: str
-    """With `{}` for the number of a node."""
+    """A node's pod CIDR, with `{}` in place of the node's number."""
     services: str
     everywhere: str
     iptables: str
     sysctls: tuple[str, ...]
-    """Of a machine, before its card is up."""
+    """The sysctls that a machine sets before it brings its interface up."""
     address_flags: tuple[str, ...] = ()
-    """For `ip address add`."""
+    """Extra flags for `ip address add`."""
 
     @property
     def api_service_address(self) -> str:
@@ -43,20 +43,20 @@ class Network:
         return str(ip_network(self.services)[10])
 
     def address_of(self, machine: str) -> str:
-        """Of `host`, `cp` or a node, on the bridge."""
+        """Returns the bridge address of `host`, `cp` or a node."""
         return str(ip_network(self.machines)[_place_of(machine)])
 
     def card_of(self, machine: str) -> tuple[str, ...]:
-        """What `ip address add` gets for it."""
+        """Returns the `ip address add` arguments for the machine's interface."""
         length = ip_network(self.machines).prefixlen
         return (f"{self.address_of(machine)}/{length}", *self.address_flags)
 
     def pods_of(self, node: str) -> str:
-        """The block that a node's pods have their addresses from."""
+        """Returns the node's pod CIDR."""
         return self.node_pods.format(_number_of(node))
 
     def blocks_of(self, machine: str) -> list[str]:
-        """Every address that a machine speaks from: its own and its pods'."""
+        """Returns a machine's source addresses: its own address and, for a node, its pod CIDR."""
         own = [self.address_of(machine)]
         return own if machine in {"host", CONTROL_PLANE} else [*own, self.pods_of(machine)]
 
@@ -89,7 +89,7 @@ IPV6 = Network(
 
 
 def network_of(family: str) -> Network:
-    """Raises ClusterError for another name than `IPv4` and `IPv6`."""
+    """Returns the network for `IPv4` or `IPv6`. Raises ClusterError for any other name."""
     for network in (IPV4, IPV6):
         if network.family == family:
             return network
@@ -97,17 +97,17 @@ def network_of(family: str) -> Network:
 
 
 def in_url(address: str) -> str:
-    """As the host of a URL."""
+    """Formats an IP address as the host part of a URL."""
     return f"[{address}]" if ":" in address else address
 
 
 def node_names(count: int) -> list[str]:
-    """`node1`, `node2`, ... The number is all that an address is made of."""
+    """Returns `node1`, `node2` and so on. A node's addresses are derived from its number."""
     return [f"node{number}" for number in range(1, count + 1)]
 
 
 def hardware_address_of(machine: str) -> str:
-    """The same at every boot: neighbours remember it for half a minute."""
+    """Returns a MAC address that is stable across reboots, since neighbours cache it for 30 s."""
     return f"02:bb:00:00:00:{_place_of(machine):02x}"
 
 

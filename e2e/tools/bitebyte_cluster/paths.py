@@ -1,4 +1,4 @@
-"""Where the cluster keeps its programs and what runs, and at which addresses."""
+"""The locations of the cluster's cached programs and runtime state."""
 
 import os
 from dataclasses import dataclass
@@ -11,18 +11,17 @@ PACKAGE = Path(__file__).resolve().parent
 
 @dataclass(frozen=True)
 class Paths:
-    """The folders of one cluster. Of several users of a machine only one can have a cluster at a
-    time, so these are not made for many."""
+    """The folders of the cluster. They are not per user, since a host can run only one cluster."""
 
     cache: Path
-    """Binaries and images; may be thrown away at any time, and costs minutes to fill."""
+    """Cached binaries and images. The folder is safe to delete, but takes minutes to refill."""
     state: Path
-    """Of the running cluster: its machines' disks, keys and logs. `down` removes it."""
+    """The running cluster's disks, keys and logs. `down` removes this folder."""
     network: Network
 
     @property
     def store(self) -> Path:
-        """Installed files, in directories named for their version."""
+        """The folder of installed files, with one subfolder per version."""
         return self.cache / "store"
 
     @property
@@ -36,18 +35,19 @@ class Paths:
 
     @property
     def kubeconfig(self) -> Path:
-        """Of the administrator."""
+        """The path of the admin kubeconfig."""
         return self.state / "kubeconfig"
 
     def machine(self, name: str) -> Path:
-        """A machine's disk, logs and pid files."""
+        """Returns the folder that holds a machine's disk, logs and PID files."""
         return self.state / name
 
 
 def default_paths() -> Paths:
-    """From $BITEBYTE_CLUSTER_CACHE, _DIR and _FAMILY, or the usual places.
+    """Returns the default paths, which $BITEBYTE_CLUSTER_CACHE, _DIR and _FAMILY override.
 
-    The machines' disks are in memory, some 6 GB: on one disk, each would wait for the others'.
+    The machines' disks (about 6 GB) are kept in memory, because they would contend for one real
+    disk.
     """
     cache = os.environ.get("BITEBYTE_CLUSTER_CACHE") or "~/.cache/bitebyte-cluster"
     state = os.environ.get("BITEBYTE_CLUSTER_DIR") or "/dev/shm/bitebyte-cluster"

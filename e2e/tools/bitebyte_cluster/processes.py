@@ -1,4 +1,4 @@
-"""Long-lived processes that outlive the program that started them."""
+"""Starts, finds and kills daemon processes, which outlive the program that started them."""
 
 import os
 import signal
@@ -9,7 +9,7 @@ from bitebyte_cluster.commands import wait_for
 
 
 def start_detached(script: str, *, log: Path, env: dict[str, str] | None = None) -> None:
-    """Runs a shell script in a session of its own, as nobody's child, its output to `log`."""
+    """Runs a shell script as a daemon in its own session, appending its output to `log`."""
     with log.open("ab") as output:
         subprocess.run(
             ["sh", "-c", f"setsid sh -c '{_quoted(script)}' &"],
@@ -26,8 +26,8 @@ def _quoted(script: str) -> str:
 
 
 def live_pid(pid_file: Path, mark: str) -> int | None:
-    """The process that the file names, if it lives and has `mark` in its command line: a pid may
-    have been given to somebody else since."""
+    """Returns the PID in the file if that process is running, else None. Its command line must
+    contain `mark`, because PIDs are reused."""
     try:
         pid = int(pid_file.read_text())
         words = Path(f"/proc/{pid}/cmdline").read_bytes().replace(b"\0", b" ").decode()
@@ -37,7 +37,7 @@ def live_pid(pid_file: Path, mark: str) -> int | None:
 
 
 def kill(pid: int) -> None:
-    """SIGKILL, and waits until the process is gone."""
+    """Sends SIGKILL and waits until the process has exited."""
     try:
         os.kill(pid, signal.SIGKILL)
     except ProcessLookupError:

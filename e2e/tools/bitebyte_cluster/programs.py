@@ -1,4 +1,4 @@
-"""The programs that the cluster and the chart tests run: pinned versions, and where to look."""
+"""Pins and locates the programs that the cluster and the chart tests run."""
 
 import hashlib
 import os
@@ -30,7 +30,7 @@ CONDA_PACKAGES: dict[str, tuple[str, ...]] = {
     "helm3": ("kubernetes-helm=3.19.0",),
     "go": ("go-nocgo=1.26.3",),
 }
-"""By program. Each set gets its own environment, so that two Helm versions can coexist."""
+"""Each program's packages. Each set has its own environment, so two Helm versions can coexist."""
 
 GO_PACKAGES = {
     "nodeagent": "./nodeagent",
@@ -54,18 +54,18 @@ LEVELS: dict[str, tuple[str, ...]] = {
     "helm": ("helm",),
     "charts": (*_API_SERVER, "helm", "helm3", "kubeconform", "kube-score"),
 }
-"""`apiserver`: the API without nodes. `cluster`: nodes, volumes, DNS, network policies. `ingress`:
-Traefik too. `helm` and `charts` are programs beside a cluster. A program in no level is installed
-by the tests that need it."""
+"""The programs of each level. `apiserver` is the API without nodes, `cluster` adds nodes,
+volumes, DNS and network policies, and `ingress` adds Traefik. `helm` and `charts` start no
+cluster. Tests install any other program themselves."""
 
 CLUSTER_LEVELS = ("apiserver", "cluster", "ingress")
 """The levels that `up` can start, smallest first."""
 
 
 def find_programs(paths: Paths, names: Iterable[str]) -> dict[str, Path]:
-    """Each program's path: from $BITEBYTE_CLUSTER_BIN, else from the cache, else from $PATH.
+    """Finds each program in $BITEBYTE_CLUSTER_BIN, then in the cache, then on $PATH.
 
-    Raises ClusterError, which names every missing program and says how to get it.
+    Raises a ClusterError that names every missing program and says how to get it.
     """
     found = {name: given_or_cached(paths, name) or shutil.which(name) for name in names}
     if missing := [name for name, path in found.items() if path is None]:
@@ -77,7 +77,7 @@ def find_programs(paths: Paths, names: Iterable[str]) -> dict[str, Path]:
 
 
 def given_or_cached(paths: Paths, name: str) -> str | None:
-    """The program, if the user supplied it or the pinned version is installed."""
+    """Returns the path of a user-supplied or cached program, or None if there is neither."""
     given = os.environ.get("BITEBYTE_CLUSTER_BIN", "")
     for directory in filter(None, given.split(os.pathsep)):
         if not Path(directory).is_dir():
@@ -86,12 +86,12 @@ def given_or_cached(paths: Paths, name: str) -> str | None:
 
 
 def go_module(name: str) -> Path:
-    """The module that pins a program's version: its own if it has one, else the shared one."""
+    """Returns the Go module that pins a program's version: its own, or else the shared one."""
     return GO_MODULE / name if (GO_MODULE / name / "go.mod").exists() else GO_MODULE
 
 
 def cache_path(paths: Paths, name: str) -> Path:
-    """Where `install` puts a program. The path changes with the pinned version or the sources."""
+    """Returns a program's install path, which changes with its pinned version or its sources."""
     if name in CONDA_PACKAGES:
         return paths.store / CONDA_PACKAGES[name][0].replace("=", "-") / name
     module = go_module(name)

@@ -1,5 +1,5 @@
-"""What runs on a machine: command lines and settings of the control plane and of the nodes. Pure:
-a machine's own process (machine.py) writes and starts what is named here."""
+"""Defines the command lines and configuration files of the control plane and the nodes. This
+module does no I/O: machine.py writes the files and starts the services."""
 
 import json
 from dataclasses import dataclass
@@ -12,7 +12,7 @@ OWN = "/run/machine/own"
 """The machine's folder of the state directory, as the machine sees it."""
 
 INFRA_IMAGE = "localhost/bitebyte-infra:1"
-"""A busybox: the pause image, and what add-ons run their mounted binaries in."""
+"""The busybox image, used as the pause image and to run the add-ons' mounted binaries."""
 
 CONTAINERD = "containerd"
 KUBE_API_SERVER = "kube-apiserver"
@@ -20,17 +20,17 @@ KUBE_API_SERVER = "kube-apiserver"
 
 @dataclass(frozen=True)
 class Service:
-    """A program that is started again a second after it ends."""
+    """A supervised program, which is restarted one second after it exits."""
 
     name: str
     command: tuple[str, ...]
 
 
 def control_plane_services(network: Network, *, with_nodes: bool) -> list[Service]:
-    """Of `cp`; without nodes it is an API server with its store."""
+    """Returns the services of `cp`. Without nodes, these are only etcd and the API server."""
     services = [_etcd(), _api_server(network)]
     if with_nodes:
-        # kube-proxy goes by the name of a node: without a Node object it waits half a minute.
+        # kube-proxy borrows a node's name, because it waits 30 s if it finds no Node object.
         proxy = _kube_proxy("node1", network, on=CONTROL_PLANE)
         services += [_controller_manager(), _scheduler(), proxy]
     return services
@@ -63,10 +63,11 @@ def _api_server(network: Network) -> Service:
             f"--kubelet-client-certificate={PKI}/admin.crt",
             f"--kubelet-client-key={PKI}/admin.key",
             "--kubelet-preferred-address-types=InternalIP",
-            # A pod leaves a dead node after 30 s instead of five minutes.
+            # Evict pods from a failed node after 30 s instead of five minutes.
             "--default-not-ready-toleration-seconds=30",
             "--default-unreachable-toleration-seconds=30",
-            # Who wrote what: tests count the writes of an idle operator, and stop it between two.
+            # Tests use the audit log to count an idle operator's writes, and to stop the operator
+            # between two writes.
             f"--audit-policy-file={OWN}/audit-policy.yaml",
             f"--audit-log-path={OWN}/log/audit.log",
             "--audit-log-mode=blocking",
@@ -75,7 +76,7 @@ def _api_server(network: Network) -> Service:
 
 
 def audit_policy() -> str:
-    """Changes only, without bodies, each once it was answered."""
+    """Returns an audit policy that logs completed write requests, without their bodies."""
     rules = [
         {"level": "None", "resources": [{"group": "", "resources": ["events"]}]},
         {"level": "Metadata", "verbs": ["create", "update", "patch", "delete", "deletecollection"]},
@@ -137,7 +138,7 @@ def _kube_proxy(node: str, network: Network, *, on: str) -> Service:
 
 
 def node_services(node: str, network: Network) -> list[Service]:
-    """Of a node; containerd first, for the kubelet asks it at once."""
+    """Returns a node's services. containerd is first, because the kubelet needs it at startup."""
     kubelet = Service(
         "kubelet",
         (
@@ -159,7 +160,7 @@ def node_services(node: str, network: Network) -> list[Service]:
 
 
 def node_files(node: str, network: Network) -> dict[str, str]:
-    """Settings of a node's services, by path below the machine's own folder."""
+    """Returns a node's configuration files, keyed by their path in the machine's folder."""
     return {
         "containerd.toml": _CONTAINERD_SETTINGS,
         "cni/10-pods.conflist": json.dumps(_pod_network(node, network)),
@@ -181,7 +182,7 @@ _CONTAINERD_SETTINGS = f"""version = 2
 
 
 def _pod_network(node: str, network: Network) -> dict[str, object]:
-    """A routed link for each pod, so that every packet is forwarded and can be filtered."""
+    """Returns a CNI configuration that routes every pod packet, so that it can be filtered."""
     addresses = {
         "type": "host-local",
         "ranges": [[{"subnet": network.pods_of(node)}]],
@@ -216,13 +217,13 @@ def _kubelet_settings(node: str, network: Network) -> dict[str, object]:
         "clusterDomain": "cluster.local",
         "resolvConf": "/dev/null",
         "failSwapOn": False,
-        # What is killed twenty times comes back at once each time, not minutes later.
+        # Restart a repeatedly killed container at once, instead of backing off for minutes.
         "featureGates": {"KubeletCrashLoopBackOffMax": True},
         "crashLoopBackOff": {"maxContainerRestartPeriod": "1s"},
         "nodeLeaseDurationSeconds": 20,
         "nodeStatusUpdateFrequency": "5s",
-        # Images are loaded by hand and cannot be pulled again: they are never collected, and the
-        # host's half-full disk is nobody's reason to evict.
+        # Never garbage-collect images, which cannot be pulled again. Do not evict pods merely
+        # because the host's disk is filling up.
         "imageGCHighThresholdPercent": 100,
         "evictionHard": {
             "memory.available": "100Mi",

@@ -1,5 +1,5 @@
-"""The bridge that connects the machines, in a network namespace of its own: the host's firewall
-never sees its traffic. It is held by one sleeping process."""
+"""The bridge that connects the machines. It has its own network namespace, which a sleeping
+process keeps alive, so the host's firewall never sees its traffic."""
 
 from ipaddress import ip_network
 from pathlib import Path
@@ -19,14 +19,14 @@ from bitebyte_cluster.paths import Paths
 from bitebyte_cluster.processes import kill, live_pid, start_detached
 
 _MARK = "sleep 2147480090"
-"""Its whole command line; the odd number tells it from other sleepers."""
+"""The sleeping process's command line. The unusual number distinguishes it from other sleeps."""
 
 
 def ensure(paths: Paths) -> None:
-    """The bridge, the host's leg in it, and the host's routes to pods and Services."""
+    """Creates the bridge if it is missing, with the host's link and routes to pods and Services."""
     folder, network = paths.machine("switch"), paths.network
     if live_pid(folder / "init.pid", _MARK) is None:
-        remove(paths)  # routes outlive a switch that was killed
+        remove(paths)  # a killed switch leaves its routes behind
         _refuse_taken_addresses(network)
         folder.mkdir(parents=True, exist_ok=True)
         pid_file = folder / "init.pid"
@@ -46,14 +46,14 @@ def ensure(paths: Paths) -> None:
         run("ip", "addr", "add", *network.card_of("host"), "dev", HOST_LINK)
         run("ip", "link", "set", HOST_LINK, "up")
         run("ip", "route", "add", network.services, "via", network.address_of(CONTROL_PLANE))
-        # What no node owns must not leave by the host's default route.
+        # Keep packets for unassigned pod addresses from leaving by the host's default route.
         run("ip", "route", "replace", "blackhole", network.pods)
         for node in node_names(NODES_MAX):
             run("ip", "route", "replace", network.pods_of(node), "via", network.address_of(node))
 
 
 def _refuse_taken_addresses(network: Network) -> None:
-    """Another network with our addresses would be cut off, or would cut us off."""
+    """Raises ClusterError if the host already has a network that overlaps the cluster's."""
     for block in (network.machines, network.pods, network.services):
         asking = ("ip", "-o", "route", "get", str(ip_network(block)[1]))
         route = run(*asking) if succeeds(*asking) else "unreachable"
@@ -70,7 +70,7 @@ def inside(paths: Paths, *command: str) -> str:
 
 
 def plug_in(paths: Paths, machine: str, pid: int) -> None:
-    """Gives the machine whose process 1 is `pid` its network card."""
+    """Connects a machine to the bridge. `pid` is the machine's init process."""
     cable, hardware = f"v-{machine}", hardware_address_of(machine)
     card = ("peer", "name", "eth0", "address", hardware, "netns", str(pid))
     inside(paths, "ip", "link", "add", cable, "type", "veth", *card)
@@ -78,14 +78,14 @@ def plug_in(paths: Paths, machine: str, pid: int) -> None:
 
 
 def pull_out(paths: Paths, machine: str) -> None:
-    """Cuts the cable, if there is one: the others hear nothing more, as in a power cut."""
+    """Disconnects a machine from the bridge, so that its peers see silence as in a power cut."""
     if live_pid(paths.machine("switch") / "init.pid", _MARK) is not None:
         pid = live_pid(paths.machine("switch") / "init.pid", _MARK)
         succeeds("nsenter", "-t", str(pid), "-n", "ip", "link", "del", f"v-{machine}")
 
 
 def remove(paths: Paths) -> None:
-    """Takes the bridge, the host's leg and its routes away."""
+    """Removes the bridge, the host's link to it and the host's routes."""
     pid_file: Path = paths.machine("switch") / "init.pid"
     pid = live_pid(pid_file, _MARK)
     if pid is not None:

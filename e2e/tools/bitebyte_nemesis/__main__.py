@@ -1,7 +1,7 @@
-"""Random faults on real processes while a bar is busy; every round is judged. Needs root.
+"""Injects random faults into real nodes under load and checks every round. Requires root.
 
-Exit codes: 0 all promises were kept; 1 one was broken, or the bar did not recover; 2 wrong options,
-this machine cannot make a fault, or a round came to no verdict.
+Exit codes: 0 if all invariants held; 1 if one was violated or the cluster did not recover; 2 for
+bad options, a fault that this machine cannot inject, or a round without a verdict.
 """
 
 import argparse
@@ -28,9 +28,9 @@ from bitebyte_releases.programs import release_folders
 from bitebyte_simulation.mutation import mutated_copy
 
 _MIXED_EVERY: Final = 4
-"""A round whose seed is a multiple of it begins on an earlier release."""
+"""A round whose seed is a multiple of this number starts on an earlier release."""
 _TLS_EVERY: Final = 3
-"""In a round whose seed is one more than a multiple of it, members have certificates."""
+"""A round uses mutual TLS between members if its seed modulo this number is 1."""
 _SHOWN_MAX: Final = 10
 _SHOWN_CHARACTERS_MAX: Final = 2000
 
@@ -72,7 +72,7 @@ def _release_for(seed: int) -> int:
 
 
 def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
-    """Until time or episodes are used up, or one has failed."""
+    """Runs rounds until one fails or the time or episode budget is spent."""
     bad_hardware = build_bad_hardware(options.kinds, folder)
     program = str(mutated_copy(BUGS[options.plant], folder / "planted")) if options.plant else None
     until_s = time.monotonic() + options.seconds
@@ -100,12 +100,12 @@ def _rounds(options: argparse.Namespace, folder: Path) -> Iterator[Result]:
         yield (result := play_in_sandbox(plan))
         played += result.episodes
         if result.has_failed:
-            _tell_failure(plan, result)
+            _print_failure(plan, result)
             break
         shutil.rmtree(plan.folder)
 
 
-def _tell_failure(plan: Plan, result: Result) -> None:
+def _print_failure(plan: Plan, result: Result) -> None:
     for promise in result.broken[:_SHOWN_MAX]:
         print(f"BROKEN: {promise[:_SHOWN_CHARACTERS_MAX]}")
     if len(result.broken) > _SHOWN_MAX:
@@ -116,7 +116,7 @@ def _tell_failure(plan: Plan, result: Result) -> None:
     print(f"The same faults again: the same options, and --seed {plan.seed}")
 
 
-def _tell_totals(options: argparse.Namespace, results: list[Result]) -> None:
+def _print_totals(options: argparse.Namespace, results: list[Result]) -> None:
     faults = sum((Counter(result.faults) for result in results), Counter[str]())
     mixed = sum(result.is_mixed for result in results)
     with_tls = sum(result.has_tls for result in results)
@@ -126,11 +126,11 @@ def _tell_totals(options: argparse.Namespace, results: list[Result]) -> None:
     print("left out:", ", ".join(kind for kind in KINDS if kind not in options.kinds) or "none")
     print(f"orders confirmed: {sum(result.orders_confirmed for result in results)}")
     print(f"operations on the last limes: {sum(one.operations_on_limes for one in results)}")
-    _tell_passed(options.seed, [result for result in results if not result.has_failed])
+    _print_passed(options.seed, [result for result in results if not result.has_failed])
 
 
-def _tell_passed(first_seed: int, passed: list[Result]) -> None:
-    """For a count that several runs add up to: a round that was not judged is no part of it."""
+def _print_passed(first_seed: int, passed: list[Result]) -> None:
+    """Prints totals that can be summed across runs, counting only the rounds that passed."""
     cuts = sum(result.faults.get(kind, 0) for result in passed for kind in POWER_CUTS)
     machines = sum(result.machines_cut for result in passed)
     torn = sum((Counter(result.pages_torn) for result in passed), Counter[str]())
@@ -154,7 +154,7 @@ def main() -> int:
         return 2
     finally:
         if results:
-            _tell_totals(options, results)
+            _print_totals(options, results)
     has_failed = results[-1].has_failed
     print(f"{'FAILED' if has_failed else 'PASSED'} after {time.monotonic() - began_s:.0f} s")
     if not has_failed:

@@ -1,7 +1,7 @@
-/* Preloaded into the processes of one member: their clocks are ahead, and their fsync is slow,
- * hangs or fails, as the file $NEMESIS_DIALS says at that moment (`Dials` in machine.py).
+/* An LD_PRELOAD library that shifts a member's clocks and makes its fsync slow, hang or fail,
+ * according to the current contents of the file $NEMESIS_DIALS (`Dials` in machine.py).
  *
- * libfaketime does not do: with its monotonic clock Python's timed waits never end, and its
+ * libfaketime is unsuitable: with its monotonic clock Python's timed waits never end, and its
  * processes share a semaphore that a killed one may hold. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -36,7 +36,7 @@ __attribute__((constructor)) static void begin(void) {
     if (getenv("NEMESIS_SPARES_CHILDREN")) unsetenv("LD_PRELOAD");
 }
 
-/* `sign` 1: from the machine's time to the member's; -1: back. */
+/* Converts the host's time to the member's if `sign` is 1, and the reverse if it is -1. */
 static struct timespec shifted(struct timespec time, clockid_t clock, int sign) {
     int64_t ns = 0;
     if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE) ns = dials->wall_ahead_ns;
@@ -64,7 +64,7 @@ time_t time(time_t *also) {
     return also ? (*also = exact.tv_sec) : exact.tv_sec;
 }
 
-/* Deadlines go to the kernel, which knows the machine's time only. */
+/* Deadlines are converted back, because the kernel knows only the host's time. */
 int sem_clockwait(sem_t *semaphore, clockid_t clock, const struct timespec *until) {
     struct timespec real = shifted(*until, clock, -1);
     return REAL(sem_clockwait)(semaphore, clock, &real);
@@ -72,13 +72,13 @@ int sem_clockwait(sem_t *semaphore, clockid_t clock, const struct timespec *unti
 
 int pthread_cond_timedwait(pthread_cond_t *cond, pthread_mutex_t *mutex,
                            const struct timespec *until) {
-    /* Nobody tells a condition's clock, but no machine has been up for thirty years. */
+    /* A condition variable's clock is unknown, but monotonic time is below thirty years. */
     clockid_t clock = until->tv_sec < BILLION ? CLOCK_MONOTONIC : CLOCK_REALTIME;
     struct timespec real = shifted(*until, clock, -1);
     return REAL(pthread_cond_timedwait)(cond, mutex, &real);
 }
 
-/* `fsync_stalls` 1: for PostgreSQL's tables; 2: for every file. */
+/* `fsync_stalls` stalls only PostgreSQL's table files if it is 1, and every file if it is 2. */
 static int stalls(int fd) {
     if (dials->fsync_stalls != 1) return dials->fsync_stalls;
     char link[32], path[512] = {0};
@@ -86,12 +86,12 @@ static int stalls(int fd) {
     return readlink(link, path, sizeof path - 1) > 0 && strstr(path, "/base/");
 }
 
-/* A hint that promises nothing, and would leave little to tear. */
+/* Skip this hint while stalled: it guarantees nothing, and would leave few writes to tear. */
 int sync_file_range(int fd, off64_t from, off64_t length, unsigned flags) {
     return stalls(fd) ? 0 : REAL(sync_file_range)(fd, from, length, flags);
 }
 
-/* A failure happens once. The next fsync succeeds, as on Linux, where that proves nothing. */
+/* An fsync fails only once. As on Linux, the next one succeeds even if data was lost. */
 static int fails(int fd) {
     if (stalls(fd)) dials->fsyncs_stalled++;
     while (stalls(fd)) usleep(100000);

@@ -19,37 +19,37 @@ from bitebyte_nemesis.network import Network
 from bitebyte_nemesis.scarce_stock import REQUEST_S_MAX, THINK_S_MAX, ScarceStock
 from bitebyte_nemesis.schedule import KINDS, POWER_CUTS, Episode, choose_victims, draw_episodes
 from bitebyte_nemesis.supervised_cluster import RECOVERY_S_MAX, SupervisedCluster
-from bitebyte_nemesis.verdict import judge_remains, judge_story, judge_whole
+from bitebyte_nemesis.verdict import check_histories, check_recovered, check_unrecovered
 from bitebyte_simulation.history import Outcome
 
 _DEFINITE: Final = (Outcome.OK, Outcome.REFUSED)
 _CUSTOMERS: Final = 5
 _GUESTS: Final = 2
-"""Of them, those who order the last limes, too."""
+"""The number of customers who also order from the scarce-stock bar."""
 _ORDERS_BETWEEN: Final = 10
-"""Confirmed before each episode, so that there is always something fresh to lose."""
+"""The number of orders confirmed before each episode, so that there is always new data to lose."""
 
 
 class Plan(msgspec.Struct, frozen=True, kw_only=True):
-    """All that a round is told. Paths are absolute."""
+    """The parameters of one round. All paths are absolute."""
 
     seed: int
     kinds: tuple[str, ...]
     episodes_max: int
     seconds_max: float
-    """No episode but the first begins later."""
+    """The time after which no new episode starts. The first episode always runs."""
     folder: str
     bad_hardware: str | None
     program: str | None
-    """Sources to run in place of those that are checked out."""
+    """The source tree to run instead of the checkout."""
     release: str | None
-    """Sources that the cluster is founded with. One member is upgraded before the first fault."""
+    """The release source that bootstraps the cluster. One member is upgraded before any fault."""
     has_tls: bool
-    """Between the members."""
+    """Whether the members use mutual TLS."""
 
 
 class Result(msgspec.Struct, kw_only=True):
-    """What a round did and found."""
+    """The statistics and violations of one round."""
 
     is_mixed: bool
     has_tls: bool
@@ -59,11 +59,11 @@ class Result(msgspec.Struct, kw_only=True):
     pages_torn: dict[str, int] = {}
     orders_confirmed: int = 0
     operations_on_limes: int = 0
-    """With a definite answer."""
+    """The number of scarce-stock operations that got a definite response."""
     broken: list[str] = []
-    """Promises of safety."""
+    """One message per violated safety invariant."""
     stuck: str = ""
-    """What did not happen in time once the faults were over."""
+    """The recovery step that timed out after the faults ended, if any."""
 
     @property
     def has_failed(self) -> bool:
@@ -71,7 +71,7 @@ class Result(msgspec.Struct, kw_only=True):
 
 
 def play(plan: Plan, scratch: Path) -> Result:
-    """Only for a sandbox, whose end takes away all that this leaves."""
+    """Runs one round. Call it only in a sandbox, because it does not clean up after itself."""
     until_s = time.monotonic() + plan.seconds_max
     with Network(plan.seed) as network:
         program = None if plan.program is None else Path(plan.program)
@@ -116,12 +116,12 @@ def _play_on(stage: SupervisedCluster, plan: Plan, until_s: float) -> Result:
             limes.stop()
     if not result.stuck:
         try:
-            result.broken = judge_whole(stage, evidence, limes, plan.seed, result.episodes)
+            result.broken = check_recovered(stage, evidence, limes, plan.seed, result.episodes)
         except WaitExpired as problem:
             result.stuck = str(problem)
     if result.stuck:
-        result.broken = judge_remains(stage, evidence, limes)
-    result.broken = list(dict.fromkeys(result.broken + judge_story(stage, evidence, limes)))
+        result.broken = check_unrecovered(stage, evidence, limes)
+    result.broken = list(dict.fromkeys(result.broken + check_histories(stage, evidence, limes)))
     result.faults = dict(counts)
     result.machines_cut, result.pages_torn = stage.machines_cut, dict(stage.pages_torn)
     result.orders_confirmed = workload.history.confirmed_count()
@@ -176,7 +176,7 @@ def _play_episode(
         under_way[fault.kind] = INJECTIONS[fault.kind](stage, names, chance)
         chosen = next(under_way[fault.kind])
         counts[fault.kind] += 1
-        stage.say(f"{fault}: {', '.join(names)}{chosen and '; '}{chosen}")
+        stage.log(f"{fault}: {', '.join(names)}{chosen and '; '}{chosen}")
     stage.end_episode()
 
 
@@ -185,4 +185,4 @@ def _wait_for_orders(stage: SupervisedCluster, workload: Workload) -> None:
     stage.wait_until(
         lambda: workload.history.confirmed_count() >= enough, what="orders are confirmed again"
     )
-    stage.say(f"{enough} orders are confirmed")
+    stage.log(f"{enough} orders are confirmed")

@@ -1,7 +1,7 @@
-"""What each kind of fault does to processes, links, disks and clocks.
+"""Injects each kind of fault into processes, network links, disks and clocks.
 
-A fault is a generator of one step: up to its `yield` it begins, and says what it chose; after that
-it heals. The kinds that change who is a member are in `member_changes`.
+A fault is a generator with a single `yield`. It starts the fault, yields a description of its
+random choices, and then heals. Membership changes are in `member_changes`.
 """
 
 import contextlib
@@ -22,8 +22,8 @@ from bitebyte_nemesis.torn_writes import draw_tear, flushes_stalled, let_some_ar
 Injection = Callable[[SupervisedCluster, list[str], random.Random], Iterator[str]]
 
 _CLOCK_OFFSETS_S: Final = (2, 60, 3600)
-"""After four hours sessions end, and after a day keys: docs/internals/fault-injection.md has that
-limit."""
+"""The sizes of clock jumps. Larger ones would expire sessions (four hours) or idempotency keys
+(one day). See docs/internals/fault-injection.md."""
 
 
 def kill(stage: SupervisedCluster, names: list[str], _: random.Random) -> Iterator[str]:
@@ -50,14 +50,14 @@ def kill_postgres(
 
 
 def restart(stage: SupervisedCluster, names: list[str], _: random.Random) -> Iterator[str]:
-    """With today's program: for a member of the release this is its upgrade."""
+    """Restarts a member on the current program, which upgrades it if it ran an earlier release."""
     [name] = names
     node = stage.cluster.nodes[name]
     is_upgrade, node.program = node.program != stage.program, stage.program
     with stage.held_down(names):
         node.send_stop()
         yield "an upgrade" if is_upgrade else ""
-        node.kill()  # its grace period is over
+        node.kill()  # the shutdown grace period has ended
 
 
 def pause(stage: SupervisedCluster, names: list[str], _: random.Random) -> Iterator[str]:
@@ -73,7 +73,7 @@ def _both_ways(rule: Rule) -> tuple[Rule, Rule]:
 
 
 def _cut_off(stage: SupervisedCluster, names: list[str]) -> Rule:
-    """Them from the other members; from each other if there are no others."""
+    """Returns a rule that isolates `names` from the rest, or from each other if they are all."""
     others = stage.cluster.nodes.keys() - names
     return Rule(stage.hosts(names), stage.hosts(others or names))
 
@@ -84,7 +84,8 @@ def partition(stage: SupervisedCluster, names: list[str], _: random.Random) -> I
 
 
 def one_way(stage: SupervisedCluster, names: list[str], chance: random.Random) -> Iterator[str]:
-    """A member sends on the connections that it dials, so the port tells the direction."""
+    """Cuts one direction. A member sends only on connections that it opened, so the target port
+    identifies the direction."""
     is_deaf = chance.random() < 0.5
     rule = _both_ways(_cut_off(stage, names))[is_deaf]
     ports = [spec.peer_port for spec in stage.cluster.specs]
@@ -93,7 +94,7 @@ def one_way(stage: SupervisedCluster, names: list[str], chance: random.Random) -
 
 
 def bridge(stage: SupervisedCluster, names: list[str], chance: random.Random) -> Iterator[str]:
-    """A partial partition: one member alone still reaches both sides."""
+    """Creates a partial partition, in which only one member can reach both sides."""
     middle, *others = chance.sample(
         sorted(stage.cluster.nodes.keys() - names), len(stage.cluster.nodes) - 1
     )
@@ -121,7 +122,7 @@ def lossy_links(stage: SupervisedCluster, names: list[str], chance: random.Rando
 
 
 def lost_answers(stage: SupervisedCluster, names: list[str], _: random.Random) -> Iterator[str]:
-    """Requests arrive on the connections that are open, and are repeated elsewhere."""
+    """Drops HTTP responses. Requests on open connections still arrive, and clients retry them."""
     specs = [stage.machines[name].spec for name in names]
     rules = [Rule({spec.host}, {CUSTOMERS_HOST}, source_port=spec.http_port) for spec in specs]
     with stage.network.disturbed(*rules):
@@ -129,8 +130,8 @@ def lost_answers(stage: SupervisedCluster, names: list[str], _: random.Random) -
 
 
 def power_cut(stage: SupervisedCluster, names: list[str], chance: random.Random) -> Iterator[str]:
-    """The cable goes before the processes: a machine without power tells nobody that its
-    connections end."""
+    """Cuts the network before killing the processes, because a machine that loses power does not
+    close its connections."""
     machines = [stage.machines[name] for name in names]
     silence = Rule(stage.hosts(names), stage.hosts(stage.machines) | {CUSTOMERS_HOST})
     tear, torn = draw_tear(chance), Counter[str]()
@@ -155,7 +156,7 @@ def power_cut(stage: SupervisedCluster, names: list[str], chance: random.Random)
 
 
 def failing_disk(stage: SupervisedCluster, names: list[str], _: random.Random) -> Iterator[str]:
-    """The members go on, on disks that answer everything with an error, until a reboot."""
+    """Makes every disk operation fail while the members keep running, then reboots them."""
     stage.may_end.update(names)
     for name in names:
         stage.machines[name].volume.fail()
@@ -188,14 +189,15 @@ def failing_fsync(stage: SupervisedCluster, names: list[str], _: random.Random) 
 
 
 def clock_jump(stage: SupervisedCluster, names: list[str], chance: random.Random) -> Iterator[str]:
-    """Of the wall clock, there and back."""
+    """Steps the wall clock forward or backward, and steps it back when the fault ends."""
     ahead_s = {name: chance.choice(_CLOCK_OFFSETS_S) * chance.choice((-1, 1)) for name in names}
     with _dialled(stage, "wall_ahead_ns", {name: s * 10**9 for name, s in ahead_s.items()}):
         yield ", ".join(f"{one:+} s" for one in ahead_s.values())
 
 
 def clock_drift(stage: SupervisedCluster, names: list[str], chance: random.Random) -> Iterator[str]:
-    """Both clocks run fast, so timeouts end early. The wall clock is set right in one step."""
+    """Speeds up the wall and monotonic clocks, so that timeouts expire early. The wall clock is
+    corrected in one step when the fault ends."""
     speeds = {name: chance.choice((1.1, 2.0, 5.0, 20.0)) for name in names}
     last_ns = time.monotonic_ns()
 
@@ -216,7 +218,7 @@ def clock_drift(stage: SupervisedCluster, names: list[str], chance: random.Rando
 
 @contextlib.contextmanager
 def _dialled(stage: SupervisedCluster, dial: str, values: Mapping[str, int]) -> Generator[None]:
-    """On these machines, for the length of the context; then it is 0."""
+    """Sets one `Dials` field on the given machines, and resets it to 0 when the context ends."""
     for name, value in values.items():
         setattr(stage.machines[name].dials, dial, value)
     yield

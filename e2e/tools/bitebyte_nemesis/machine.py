@@ -1,4 +1,4 @@
-"""What one member runs on: its own network namespace, disk and clocks."""
+"""The isolated machine of one member, with its own network namespace, disk and clocks."""
 
 import contextlib
 import ctypes
@@ -22,7 +22,8 @@ _ENDING_S_MAX: Final = 60.0
 
 
 class Dials(ctypes.Structure):
-    """What bad_hardware.c does to the processes of one machine, from the moment it is set."""
+    """The clock and fsync fault settings of one machine. bad_hardware.c applies them
+    immediately."""
 
     _fields_ = tuple(
         (name, ctypes.c_int64)
@@ -34,7 +35,7 @@ class Dials(ctypes.Structure):
 
 
 def make_dials(file: Path) -> Dials:
-    """At rest, in a new file for $NEMESIS_DIALS."""
+    """Creates a shared-memory file for $NEMESIS_DIALS, with all faults turned off."""
     file.write_bytes(bytes(Dials()))
     file.chmod(0o666)  # PostgreSQL may run as another account
     with file.open("r+b") as opened:
@@ -42,8 +43,8 @@ def make_dials(file: Path) -> Dials:
 
 
 class Machine:
-    """Made for `spec`, in `folder`. Without the library `bad_hardware`, `dials` do nothing.
-    With an `authority` the member has a certificate of it, and asks its peers for theirs."""
+    """The machine for one node, with its files in `folder`. `dials` work only if the
+    `bad_hardware` library is given. With an `authority`, the member uses mutual TLS."""
 
     def __init__(
         self,
@@ -58,8 +59,9 @@ class Machine:
         self.volume = Volume(folder / "volume")
         dials = folder / "dials"
         self.dials = make_dials(dials)
-        # PostgreSQL names its shared memory by the inode of its folder, which is the same on every
-        # new volume. Members that start together would take each other for a server still running.
+        # PostgreSQL names its shared memory after its folder's inode, which is the same on every
+        # new volume. Without an IPC namespace, members would mistake each other for a running
+        # server.
         ipc = folder / "ipc"
         ipc.touch()
         run("unshare", f"--ipc={ipc}", "true")
@@ -74,16 +76,16 @@ class Machine:
         )
 
     def processes(self) -> dict[int, str]:
-        """The name of each that runs here, by its id."""
+        """Returns the name of each process on this machine, keyed by PID."""
         found: dict[int, str] = {}
         for process in Path("/proc").glob("[0-9]*"):
-            with contextlib.suppress(OSError):  # it has ended meanwhile
+            with contextlib.suppress(OSError):  # the process has exited
                 if (process / "ns" / "net").samefile(self._namespace):
                     found[int(process.name)] = (process / "comm").read_text().strip()
         return found
 
     def signal_all(self, number: signal.Signals) -> None:
-        """To the node and every process of its database, also those forked meanwhile."""
+        """Signals the node and all its database processes, including any forked meanwhile."""
         reached: set[int] = set()
         while others := self.processes().keys() - reached:
             for pid in others:
@@ -91,7 +93,7 @@ class Machine:
             reached |= others
 
     def switch_off(self) -> None:
-        """No process is left when this returns."""
+        """Kills every process on the machine and waits until none is left."""
 
         def is_off() -> bool:
             self.signal_all(signal.SIGKILL)
@@ -101,7 +103,7 @@ class Machine:
 
 
 def _peer_certificates(folder: Path, name: str, authority: Authority) -> tuple[str, ...]:
-    """As variables of the environment. The files lie beside the volume, as a Secret does."""
+    """Returns the peer TLS environment variables. Like a Secret, the files are off the volume."""
     write_authority(folder, authority)
     files = ensure_certificates(folder, name, datetime.fromtimestamp(time.time(), UTC))
     return (
@@ -112,15 +114,15 @@ def _peer_certificates(folder: Path, name: str, authority: Authority) -> tuple[s
 
 
 def reap_databases() -> None:
-    """Those that outlived their node are children of the sandbox's first process. Each cut leaves
-    dozens, which everybody who searches /proc has to read."""
+    """Reaps orphaned PostgreSQL processes, which the sandbox's init process inherits. Each power
+    cut leaves dozens, and they slow down every scan of /proc."""
     for name in Path("/proc").glob("[0-9]*/comm"):
-        with contextlib.suppress(OSError):  # it is gone, or its parent lives
+        with contextlib.suppress(OSError):  # the process is gone, or is not our child
             if name.read_text() == "postgres\n":
                 os.waitpid(int(name.parent.name), os.WNOHANG)
 
 
 def send(pid: int, number: signal.Signals) -> None:
-    """Nothing happens if that process has ended."""
+    """Sends a signal, and does nothing if the process has already exited."""
     with contextlib.suppress(ProcessLookupError):
         os.kill(pid, number)

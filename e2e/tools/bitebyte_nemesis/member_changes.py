@@ -1,7 +1,7 @@
-"""Faults that an operator has a hand in, with the commands of `bitebyte member`.
+"""Faults in which an administrator changes the cluster with `bitebyte member` commands.
 
-The command is typed while other faults go on, and again until it succeeds, as its help says. These
-faults end last in their episode, since most changes need a majority.
+Each command runs during other faults and is retried until it succeeds, as its help advises.
+These faults end last in their episode, since most changes need a majority.
 """
 
 import contextlib
@@ -21,23 +21,23 @@ MEMBERS_MAX: Final = 5
 _COMMAND_S_MAX: Final = 20
 _AGAIN_S: Final = 1.0
 _AGEING_S: Final = 3.0
-"""Of orders that the old copy of a volume lacks."""
+"""How long orders continue after a volume is copied, so that the copy is out of date."""
 
 
 def hand_over(stage: SupervisedCluster, names: list[str], _: random.Random) -> Iterator[str]:
-    with _typing(stage, "transfer", stage.member_ids[names[0]]):
+    with _member_command(stage, "transfer", stage.member_ids[names[0]]):
         yield ""
 
 
 def resize(stage: SupervisedCluster, names: list[str], chance: random.Random) -> Iterator[str]:
-    """One member more or one fewer."""
+    """Adds or removes one member."""
     count = len(stage.cluster.nodes)
     if count <= MEMBERS_MIN or (count < MEMBERS_MAX and chance.random() < 0.5):
         joiner = _start_joiner(stage)
-        with _typing(stage, "add", joiner.spec.admin_url):
+        with _member_command(stage, "add", joiner.spec.admin_url):
             yield f"stays, and {joiner.spec.name} joins"
         return
-    with _leaving(stage, names[0]) as member_id, _typing(stage, "remove", member_id):
+    with _leaving(stage, names[0]) as member_id, _member_command(stage, "remove", member_id):
         yield "leaves"
 
 
@@ -54,8 +54,8 @@ def lost_volume(stage: SupervisedCluster, names: list[str], _: random.Random) ->
 
 
 def old_volume(stage: SupervisedCluster, names: list[str], _: random.Random) -> Iterator[str]:
-    """A member goes on with its disk as it was some seconds ago; then it is replaced, which is what
-    docs/operating/damaged-disks.md asks for."""
+    """Restarts a member on a copy of its disk from a few seconds ago, then replaces the member
+    as docs/operating/damaged-disks.md instructs."""
     [name] = names
     machine = stage.machines[name]
     stage.may_be_damaged.add(name)
@@ -75,7 +75,7 @@ def old_volume(stage: SupervisedCluster, names: list[str], _: random.Random) -> 
 
 
 def _start_joiner(stage: SupervisedCluster) -> NodeProcess:
-    """Customers and faults reach it from now on, long before it is a member."""
+    """Starts a joining node, which receives requests and faults even before it is a member."""
     joiner = stage.cluster.lay_out_joiner(f"node-{len(stage.machines) + 1}")
     stage.machines[joiner.spec.name].volume.sync()
     joiner.program = stage.program
@@ -86,7 +86,7 @@ def _start_joiner(stage: SupervisedCluster) -> NodeProcess:
 
 @contextlib.contextmanager
 def _leaving(stage: SupervisedCluster, name: str) -> Generator[str]:
-    """Its id. After the context it is no member, and its machine is taken away."""
+    """Yields the id of a member that is being removed, and retires its machine afterwards."""
     stage.may_end.add(name)
     yield stage.member_ids[name]
     stage.retire(name)
@@ -95,19 +95,19 @@ def _leaving(stage: SupervisedCluster, name: str) -> Generator[str]:
 @contextlib.contextmanager
 def _replacing(stage: SupervisedCluster, member_id: str) -> Generator[str]:
     joiner = _start_joiner(stage)
-    with _typing(stage, "replace", member_id, joiner.spec.admin_url):
+    with _member_command(stage, "replace", member_id, joiner.spec.admin_url):
         yield f"{joiner.spec.name} takes its place"
 
 
 @contextlib.contextmanager
-def _typing(stage: SupervisedCluster, *words: str) -> Generator[None]:
-    """Somebody types that from the begin of the context, whose end waits for success."""
+def _member_command(stage: SupervisedCluster, *words: str) -> Generator[None]:
+    """Retries a `bitebyte member` command in the background, and waits for success on exit."""
     admins = [part for url in stage.cluster.admin_urls.values() for part in ("--admin", url)]
     options = (*admins, "--timeout", str(_COMMAND_S_MAX))
     is_done, is_over = threading.Event(), threading.Event()
     failure = ""
 
-    def type_again_and_again() -> None:
+    def retry_until_done() -> None:
         nonlocal failure
         while not is_over.is_set():
             try:
@@ -120,7 +120,7 @@ def _typing(stage: SupervisedCluster, *words: str) -> Generator[None]:
                 is_done.set()
                 return
 
-    threading.Thread(target=type_again_and_again, daemon=True).start()
+    threading.Thread(target=retry_until_done, daemon=True).start()
     try:
         yield
         stage.wait_until(is_done.is_set, what=f"`bitebyte member {' '.join(words)}` succeeds")

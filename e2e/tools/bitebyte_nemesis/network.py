@@ -1,9 +1,9 @@
-"""The cable between the machines: every IP packet passes through this process, which may drop,
-delay or double it. So the kernel's own TCP meets the faults, with its timeouts and half-open
-connections, also on a kernel that has neither netem nor a firewall.
+"""The network between the machines. Every IP packet passes through this process, which may drop,
+delay or duplicate it. The faults thus hit the kernel's real TCP, with its timeouts and half-open
+connections, even on a kernel without netem or a firewall.
 
-Each end is a TUN device in a network namespace of its own. Addresses are loopback ones, on which
-members need no certificates; none of these namespaces has a way out.
+Each endpoint is a TUN device in its own network namespace, with no route to the outside. The
+addresses are loopback addresses, on which members need no certificates.
 """
 
 import contextlib
@@ -24,10 +24,10 @@ from typing import Final
 from bitebyte_cluster.commands import run
 
 CUSTOMERS_HOST: Final = "127.1.0.1"
-"""Of this process."""
+"""The address of this process, which runs the clients."""
 _MTU_BYTES: Final = 9000
 _DELAYED_PACKETS_MAX: Final = 10_000
-"""More are dropped, as by a switch."""
+"""The capacity of the delay queue. Further packets are dropped, as a switch would drop them."""
 _IDLE_S: Final = 0.1
 _TUNSETIFF: Final = 0x400454CA
 _TUN_WITHOUT_HEADER: Final = 0x1001
@@ -35,18 +35,18 @@ _TUN_WITHOUT_HEADER: Final = 0x1001
 
 @dataclass(frozen=True)
 class Rule:
-    """What happens to packets from one of `sources` to one of `targets`."""
+    """A network fault that applies to packets from any of `sources` to any of `targets`."""
 
     sources: Collection[str]
     targets: Collection[str]
     loss: float = 1.0
     doubling: float = 0.0
     delay_s_max: float = 0.0
-    """Each packet waits between half of it and all, so that some overtake others."""
+    """Each packet is delayed by 50% to 100% of this time, which reorders packets."""
     target_port: int | None = None
     source_port: int | None = None
     flap_s: float | None = None
-    """It holds for so long, then not for as long, and so on."""
+    """If set, the rule alternates between active and inactive at this interval."""
 
     def holds(self, source: tuple[str, int], target: tuple[str, int], now_s: float) -> bool:
         return (
@@ -59,8 +59,8 @@ class Rule:
 
 
 class Network:
-    """Passes packets on for the length of a `with`. Only for a sandbox: it configures the network
-    namespace of this process."""
+    """Forwards packets while its context is open. Use it only in a sandbox, because it
+    reconfigures this process's network namespace."""
 
     def __init__(self, seed: int) -> None:
         self._chance = random.Random(seed)
@@ -83,14 +83,14 @@ class Network:
             os.close(end)
 
     def add_host(self, namespace: Path) -> str:
-        """Makes a network namespace, which that file stands for; its address."""
+        """Creates a network namespace bound to the file `namespace`, and returns its address."""
         namespace.touch()
         run("unshare", f"--net={namespace}", "true")
         return self._plug_in(namespace)
 
     @contextlib.contextmanager
     def disturbed(self, *rules: Rule) -> Generator[None]:
-        """They hold for the length of the context, beside those of others."""
+        """Applies the rules, in addition to any active ones, while the context is open."""
         self._rules += rules
         try:
             yield

@@ -14,7 +14,7 @@ _PACKAGES: Final = {"ip": "iproute2", "mkfs.ext4": "e2fsprogs", "unshare": "util
 
 
 def check_machine() -> None:
-    """For any round. Raises ClusterError."""
+    """Raises ClusterError unless this machine meets the requirements common to all rounds."""
     if os.geteuid() != 0:
         raise ClusterError("it needs root, for namespaces and loop devices of its own")
     for device in _DEVICES:
@@ -26,8 +26,8 @@ def check_machine() -> None:
 
 
 def build_bad_hardware(kinds: Collection[str], folder: Path) -> Path | None:
-    """The library of bad_hardware.c in `folder`, if one of these kinds needs it. Raises
-    ClusterError."""
+    """Compiles bad_hardware.c into `folder` if one of the fault kinds needs it. Raises
+    ClusterError if there is no compiler."""
     needing = [k for k in kinds if KINDS[k].family in ("clock", "fsync") or k in POWER_CUTS]
     if not needing:
         return None
@@ -37,7 +37,7 @@ def build_bad_hardware(kinds: Collection[str], folder: Path) -> Path | None:
 
 
 def compile_bad_hardware(folder: Path) -> Path:
-    """The same in any case."""
+    """Compiles bad_hardware.c into `folder` and returns the library's path."""
     library, source = folder / "bad_hardware.so", Path(__file__).with_name("bad_hardware.c")
     run("cc", "-shared", "-fPIC", "-O2", "-Wall", "-o", library, source)
     return library

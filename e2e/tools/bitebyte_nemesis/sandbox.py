@@ -1,6 +1,6 @@
-"""A round runs as the first process of namespaces of its own: for processes, mounts, network and
-shared memory. When it ends, however that happens, the kernel ends every member, and takes away
-mounts, loop devices and cables. No fault can reach anything outside."""
+"""Runs a round as PID 1 of new pid, mount, network and IPC namespaces. However the round ends,
+the kernel kills every member and removes the mounts, loop devices and network devices. No fault
+can affect the host."""
 
 import os
 import subprocess
@@ -20,15 +20,15 @@ _UNSHARE: Final = (
     *("unshare", "--pid", "--mount", "--net", "--ipc", "--mount-proc", "--fork", "--kill-child"),
 )
 _ROUND_S_MAX: Final = 3600.0
-"""For what hangs: ten times what the longest round takes, that of fifty power cuts."""
+"""The timeout for a hung round: ten times the duration of the longest round (fifty power cuts)."""
 _SWITCH_INTERVAL_S: Final = 0.0005
-"""The thread that passes packets on must not wait for those of the customers."""
+"""A short GIL switch interval, so that the client threads do not delay packet forwarding."""
 _SCRATCH: Final = Path("/run")
-"""Inside, a file system in memory lies over it."""
+"""The scratch folder, over which the sandbox mounts a tmpfs."""
 
 
 def play_in_sandbox(plan: Plan) -> Result:
-    """Raises ClusterError if the round comes to no verdict."""
+    """Runs a round in a sandbox. Raises ClusterError if it ends without a verdict."""
     environment = child_environment()
     command = [*_UNSHARE, sys.executable, "-m", "bitebyte_nemesis.sandbox"]
     try:
@@ -61,6 +61,6 @@ def _inside() -> None:
 if __name__ == "__main__":
     try:
         _inside()
-    except Exception:  # noqa: BLE001  the outermost frame, which must not wait for any thread
+    except Exception:  # noqa: BLE001  exit at once, without waiting for threads
         traceback.print_exc()
         os._exit(1)

@@ -20,7 +20,7 @@ from bitebyte_nemesis.member_changes import MEMBERS_MAX
 from bitebyte_simulation.history import History, Operation, Outcome
 
 REQUEST_S_MAX: Final = 1.5
-"""Shorter than most faults, so that people get to try both sides of one."""
+"""The request timeout. It is shorter than most faults, so clients try both sides of a partition."""
 THINK_S_MAX: Final = 0.3
 _LIME: Final = IngredientPlan("Lime", "piece", "5", "1")
 _DRINK: Final = ProductPlan("Caipirinha", "Sours", 900, {"Lime": "1"})
@@ -31,7 +31,7 @@ Act = Callable[[int, Client, random.Random], None]
 
 
 class ScarceStock:
-    """Opens the bar as `owner`. Its people act from `start` to `stop`, in threads."""
+    """Opens the bar as `owner`, and runs its clients in threads from `start` until `stop`."""
 
     def __init__(
         self, owner: Client, guests: list[str], urls: Callable[[], dict[str, str]], seed: int
@@ -44,7 +44,7 @@ class ScarceStock:
         self._lock = threading.Lock()
         self._stopping = threading.Event()
         self.wrong_answers: list[str] = []
-        """Those that no fault excuses."""
+        """The responses that no injected fault can explain."""
         self._end(self._invoke(0, "restock", _LIME.initial_base), Outcome.OK)
         people: list[tuple[Act, str]] = [(self._read, self._owner)] * (MEMBERS_MAX + 1)
         people += [(self._order, token) for token in guests]
@@ -64,13 +64,13 @@ class ScarceStock:
             thread.start()
 
     def stop(self) -> None:
-        """What has no answer by now stays unknown."""
+        """Stops the clients. Operations without a response keep an unknown outcome."""
         self._stopping.set()
         for thread in self._threads:
             thread.join()
 
     def read_everywhere(self) -> bool:
-        """The last words of the history; whether every member has said its own."""
+        """Ends the history with a read at every member. Returns whether all of them responded."""
         with Client("", token=self._owner) as client:
             answered = [self._read_at(0, client, url) for url in self._urls().values()]
         return all(answered)
@@ -81,17 +81,17 @@ class ScarceStock:
             with Client("", token=token, timeout_s=REQUEST_S_MAX) as client:
                 while not self._stopping.wait(chance.uniform(0, THINK_S_MAX)):
                     act(number, client, chance)
-        except Exception as problem:  # noqa: BLE001  a thread's outermost frame; the judge tells
+        except Exception as problem:  # noqa: BLE001  the verdict reports it
             self.wrong_answers.append(f"client {number} cannot go on: {problem!r}")
 
     def _read(self, number: int, client: Client, _: random.Random) -> None:
-        """Each reader stays with one member, also when that is cut off and might be stale."""
+        """Reads at this client's fixed member, even while that is partitioned and may be stale."""
         for url in list(self._urls().values())[number : number + 1]:
             self._read_at(number, client, url)
 
     def _read_at(self, number: int, client: Client, url: str) -> bool:
         op = self._invoke(number, "read", None)
-        answer = _ask(client, url, "GET", f"/ingredients/{self._lime}?consistency=linearizable")
+        answer = _send(client, url, "GET", f"/ingredients/{self._lime}?consistency=linearizable")
         if answer is not None and answer.status == 200:
             self._end(op, Outcome.OK, answer.body["stock"]["available"]["base"])
             return True
@@ -104,21 +104,21 @@ class ScarceStock:
         count = chance.randint(1, 3)
         body = {"lines": [{"product_id": self.bar.products[_DRINK.name], "quantity": count}]}
         op = self._invoke(number, "reserve", count * _PER_PIECE)
-        # After a long outage or a jump of the clock, the order may expire and return its limes.
+        # After a long outage or a clock jump, the order may expire and release its limes.
         expiry = self._invoke(number, "restock", count * _PER_PIECE)
         order = self._write(op, client, chance, "orders", body)
         has_expired = order is not None and self._accept(order, client, chance) == "expired"
         self._end(expiry, Outcome.OK if has_expired else Outcome.DROPPED)
 
     def _accept(self, order: Json, client: Client, chance: random.Random) -> str:
-        """As the owner. Returns the order's status once that is not `placed`."""
+        """Accepts the order as the owner. Returns the order's status once that is not `placed`."""
         path, guest, client.token = f"/orders/{order['id']}", client.token, self._owner
         step, tag = {"to": "accepted"}, {"If-Match": f'"{order["version"]}"'}
         while order["status"] == "placed" and not self._stopping.is_set():
             url = chance.choice(sorted(self._urls().values()))
-            answer = _ask(client, url, "POST", f"{path}/transitions", step, tag)
+            answer = _send(client, url, "POST", f"{path}/transitions", step, tag)
             if answer is not None and answer.status != 200:
-                answer = _ask(client, url, "GET", f"{path}?consistency=linearizable")
+                answer = _send(client, url, "GET", f"{path}?consistency=linearizable")
             if answer is None:
                 pause(chance.uniform(0, THINK_S_MAX))
             elif answer.status == 200:
@@ -138,12 +138,12 @@ class ScarceStock:
     def _write(
         self, op: int, client: Client, chance: random.Random, what: str, body: Json
     ) -> Json | None:
-        """Repeats it under one key, at any member, until the answer is definite. Returns what
-        was created."""
+        """Retries a write at random members with one idempotency key until the response is
+        definite. Returns the created object, if any."""
         key = {"Idempotency-Key": str(uuid.UUID(int=chance.getrandbits(128), version=4))}
         while not self._stopping.is_set():
             url = chance.choice(sorted(self._urls().values()))
-            answer = _ask(client, url, "POST", f"/bars/{self.bar.id}/{what}", body, key)
+            answer = _send(client, url, "POST", f"/bars/{self.bar.id}/{what}", body, key)
             if answer is None:
                 pause(chance.uniform(0, THINK_S_MAX))
                 continue
@@ -163,7 +163,7 @@ class ScarceStock:
             self._history.end(op, outcome, output)
 
 
-def _ask(
+def _send(
     client: Client,
     url: str,
     method: str,
@@ -171,8 +171,8 @@ def _ask(
     body: Json | None = None,
     headers: dict[str, str] | None = None,
 ) -> Answer | None:
-    """The answer; None if there is none, or it says to try again."""
-    client.min_index = 0  # or a member would wait for it, and hide that it is stale
+    """Returns the response, or None after a transport error or a retryable status."""
+    client.min_index = 0  # otherwise a stale member would wait to catch up, hiding the bug
     try:
         answer = client.request(method, path, json=body, headers=headers, base_url=url)
     except httpx.TransportError:

@@ -1,4 +1,4 @@
-"""Which faults happen in a round, to whom and when: a pure function of its seed."""
+"""Derives a round's faults, their victims and their timing from its seed, deterministically."""
 
 import random
 from collections.abc import Collection, Mapping
@@ -6,15 +6,15 @@ from dataclasses import dataclass, replace
 from typing import Final, Literal
 
 EPISODES: Final = 10
-"""Of a round: about two minutes, so that a failure is soon played again."""
+"""The number of episodes per round. They take about two minutes, so a failure replays quickly."""
 BLACKOUTS: Final = 50
-"""The same where all that happens is `power-cut-all`: to found and judge a cluster costs as much as
-several of them."""
+"""The number of episodes in a round with only `power-cut-all`. It is higher because setting up
+and checking a cluster takes as long as several power cuts."""
 POWER_CUTS: Final = ("power-cut", "power-cut-all")
 BEGIN_S_MAX: Final = 2.0
 HOLD_S_MIN: Final = 0.2
 HOLD_S_MAX: Final = 6.0
-"""From less than an election timeout to twice the time after which a peer counts as dead."""
+"""Faults last from less than an election timeout to twice the timeout for a dead peer."""
 
 Victims = Literal["leader", "follower", "minority", "majority", "all"]
 _ONE: Final[tuple[Victims, ...]] = ("leader", "leader", "follower")
@@ -23,14 +23,15 @@ _ANY: Final[tuple[Victims, ...]] = (*_ONE, "minority", "majority", "all")
 
 @dataclass(frozen=True)
 class Kind:
-    """What the schedule has to know of a kind of fault."""
+    """The scheduling properties of one kind of fault."""
 
     family: str
-    """Faults of one family never overlap: one would undo the other."""
+    """Faults of the same family never overlap, because one would undo the other."""
     victims: tuple[Victims, ...] = _ANY
     weight: int = 1
     is_alone: bool = False
-    """Together with another fault it is more than BiteByte promises to survive."""
+    """Whether the fault must run alone, because BiteByte need not survive it combined with
+    another."""
 
 
 KINDS: Final[Mapping[str, Kind]] = {
@@ -63,15 +64,15 @@ KINDS: Final[Mapping[str, Kind]] = {
 
 @dataclass(frozen=True)
 class Fault:
-    """One of them. Who the victims are is looked up when it begins."""
+    """One scheduled fault. Its victims are resolved to members when it begins."""
 
     kind: str
     victims: Victims
     begin_s: float
-    """After the begin of its episode."""
+    """The start time, relative to the start of the episode."""
     hold_s: float
     seed: int
-    """For all that it chooses itself: which follower, how slow, how far."""
+    """The seed for the fault's own random choices, such as which follower or how much delay."""
 
     def __str__(self) -> str:
         return f"{self.kind} ({self.victims}) at {self.begin_s:.1f} s for {self.hold_s:.1f} s"
@@ -79,15 +80,15 @@ class Fault:
 
 @dataclass(frozen=True)
 class Episode:
-    """One to three faults that may overlap. After them orders have to be confirmed again."""
+    """One to three faults that may overlap. Afterwards, the cluster must confirm orders again."""
 
     faults: tuple[Fault, ...]
     waits_for_all: bool
-    """Otherwise the next episode may meet members that are still recovering."""
+    """Whether to wait for all members to recover before the next episode begins."""
 
 
 def draw_episodes(seed: int, kinds: Collection[str]) -> tuple[Episode, ...]:
-    """Those of a round, of these kinds only."""
+    """Returns a round's episodes, using only the given kinds of fault."""
     chance = random.Random(f"episodes-{seed}")
     if set(kinds) == {"power-cut-all"}:
         return tuple(_hurried(_episode(chance, sorted(kinds))) for _ in range(BLACKOUTS))
@@ -95,7 +96,7 @@ def draw_episodes(seed: int, kinds: Collection[str]) -> tuple[Episode, ...]:
 
 
 def _hurried(episode: Episode) -> Episode:
-    """While no machine has power nothing happens, and there is no other fault to meet."""
+    """Shortens a power cut on all machines, since nothing can happen while they are off."""
     [cut] = episode.faults
     return replace(episode, faults=(replace(cut, begin_s=cut.begin_s / 4, hold_s=0.0),))
 
@@ -125,7 +126,8 @@ def _episode(chance: random.Random, kinds: list[str]) -> Episode:
 def choose_victims(
     victims: Victims, names: Collection[str], leader: str | None, chance: random.Random
 ) -> list[str]:
-    """Who they are among these members. Where nobody leads, anybody stands in for the leader."""
+    """Resolves `victims` to member names. If there is no leader, a random member takes its
+    place."""
     anybody = chance.sample(sorted(names), len(names))
     leader_first = sorted(anybody, key=lambda name: name != leader)
     match victims:

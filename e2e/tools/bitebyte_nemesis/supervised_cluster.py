@@ -20,10 +20,9 @@ from bitebyte_nemesis.network import Network
 T = TypeVar("T")
 
 RECOVERY_S_MAX: Final = 300.0
-"""For all that has to happen once the faults are over. It takes seconds; the rest is for a machine
-that has other things to do."""
+"""The timeout for each recovery step. Recovery takes seconds, but the host may be busy."""
 _LOG_ENTRIES_KEPT: Final = 100
-"""So few that a member which was away for seconds needs a snapshot."""
+"""A short log, so that a member that was down for a few seconds needs a snapshot."""
 _GLANCE_S_MAX: Final = 0.2
 _TICK_S: Final = 0.05
 _GIVING_UP_CODES: Final = (2, 3, 4, 5)
@@ -31,8 +30,8 @@ _GIVING_UP_CODES: Final = (2, 3, 4, 5)
 
 
 class SupervisedCluster:
-    """For one thread. Output goes to `folder`, disks lie in `scratch`. For the two programs see
-    NodeProcess."""
+    """Runs and supervises the cluster, with output in `folder` and disks in `scratch`. It is not
+    thread-safe. See NodeProcess for the meaning of `program` and `founders_program`."""
 
     def __init__(
         self,
@@ -48,16 +47,16 @@ class SupervisedCluster:
     ) -> None:
         self.network = network
         self.program = program
-        """Of members that are started anew or join."""
+        """The program that restarted and joining members run."""
         self.machines: dict[str, Machine] = {}
-        """Of all that ever took part."""
+        """The machines of all current and former members."""
         self.may_end: set[str] = set()
-        """Members that a fault of this episode has given a reason to end by themselves."""
+        """The members that may exit by themselves because of a fault in this episode."""
         self.may_be_damaged: set[str] = set()
         self.chores: list[Callable[[], None]] = []
-        """Done at every tick."""
+        """The callbacks to run at every tick."""
         self.machines_cut = 0
-        """How often one has lost power."""
+        """The number of times that a machine has lost power."""
         self.pages_torn = Counter[str]()
         self._held_down = Counter[str]()
         self._stopped: set[str] = set()
@@ -79,8 +78,8 @@ class SupervisedCluster:
             machine.volume.sync()
         self.member_ids = {spec.name: str(spec.member_id) for spec in self.cluster.specs}
 
-    def say(self, text: str) -> None:
-        """A line of the round's story, with a time that the members' logs have, too."""
+    def log(self, text: str) -> None:
+        """Prints a progress line, with a UTC timestamp that can be matched to the members' logs."""
         clock = time.strftime("%H:%M:%S", time.gmtime())
         print(f"{clock} {time.monotonic() - self._began_s:6.1f} s  {text}", flush=True)
 
@@ -88,7 +87,8 @@ class SupervisedCluster:
         return frozenset(self.machines[name].host for name in names)
 
     def leader(self) -> str | None:
-        """Who says so in the highest term, of those that answer at once."""
+        """Returns the member that claims to lead the highest term, among those that respond
+        fast."""
         terms: dict[str, int] = {}
         for name, url in self.cluster.urls.items():
             with contextlib.suppress(httpx.TransportError):
@@ -99,7 +99,7 @@ class SupervisedCluster:
 
     @contextlib.contextmanager
     def held_down(self, names: Sequence[str]) -> Generator[None]:
-        """They may be killed in this context, and are started again after it."""
+        """Allows the members to be killed, and keeps them down until the context ends."""
         for name in names:
             self.cluster.nodes[name].expect_exit(-signal.SIGKILL)
         self._held_down.update(names)
@@ -110,7 +110,7 @@ class SupervisedCluster:
             self._held_down.subtract(names)
 
     def retire(self, name: str) -> None:
-        """Its machine is gone for good, with the disk. What its database said is kept."""
+        """Removes a member's machine and disk permanently, but keeps its PostgreSQL log."""
         if name in self.cluster.nodes:
             self._excuse_exits()
             self.cluster.nodes[name].expect_exit(-signal.SIGKILL)
@@ -120,32 +120,34 @@ class SupervisedCluster:
             self.keep_database_log(name)
 
     def upgrade(self, name: str) -> None:
-        """Without a fault: it stops as told, and is ready again with today's program."""
+        """Stops a member gracefully, restarts it on the current program and waits until ready."""
         node = self.cluster.nodes[name]
-        self.say(f"{name} is upgraded")
+        self.log(f"{name} is upgraded")
         node.stop()
         node.program = self.program
         node.start()
         self.wait_all_ready()
 
     def keep_database_log(self, name: str) -> None:
-        with contextlib.suppress(OSError):  # its disk has failed, or it never began
+        with contextlib.suppress(OSError):  # the disk has failed, or PostgreSQL never started
             said = (self.machines[name].spec.data_dir / "postgres.log").read_bytes()
             (self.cluster.folder / f"{name}.postgres.out").write_bytes(said)
 
     def end_episode(self) -> None:
-        """A process that has met a fault may notice that later; the next one has no reason."""
+        """Ends an episode. A process that met a fault may still exit later, but its successor
+        may not."""
         self._excuse_exits()
         self.may_end.clear()
         reap_databases()
-        self.say("healed")
+        self.log("healed")
 
     def _excuse_exits(self) -> None:
         for name in self.may_end & self.cluster.nodes.keys():
             self.cluster.nodes[name].expect_exit(*_GIVING_UP_CODES)
 
     def tick(self) -> None:
-        """Starts what has ended and is not held down, as systemd or a kubelet would."""
+        """Restarts members that have exited and are not held down, as systemd or a kubelet
+        would."""
         for chore in self.chores:
             chore()
         self._excuse_exits()
@@ -153,18 +155,18 @@ class SupervisedCluster:
             if node.is_running or self._held_down[name]:
                 continue
             if name not in self._stopped:
-                self.say(f"{name} has ended with exit code {node.exit_code}")
+                self.log(f"{name} has ended with exit code {node.exit_code}")
             self._stopped.discard(name)
             node.start()
 
     def run_until(self, moment_s: float) -> None:
-        """Ticks until that time of `time.monotonic`."""
+        """Keeps ticking until `time.monotonic()` reaches `moment_s`."""
         while (left_s := moment_s - time.monotonic()) > 0:
             self.tick()
             pause(min(left_s, _TICK_S))
 
     def wait_until(self, condition: Callable[[], T | None], *, what: str) -> T:
-        """Ticks until it holds. Raises WaitExpired after `RECOVERY_S_MAX`."""
+        """Ticks until `condition` is true. Raises WaitExpired after `RECOVERY_S_MAX`."""
 
         def after_a_tick() -> T | None:
             self.tick()

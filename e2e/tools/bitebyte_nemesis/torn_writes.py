@@ -1,8 +1,8 @@
-"""A power cut that meets a disk in the middle of its work: of what was written since the last
-flush, any blocks have arrived and the others have not.
+"""Simulates torn writes: after a power cut, only a random subset of unflushed blocks is on disk.
 
-A member flushes so promptly that a cut would hardly ever find something to tear. So its flushes
-stop returning just before: first those of tables, amid a checkpoint, then all.
+A member flushes so promptly that a power cut would rarely find unflushed data. Its fsync calls
+are therefore stalled just before the cut: first those for tables, during a checkpoint, and then
+all.
 """
 
 import asyncio
@@ -21,16 +21,16 @@ from bitebyte_e2e.waiting import WaitExpired, wait_until
 from bitebyte_nemesis.machine import Machine
 
 PAGE_BYTES: Final = 8192
-"""PostgreSQL's, in tables and in the WAL."""
+"""PostgreSQL's page size, for both tables and the WAL."""
 _STALL_TABLES: Final = 1
 _STALL_ALL: Final = 2
 _CHECKPOINT_S_MAX: Final = 2
 _COMMIT_S_MAX: Final = 0.5
-"""A member that other faults keep from writing is not waited for any longer."""
+"""The longest wait for a member's next commit, since other faults may keep it from writing."""
 
 
 class Tear(NamedTuple):
-    """Each block of this size that was not flushed arrives with this probability."""
+    """Each unflushed block of `block_bytes` reaches the disk with probability `arrival`."""
 
     block_bytes: int
     arrival: float
@@ -40,14 +40,14 @@ class Tear(NamedTuple):
 
 
 class CachedFile(NamedTuple):
-    """As programs saw it, flushed or not."""
+    """A file's content in the page cache, including unflushed writes."""
 
     inode: int
     content: bytes
 
 
 def draw_tear(chance: random.Random) -> Tear | None:
-    """None, half of the time: nothing arrives."""
+    """Picks a random `Tear`. Half of the time returns None, which loses all unflushed blocks."""
     if chance.random() < 0.5:
         return None
     return Tear(chance.choice((512, 4096)), chance.choice((0.2, 0.5, 0.8)))
@@ -55,7 +55,8 @@ def draw_tear(chance: random.Random) -> Tear | None:
 
 @contextlib.contextmanager
 def flushes_stalled(machines: Sequence[Machine]) -> Generator[None]:
-    """From within the context no flush returns there; the machines have to be off at its end."""
+    """Stalls every fsync on the machines. The caller must power them off before the context
+    ends."""
     for machine in machines:
         machine.dials.fsync_stalls = _STALL_TABLES
         threading.Thread(target=_checkpoint, args=(machine.spec.data_dir,), daemon=True).start()
@@ -78,7 +79,7 @@ def _wait_for_stalls(machines: Sequence[Machine], timeout_s: float) -> None:
 
 
 def _checkpoint(data_dir: Path) -> None:
-    """Begins what PostgreSQL does by itself every five minutes. The power cut ends it."""
+    """Starts a checkpoint, as PostgreSQL does every five minutes. The power cut interrupts it."""
 
     async def ask() -> None:
         connection = await asyncpg.connect(dsn_of(data_dir), timeout=_CHECKPOINT_S_MAX)
@@ -92,10 +93,11 @@ def _checkpoint(data_dir: Path) -> None:
 
 
 def read_cached(folder: Path) -> dict[Path, CachedFile]:
-    """All files below it. Only while no flush returns, or the disk may have newer ones for good."""
+    """Reads all files under `folder`. Call it only while fsync is stalled, or newer data may
+    become durable afterwards."""
     found: dict[Path, CachedFile] = {}
     for path in sorted(folder.rglob("*")):
-        with contextlib.suppress(FileNotFoundError):  # it was deleted meanwhile
+        with contextlib.suppress(FileNotFoundError):  # the file has been deleted
             if path.is_file():
                 found[path] = CachedFile(path.stat().st_ino, path.read_bytes())
     return found
@@ -104,9 +106,9 @@ def read_cached(folder: Path) -> dict[Path, CachedFile]:
 def let_some_arrive(
     cached: Mapping[Path, CachedFile], tear: Tear, chance: random.Random
 ) -> Counter[str]:
-    """Writes some of the blocks in which those files differ from what the cut has left. Names and
-    lengths stay as the file system's journal has them. How many pages are now neither the old nor
-    the new one, by `tables` and `WAL`."""
+    """Writes a random subset of the cached blocks that the power cut lost. File names and
+    lengths stay as the file system's journal has them. Returns the number of torn pages (neither
+    old nor new) under the keys `tables` and `WAL`."""
     torn = Counter[str]()
     for path, (inode, new) in cached.items():
         if not path.is_file() or path.stat().st_ino != inode or (old := path.read_bytes()) == new:

@@ -24,23 +24,23 @@ _OWN_BUG: Final = re.compile(
 _DAMAGE: Final = re.compile(r"node\.damaged|node\.stopped_by_damage|DamagedDatabase")
 
 
-def judge_whole(
+def check_recovered(
     stage: SupervisedCluster, played: Evidence, limes: ScarceStock, seed: int, episodes: int
 ) -> list[str]:
-    """Of a cluster that has recovered: everything, at every member. Raises WaitExpired if they do
-    not keep still for long enough."""
+    """Checks every invariant at every member of a recovered cluster. Raises WaitExpired if the
+    cluster is not stable for long enough."""
     cluster = stage.cluster
     replays = REPLAYS * math.ceil(max(episodes, 1) / EPISODES)
 
     def compare() -> tuple[list[str]] | None:
-        """An election on a busy machine makes members answer 503. What is broken stays so."""
+        """Returns None to retry after an election or a 503. A real violation would persist."""
         try:
             leader = cluster.wait_leader()
             broken = broken_promises(
                 cluster, played, random.Random(seed), earlier_hashes=0, replays=replays
             )
         except (AssertionError, httpx.TransportError) as problem:
-            stage.say(f"the members are not compared yet: {problem!r}")
+            stage.log(f"the members are not compared yet: {problem!r}")
             return None
         return (broken,) if cluster.leader() == leader else None
 
@@ -56,23 +56,24 @@ def judge_whole(
     return broken
 
 
-def judge_remains(stage: SupervisedCluster, played: Evidence, limes: ScarceStock) -> list[str]:
-    """Of one that has not: the orders at each member that can still confirm that it is current."""
+def check_unrecovered(stage: SupervisedCluster, played: Evidence, limes: ScarceStock) -> list[str]:
+    """Checks a cluster that did not recover: the orders at each member that still serves
+    linearizable reads."""
     limes.read_everywhere()
     broken: list[str] = []
     for name, url in stage.cluster.urls.items():
         try:
             state = node_state(name, url, played.bar, token=played.merchant_token, at_least=None)
         except (httpx.TransportError, UnexpectedAnswer) as problem:
-            stage.say(f"the orders at {name} are not judged: {problem}")
+            stage.log(f"the orders at {name} are not judged: {problem}")
             continue
         broken += checks.check_orders(state, played.history)
         broken += checks.check_order_numbers(state, played.history)
     return broken
 
 
-def judge_story(stage: SupervisedCluster, played: Evidence, limes: ScarceStock) -> list[str]:
-    """What people were told and what members said, whatever state these are in now."""
+def check_histories(stage: SupervisedCluster, played: Evidence, limes: ScarceStock) -> list[str]:
+    """Checks the clients' histories and the members' logs, whether or not the cluster recovered."""
     lines = write_history(limes.operations)
     (stage.cluster.folder / "limes.jsonl").write_text("".join(f"{line}\n" for line in lines))
     broken = [

@@ -1,4 +1,4 @@
-"""A member's disk: ext4 on a loop device of an image file that is made here."""
+"""A member's disk: an ext4 file system on a loop device, backed by a new image file."""
 
 import contextlib
 import fcntl
@@ -12,15 +12,15 @@ from bitebyte_cluster.commands import run, succeeds
 from bitebyte_e2e.waiting import wait_until
 
 SIZE_BYTES: Final = 2**30
-"""Sparse: a round writes a tenth of it."""
+"""The size of the sparse image file. A round writes about a tenth of it."""
 _UNMOUNT_S_MAX: Final = 60.0
 _EXT4_IOC_SHUTDOWN: Final = 0x8004587D
 _WITHOUT_FLUSH: Final = 2
-"""EXT4_GOING_FLAGS_NOLOGFLUSH: neither data nor journal are written any more."""
+"""EXT4_GOING_FLAGS_NOLOGFLUSH: shut down without flushing the data or the journal."""
 
 
 class Volume:
-    """Empty and mounted at `folder`. The loop device goes with the mount, and that with the
+    """An empty volume mounted at `folder`. The mount and its loop device vanish with the
     sandbox."""
 
     def __init__(self, folder: Path) -> None:
@@ -34,12 +34,13 @@ class Volume:
         self._mount()
 
     def sync(self) -> None:
-        """Makes durable what was copied there, as initdb does with what it makes."""
+        """Flushes the files that were copied to the volume, as initdb does for the files it
+        creates."""
         run("sync", "--file-system", self.folder)
 
     def fail(self) -> None:
-        """From this moment nothing reaches the disk, and every use of it is an error. What was only
-        in the page cache is lost: `remount` shows what is left."""
+        """Shuts the file system down, so that all I/O fails and unflushed data is lost.
+        `remount` shows what survived."""
         assert self.folder.is_mount(), "or this would hit the file system around it"
         opened = os.open(self.folder, os.O_RDONLY)
         try:
@@ -48,29 +49,29 @@ class Volume:
             os.close(opened)
 
     def remount(self) -> None:
-        """As after a boot. Nobody may use it."""
+        """Remounts the volume, as a reboot would. The volume must not be in use."""
         self._unmount()
         self._mount()
 
     def keep_copy(self) -> None:
-        """Of the disk as it is, for `put_copy_back`. Nobody may use it."""
+        """Saves a copy of the disk for `put_copy_back`. The volume must not be in use."""
         self._unmount()
         run("cp", "--sparse=always", self._image, self._copy)
         self._mount()
 
     def put_copy_back(self) -> None:
-        """Nobody may use it."""
+        """Restores the disk from the copy that `keep_copy` saved. The volume must not be in use."""
         self._unmount()
         self._copy.replace(self._image)
         self._mount()
 
     @contextlib.contextmanager
     def filled(self, *, free_bytes: int) -> Generator[None]:
-        """Somebody else takes all room but that, for the length of the context."""
+        """Fills the disk until only `free_bytes` remain, and frees it when the context ends."""
         filler = self.folder / "filler"
         with filler.open("wb") as opened:
             size_bytes = 0
-            # In halves, since the file's own extents and the member take room meanwhile.
+            # Allocate half at a time, since the file's extents and the member also use space.
             while (left := self._free_bytes() - free_bytes) > 0:
                 step_bytes = max(left // 2, 4096)
                 try:

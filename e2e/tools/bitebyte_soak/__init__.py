@@ -1,2 +1,2 @@
-"""`make soak`: days of a busy bar on three real nodes, and what grows in them
-(docs/internals/soak.md)."""
+"""The soak test (`make soak`): runs days of bar traffic on three real nodes and checks for
+resource leaks. See docs/internals/soak.md."""

@@ -1,7 +1,7 @@
-"""A busy bar at a steady load on three real nodes; says what stays flat and what grows.
+"""Runs a steady load on three real nodes and reports which measurements grow.
 
-Exit codes: 0 all is as expected; 1 something grows that should not, an order is missing or the bar
-stopped serving; 2 wrong options, no C compiler for --speed, or interrupted.
+Exit codes: 0 if all is as expected; 1 for unexpected growth, a missing order or an outage; 2 for
+bad options, no C compiler for --speed, or an interruption.
 """
 
 import argparse
@@ -39,7 +39,7 @@ def _is_still_table(finding: Finding) -> bool:
     return finding.outcome == Outcome.FLAT and isinstance(finding.expectation, Grows)
 
 
-def _tell(run: Run, hours: int, *, is_timed: bool) -> str:
+def _print_findings(run: Run, hours: int, *, is_timed: bool) -> str:
     """Prints the findings, and returns the overall result."""
     findings = [
         one if is_timed or not is_timing(one.name) else replace(one, outcome=Outcome.NOT_JUDGED)
@@ -76,7 +76,7 @@ def _play(folder: Path, results: Path, options: argparse.Namespace) -> str:
         run = soak(
             folder, journal, hours=options.hours, speed=options.speed, cached_rows_max=options.cache
         )
-        return _tell(run, options.hours, is_timed=options.timing == "on")
+        return _print_findings(run, options.hours, is_timed=options.timing == "on")
     except* AssertionError as problems:
         print(f"STUCK: {next(_causes(problems))}")
     finally:
@@ -97,7 +97,7 @@ def main() -> int:
         help="judge response times and CPU time; turn it off if the machine is saturated",
     )
     options, began_s = parser.parse_args(), time.monotonic()
-    signal.signal(signal.SIGTERM, signal.default_int_handler)  # or the nodes would be left running
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the nodes are stopped too
     results = REPOSITORY / "build" / "soak" / f"{options.hours}h-{options.speed}x"
     shutil.rmtree(results, ignore_errors=True)
     results.mkdir(parents=True)

@@ -13,7 +13,7 @@ import aiohttp
 from bitebyte_e2e.client import UnexpectedAnswer
 
 PATIENCE_S: Final = 120.0
-"""For one thing to happen. It is for what hangs: elections of a busy machine take far less."""
+"""The timeout for any single step. It only catches hangs: even a slow election takes far less."""
 
 _AGAIN_AFTER_S: Final = 0.25
 _ANSWER: Final = aiohttp.ClientTimeout(total=30)
@@ -22,7 +22,7 @@ _UNAVAILABLE: Final = (503, 504)
 
 @dataclass
 class Device:
-    """At one node, and never behind what it has seen."""
+    """An HTTP client for one node. It sends the highest log index seen, so reads never go back."""
 
     http: aiohttp.ClientSession
     url: str
@@ -38,8 +38,9 @@ class Device:
         headers: Mapping[str, str] = {},
         also_fine: Collection[int] = (),
     ) -> Any:
-        """The decoded answer to `GET /path` or the like. Raises UnexpectedAnswer for a refusal that
-        is not named, and when patience is over."""
+        """Sends a request such as `GET /path` and returns the decoded body. Raises
+        UnexpectedAnswer for an error status not in `also_fine`, or after retrying for
+        `PATIENCE_S`."""
         method, path = request.split()
         deadline_s = time.monotonic() + PATIENCE_S
         while True:
@@ -66,8 +67,8 @@ class Device:
             await asyncio.sleep(_AGAIN_AFTER_S)
 
     async def listen(self, path: str, hear: Callable[[str], Awaitable[None]]) -> None:
-        """Tells the kind of each event from `index` on, until it is cancelled. A stream that breaks
-        is resumed. Raises UnexpectedAnswer if it is refused."""
+        """Calls `hear` with the kind of each event from `index` on, until cancelled. Resumes a
+        broken stream, and raises UnexpectedAnswer if the request is refused."""
         position = str(self.index)
         while True:
             headers = self._headers() | {"Last-Event-ID": position}
@@ -82,7 +83,7 @@ class Device:
                         elif field == "event":
                             await hear(value)
             except aiohttp.ClientError:
-                pass  # resumed like one that has ended
+                pass  # reconnect, as after a stream that ended normally
             self.on_repeat()
             await asyncio.sleep(_AGAIN_AFTER_S)
 
@@ -94,5 +95,5 @@ class Device:
 
 
 def new_key() -> dict[str, str]:
-    """The header that makes a request safe to repeat."""
+    """Returns a header with a new idempotency key."""
     return {"Idempotency-Key": str(uuid.uuid4())}

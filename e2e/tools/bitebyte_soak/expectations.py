@@ -1,5 +1,5 @@
-"""What each series may do under the load of `steady_bar`. A table that is not named here may not
-grow: whoever adds one that does says here by how much, and in docs/internals/soak.md."""
+"""The growth allowed for each series under the load of `steady_bar`. An unlisted table must not
+grow. If you add a growing table, state its rate here and in docs/internals/soak.md."""
 
 from typing import Final
 
@@ -26,35 +26,35 @@ _KEPT: Final = {
     "party_members": (_PER_GUEST, 100),
     "tab_holders": (_PER_GUEST, 150),
 }
-"""Tables whose rows are never deleted: rows and bytes for an order, at most."""
+"""The maximum (rows, bytes) per order of each table whose rows are never deleted."""
 
 _TRIMMED: Final = {
     "raft_log": (15_000, 32 * _MIB),
     "applied_entry": (102_000, 128 * _MIB),
     "idempotency_records": (48 * (ORDERS_PER_HOUR + 2 * 12) + 1_000, 64 * _MIB),
 }
-"""Rows and bytes, at most. The figures are what the docs promise, and not taken from the program:
-10,000 entries of the log, the events of 100,000, the keys of orders and deliveries for 48 hours
-(a delivery's also under its bar); and what comes between two trimmings."""
+"""The maximum (rows, bytes) of each trimmed table. The figures come from the docs, not from the
+code: 10,000 log entries, the events of 100,000 entries, and 48 hours of idempotency keys for
+orders and deliveries (a delivery has two). Each includes the growth between two trims."""
 
 _SESSIONS: Final = (
     Grows(_PER_GUEST / 10 + 0.001, slack=15 * GUESTS_PER_HOUR),
     Grows(25, slack=4 * _MIB),
 )
-"""Those of table guests are deleted within 14 hours. Each tenth guest has an account, whose
-sessions are kept for longer than any run."""
+"""The limits for sessions. Those of table guests are deleted within 14 hours, but every tenth
+guest has an account, whose sessions outlast any run."""
 
 _ROWS_SLACK: Final = 50
-"""Of a table that grows: requests that were repeated."""
+"""The extra rows allowed in a growing table, for retried requests."""
 _STILL_ROWS_SLACK: Final = 5
-"""Of any other: a row for the till, or for each regular."""
+"""The extra rows allowed in any other table, such as one for the till or one per regular."""
 _TABLE_SLACK_BYTES: Final = 4 * _MIB
-"""Old versions of rows, between two visits of the vacuum."""
+"""The space allowed for dead row versions between two vacuum runs."""
 
 _CACHED_ROW_BYTES_MAX: Final = 1024
 
 _BY_KIND: Final[dict[str, Expectation]] = {
-    "cached_rows": Bounded(145_000),  # 20,000 of six kinds that guests bring, fewer of the others
+    "cached_rows": Bounded(145_000),  # 20,000 for each of six guest kinds, fewer for others
     "descriptors": Flat(slack=15),
     "threads": Flat(slack=2),
     "output_bytes": Grows(100, slack=_MIB),
@@ -71,11 +71,11 @@ _BY_KIND: Final[dict[str, Expectation]] = {
 
 
 def expected(name: str) -> Expectation:
-    """Of a series of `readings`."""
+    """Returns the expectation for a series that `readings` samples."""
     kind, _, subject = name.partition(":")
     match kind:
         case "rows" | "table_bytes":
-            rows, size = _of_table(subject)
+            rows, size = _table_expectations(subject)
             return rows if kind == "rows" else size
         case "memory_bytes":
             return Flat(slack=2 * _MIB, besides=(f"cached_rows:{subject}", _CACHED_ROW_BYTES_MAX))
@@ -90,8 +90,8 @@ def is_timing(name: str) -> bool:
     return name.partition(":")[0].endswith("_ms")
 
 
-def _of_table(table: str) -> tuple[Expectation, Expectation]:
-    """Of its rows, and of its bytes with indexes."""
+def _table_expectations(table: str) -> tuple[Expectation, Expectation]:
+    """Returns the expectations for a table's row count and for its size, including indexes."""
     if table == "sessions":
         return _SESSIONS
     if table in _TRIMMED:

@@ -1,5 +1,5 @@
-"""A wall clock for the nodes that runs ahead. Their monotonic clocks stay true, so elections and
-timeouts are as ever, and so do all clocks of their databases."""
+"""Advances the nodes' wall clock. Their monotonic clocks and their databases' clocks are
+unaffected, so elections and timeouts behave normally."""
 
 import dataclasses
 import time
@@ -11,7 +11,8 @@ from bitebyte_nemesis.prerequisites import compile_bad_hardware
 
 
 class FastClock:
-    """One for all nodes, with its files in `folder`. Raises ClusterError without a C compiler."""
+    """A wall clock shared by all nodes, with files in `folder`. Raises ClusterError if there is
+    no C compiler."""
 
     def __init__(self, folder: Path) -> None:
         self._dials = make_dials(folder / "dials")
@@ -22,11 +23,11 @@ class FastClock:
         self._began_s: float | None = None
 
     def place(self, spec: NodeSpec) -> NodeSpec:
-        """The node, on this clock."""
+        """Returns the node's spec, changed to use this clock."""
         return dataclasses.replace(spec, launcher=self.launcher)
 
     def set_time(self, passed_s: float) -> None:
-        """So many seconds after the first call, unless it is later already."""
+        """Sets the clock to `passed_s` seconds after the first call, but never moves it back."""
         self._began_s = self._began_s or time.monotonic()
         ahead_ns = int(1e9 * (self._began_s + passed_s - time.monotonic()))
         self._dials.wall_ahead_ns = max(self._dials.wall_ahead_ns, ahead_ns)

@@ -1,4 +1,4 @@
-"""Three nodes on default settings whose clocks a test moves forward, and people who use them."""
+"""A three-node cluster on default settings whose clock a test can advance, and its clients."""
 
 import contextlib
 import time
@@ -20,7 +20,7 @@ from bitebyte_soak.fast_clock import FastClock
 _WATER: Final = IngredientPlan("Water", "ml", "100000", "1")
 _GLASS: Final = ProductPlan("Water", "Soft", 0, {"Water": "200"})
 _LOOK_S_MAX: Final = 12.0
-"""Two of the leader's looks for expired orders."""
+"""The time that the leader needs for two scans for expired orders."""
 _NEW_LEADER_HOLDS_OFF: Final = timedelta(minutes=6)
 _LEADER_CHANGES_MAX: Final = 3
 
@@ -30,10 +30,10 @@ def _real_time() -> datetime:
 
 
 class Visitor:
-    """Somebody at one node, who repeats a request at the next if that one gives no response."""
+    """A client of one node, which retries at the next node if it gets no definite response."""
 
     def __init__(self, client: Client, urls: list[str], url: str) -> None:
-        """All visitors share `client`, so each sees what the others have done."""
+        """All visitors share `client` and its log index, so each sees the others' writes."""
         self._client = client
         self._urls = urls
         self.url = url
@@ -42,7 +42,7 @@ class Visitor:
     def send(
         self, request: str, body: object = None, headers: Mapping[str, str] | None = None
     ) -> Answer:
-        """The first definite response to `GET /path` or the like."""
+        """Sends a request such as `GET /path` and returns the first definite response."""
         method, path = request.split()
 
         def attempt() -> Answer | None:
@@ -65,14 +65,14 @@ class Visitor:
         headers: Mapping[str, str] | None = None,
         also_fine: Collection[int] = (),
     ) -> Any:
-        """Its decoded body. Raises UnexpectedAnswer for a refusal that is not named."""
+        """Returns the decoded body. Raises UnexpectedAnswer for an error not in `also_fine`."""
         answer = self.send(request, body, headers)
         if answer.status >= 400 and answer.status not in also_fine:
             raise UnexpectedAnswer(f"{request}: {answer.status} {answer.content[:500]!r}")
         return answer.body
 
     def sign_in(self, email: str) -> Json:
-        """The account."""
+        """Signs in and returns the account."""
         self.token = None
         session = self.ask("POST /session", {"email": email, "password": PASSWORD})
         self.token = session["token"]
@@ -84,8 +84,8 @@ class Visitor:
 
 
 class FastCluster:
-    """Has a bar of its own that nobody tends. Its orders expire, which shows that the leader has
-    looked at the orders of all bars."""
+    """A cluster with an adjustable clock. It includes an unstaffed bar, whose expiring orders
+    show that the leader has scanned all bars for expired orders."""
 
     def __init__(self, cluster: Cluster, clock: FastClock, client: Client) -> None:
         self.cluster = cluster
@@ -111,7 +111,7 @@ class FastCluster:
         return _real_time() + self._ahead
 
     def skip_to(self, moment: datetime) -> None:
-        """Returns when every running node goes by that time: each first hears it from another."""
+        """Advances the clock and waits until each running node has learned the time from a peer."""
         self._ahead = max(self._ahead, moment - _real_time())
         self._clock.set_time((self.now() - self._began).total_seconds())
         for node in self.cluster.nodes.values():
@@ -131,11 +131,12 @@ class FastCluster:
             self._owner.sign_in(self._empty.merchant_email)
             return False
         assert answer.status == 201, answer.content
-        # A UUIDv7 begins with the time of the node that made it; `at` is the time of the log.
+        # A UUIDv7 begins with the time of the node that created it, whereas `at` is log time.
         return (uuid.UUID(answer.body["id"]).int >> 80) / 1000 >= moment.timestamp()
 
     def let_pass(self, minutes: int) -> None:
-        """More than an order waits by default. Returns when the leader has expired what was due."""
+        """Advances the clock and waits until the leader has expired all overdue orders.
+        `minutes` must exceed the default order expiry."""
         self._guest.sign_in("guest@empty.example")
         lines = [{"product_id": self._empty.products[_GLASS.name], "quantity": 1}]
         order = self._guest.ask("POST /bars/empty/orders", {"lines": lines}, new_key())
@@ -156,7 +157,7 @@ class FastCluster:
 def fast_cluster(
     folder: Path, *, seed: int, site_dir: Path | None = None
 ) -> Generator[FastCluster]:
-    """Running for the length of a `with`. Raises ClusterError without a C compiler."""
+    """Runs a `FastCluster` while the context is open. Raises ClusterError without a C compiler."""
     clock = FastClock(folder)
     cluster = Cluster(folder, seed=seed, site_dir=site_dir, place=clock.place)
     with contextlib.closing(cluster), Client(cluster.specs[0].url, timeout_s=30) as client:

@@ -10,7 +10,8 @@ from bitebyte_e2e.bar import Bar
 from bitebyte_e2e.client import Json
 
 _ID_DIGITS: Final = 12
-"""The end of an id, which is random. Their sum tells a lost order that a doubled one would hide."""
+"""The number of random hex digits to sum from each id. The sum reveals a lost order even if a
+duplicate keeps the count right."""
 
 _SUMS: Final = f"""
 SELECT count(*) AS "orders",
@@ -28,7 +29,7 @@ FROM orders
 
 @dataclass
 class OrderTotals:
-    """Of a bar in which every order is served and every tab settled."""
+    """The expected totals of a bar in which every order is served and every tab is settled."""
 
     bar: Bar
     orders: int = 0
@@ -36,7 +37,7 @@ class OrderTotals:
     total_minor: int = 0
     receipts: int = 0
     missing_base: Counter[str] = field(default_factory=Counter[str])
-    """Used and not delivered again, by ingredient id."""
+    """The stock that has been used and not yet restocked, by ingredient id."""
 
     def note_served(self, order: Json) -> None:
         self.orders += 1
@@ -47,7 +48,7 @@ class OrderTotals:
                 self.missing_base[ingredient_id] += line["quantity"] * base
 
     async def differences(self, dsn: str) -> list[str]:
-        """From that database, once all guests have left and it is flushed."""
+        """Returns the mismatches with a database. Call it after the last guest and a flush."""
         on_hand_base = sum(self.bar.initial_base.values()) - self.missing_base.total()
         told = {
             "orders": self.orders,

@@ -1,6 +1,6 @@
-"""One look at a cluster: by the kernel's count, in its databases and in its folders.
+"""Samples a cluster's resource usage from /proc, its databases and its data folders.
 
-A series is named `kind:of what`, and its kind ends with its unit.
+A series is named `kind:subject`, and the kind ends with its unit.
 """
 
 import asyncio
@@ -52,27 +52,27 @@ class Sampler:
         self._load_s = time.process_time()
 
     def take(self, orders: int, times_ms: Mapping[str, Sequence[float]]) -> Sample:
-        """Now that so many are served; `times_ms` are those since the last, in ascending order.
-        Of databases, which are alike, the largest counts. Raises AssertionError if a node has
-        ended."""
+        """Takes a sample after `orders` orders. `times_ms` holds the sorted latencies since the
+        last sample. Each database series uses the largest value of any node. Raises
+        AssertionError if a node has exited."""
         values = Counter[str]()
         for node in self._cluster.nodes.values():
             assert node.is_running, f"{node.spec.name} ended ({node.exit_code}); {node.log_tail()}"
         readings = self._costs(orders, times_ms)
         for node in self._cluster.nodes.values():
             os.kill(node.pid, signal.SIGUSR1)
-            readings |= _of_processes(node)
-            values |= asyncio.run(_of_database(node))
+            readings |= _process_readings(node)
+            values |= asyncio.run(_database_readings(node))
         self._orders = orders
         self._cluster_s, self._load_s = self._cluster_cpu_s(), time.process_time()
         return Sample(orders, {**values, **readings})
 
     def _costs(self, orders: int, times_ms: Mapping[str, Sequence[float]]) -> dict[str, float]:
-        """Without those of taking samples, which grow with the tables."""
+        """Returns CPU and latency readings. They exclude sampling, whose cost grows with tables."""
         cluster_s = self._cluster_cpu_s() - self._cluster_s
         costs = {
             "cpu_ms:an order": 1e3 * cluster_s / max(1, orders - self._orders),
-            # The load always does the same, so this holds however fast the machine is just now.
+            # The load generator's work is constant, so this ratio does not depend on machine speed.
             "cpu_percent:of the load's own": 100 * cluster_s / (time.process_time() - self._load_s),
         }
         for kind, ascending in times_ms.items():
@@ -84,11 +84,11 @@ class Sampler:
         return cpu.used_us(self._cluster, leader="").total() / 1e6
 
 
-def _of_processes(node: NodeProcess) -> dict[str, float]:
+def _process_readings(node: NodeProcess) -> dict[str, float]:
     name, own, processes = node.spec.name, _usage(node.pid), dict[int, Counter[str]]()
     connections = _connections_to(node.spec.http_port)
     for pid in cpu.descendants(node.pid):
-        with contextlib.suppress(OSError):  # it has ended meanwhile
+        with contextlib.suppress(OSError):  # the process has exited
             processes[pid] = _usage(pid)
     database = sum(processes.values(), Counter[str]())
     # Sums would follow the size of the connection pools, so the largest process counts.
@@ -122,13 +122,13 @@ async def _flush_pid(node: NodeProcess) -> int:
 
 
 def _connections_to(port: int) -> int:
-    """Those that the load holds open, which are more the slower the machine is. One that it has
-    closed and the node has not is not among them (proc_net(5))."""
+    """Counts the load generator's open connections, which increase on a slow machine.
+    Connections that only the client has closed are not counted (proc_net(5))."""
     return Path("/proc/net/tcp").read_text().count(f":{port:04X} {_ESTABLISHED} ")
 
 
 def _usage(pid: int) -> Counter[str]:
-    """Memory in bytes, by the names of proc_pid_smaps(5), and what else the process holds."""
+    """Returns a process's descriptors, threads and memory (bytes, by proc_pid_smaps(5) field)."""
     process = Path(f"/proc/{pid}")
     found = re.findall(r"^(\w+):\s+(\d+) kB", (process / "smaps_rollup").read_text(), re.MULTILINE)
     usage = Counter({label: int(kib) * 1024 for label, kib in found})
@@ -137,8 +137,8 @@ def _usage(pid: int) -> Counter[str]:
     return usage
 
 
-async def _of_database(node: NodeProcess) -> Counter[str]:
-    """Every table that there is, so also one that nobody has thought of."""
+async def _database_readings(node: NodeProcess) -> Counter[str]:
+    """Measures the data folder and every table in the database, including unexpected tables."""
     found, tables_bytes = Counter[str](), 0
     connection = await asyncpg.connect(dsn_of(node.spec.data_dir))
     try:
@@ -157,13 +157,13 @@ async def _of_database(node: NodeProcess) -> Counter[str]:
 def _size_bytes(folder: Path) -> int:
     total = 0
     for file in folder.rglob("*"):
-        with contextlib.suppress(FileNotFoundError):  # it was deleted meanwhile
+        with contextlib.suppress(FileNotFoundError):  # the file has been deleted
             total += file.lstat().st_size
     return total
 
 
 async def flushed(dsn: str) -> tuple[int, float]:
-    """The index that a database reflects, and the time of the log there in seconds."""
+    """Returns a database's applied index and its log time in seconds."""
     connection = await asyncpg.connect(dsn)
     try:
         ((index, log_time_ms),) = await connection.fetch(_FLUSHED)

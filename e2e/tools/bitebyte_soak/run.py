@@ -1,4 +1,4 @@
-"""One soak from the first start to the recount."""
+"""Runs one soak test, from starting the cluster to the final check of the totals."""
 
 import asyncio
 import contextlib
@@ -26,16 +26,17 @@ _SAMPLES_MAX: Final = 72
 _SAMPLE_EVERY_ORDERS_MIN: Final = 200
 _LOOK_EVERY_S: Final = 0.5
 _TIME_BEHIND_S_MAX: Final = 1800
-"""A node goes by what the others last said the time is, which at speed is some guests ago."""
+"""How far log time may lag. A node uses the time that its peers last reported, which is several
+guests old at high speed."""
 
 
 @dataclass(frozen=True)
 class Run:
-    """What was seen."""
+    """The measurements and violations of one soak run."""
 
     samples: list[Sample]
     broken: list[str]
-    """Promises, by the recount at the end."""
+    """The violations found by the final check of the totals."""
     repeats: int
     elections: int
 
@@ -43,9 +44,11 @@ class Run:
 def soak(
     folder: Path, journal: Path, *, hours: int, speed: int, cached_rows_max: int | None = None
 ) -> Run:
-    """With the nodes in `folder`; each sample is a line of JSON in `journal` at once. Raises
-    AssertionError, also in groups, if the bar stops serving; ClusterError. After SIGINT no more
-    guests come, and the run ends as usual."""
+    """Runs a soak test in `folder`, appending each sample to `journal` as a JSON line.
+
+    Raises AssertionError (possibly in a group) if the bar stops serving, or ClusterError if
+    setup fails. After SIGINT, no more guests arrive and the run ends normally.
+    """
     clock = FastClock(folder) if speed > 1 else None
     arguments = ("--cached-rows-max", str(cached_rows_max)) if cached_rows_max else ()
     cluster = Cluster(
@@ -76,7 +79,7 @@ class _Soak:
         async with aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(limit=0, keepalive_timeout=2),
             cookie_jar=aiohttp.DummyCookieJar(),
-            timeout=aiohttp.ClientTimeout(),  # a board listens for a whole shift
+            timeout=aiohttp.ClientTimeout(),  # a board's event stream stays open for a whole shift
         ) as http:
             bar = SteadyBar(self._premises, list(self._cluster.urls.values()), http, speed)
             asyncio.get_running_loop().add_signal_handler(signal.SIGINT, bar.close)
@@ -118,7 +121,7 @@ class _Soak:
         print(f"{time.strftime('%H:%M:%S')} {sample.orders:,} orders served", flush=True)
 
     def _wait_flushed(self) -> tuple[int, float]:
-        """Until all databases have all; that index, and the time of the log in seconds."""
+        """Waits until all databases are flushed. Returns the index and the log time in seconds."""
         index = self._cluster.wait_settled(timeout_s=PATIENCE_S)
 
         def reached() -> float | None:

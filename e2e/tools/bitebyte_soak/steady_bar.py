@@ -1,7 +1,7 @@
-"""A bar that never closes: guests come at a steady pace, have three rounds, pay and leave.
+"""The soak workload: guests arrive at a steady rate, order three rounds, pay and leave.
 
-The bar's time goes by the guests who have come. On a machine that cannot keep up the run takes
-longer, and is the same run.
+Simulated time advances with each arriving guest, so a slow machine takes longer but runs the
+same workload.
 """
 
 import asyncio
@@ -27,17 +27,17 @@ ORDERS_PER_HOUR: Final = GUESTS_PER_HOUR * ROUNDS
 GUEST_EVERY_S: Final = 3600 / GUESTS_PER_HOUR
 
 _STEP_S: Final = 60.0
-"""From one state of an order to the next. So twenty guests are there at a time."""
+"""The time between two status changes of an order. It keeps twenty guests present at once."""
 _TABLES: Final = 40
-"""One for each guest; who finds theirs taken waits, and the bar's time with them."""
+"""The number of tables. If a guest's table is taken, the guest and simulated time both wait."""
 _PRINTED: Final = {"code_kind": "permanent"}
-"""As the site creates tables. Their codes are read once, before the first guest."""
+"""Tables use permanent codes, as the site creates them. The codes are read once, at setup."""
 _REGULAR_EVERY: Final = 10
-"""So many guests for one who signs in to an account."""
+"""One guest in this many signs in to an account."""
 _REGULARS: Final = _TABLES // _REGULAR_EVERY
 _SHIFT_HOURS: Final = 8
 _REPEATED_EVERY: Final = 20
-"""So many orders for one that is sent twice, as if its answer had been lost."""
+"""One order in this many is sent twice, as if its response had been lost."""
 _TIMES_KEPT: Final = 10_000
 _SLUG: Final = "soak"
 _PATH: Final = f"/bars/{_SLUG}"
@@ -46,16 +46,16 @@ _BASE_PER_UNIT: Final = 1000
 
 @dataclass(frozen=True)
 class Premises:
-    """The bar before its first guest."""
+    """The bar and its tables after setup."""
 
     bar: Bar
     index: int
-    """Of the log, when all was set up."""
+    """The log index at the end of setup."""
     tables: tuple[Json, ...]
 
 
 def set_up(url: str) -> Premises:
-    """With stock for some hours, tabs, tables and the accounts of regulars."""
+    """Creates a bar with several hours of stock, tabs, tables and accounts for the regulars."""
     with Client(url, timeout_s=PATIENCE_S) as owner:
         register_customers(owner, slug=_SLUG, count=_REGULARS)
         stock = tuple(replace(plan, initial="100000") for plan in INGREDIENTS)
@@ -71,7 +71,7 @@ def set_up(url: str) -> Premises:
 
 
 class SteadyBar:
-    """Guests and staff, spread over the nodes at `urls`. Its memory does not grow with the run."""
+    """Simulates guests and staff across the nodes at `urls`, using constant memory."""
 
     def __init__(
         self, premises: Premises, urls: Sequence[str], http: aiohttp.ClientSession, speed: int
@@ -86,24 +86,24 @@ class SteadyBar:
         self._times_ms = defaultdict[str, deque[float]](lambda: deque(maxlen=_TIMES_KEPT))
         self.books = OrderTotals(premises.bar)
         self.repeats = 0
-        """Requests and streams that had to be begun again."""
+        """The number of retried requests and reconnected streams."""
         self.signing_in = asyncio.Lock()
         """Held during a sign-in, whose password hash adds 19 MiB to a node's memory."""
         self._is_closing = False
 
     def close(self) -> None:
-        """No more guests come; those who are there have their rounds."""
+        """Stops new guests from arriving. Those already present finish their rounds."""
         self._is_closing = True
 
     def take_times_ms(self) -> dict[str, list[float]]:
-        """How long answers took since the last call, by kind, in ascending order."""
+        """Returns the sorted latencies since the last call, by kind of request."""
         taken = {kind: sorted(times_ms) for kind, times_ms in self._times_ms.items()}
         self._times_ms.clear()
         return taken
 
     async def play(self, hours: int, set_time: Callable[[float], None]) -> None:
-        """Until the last guest has left. `set_time` is told the seconds that have passed in the
-        bar. Raises an ExceptionGroup of UnexpectedAnswer."""
+        """Runs until the last guest has left, calling `set_time` with the elapsed simulated
+        seconds. Raises an ExceptionGroup of UnexpectedAnswer on failure."""
         present = deque[asyncio.Task[None]]()
         boards = deque[asyncio.Task[None]](maxlen=1)
         due_s = time.monotonic()
@@ -117,7 +117,7 @@ class SteadyBar:
                 if number % (_SHIFT_HOURS * GUESTS_PER_HOUR) == 0:
                     await self._begin_shift(number // (_SHIFT_HOURS * GUESTS_PER_HOUR))
                 if number % GUESTS_PER_HOUR == 0:
-                    # Serving staff takes 2 MB, so every node must have done it in the warm-up.
+                    # Staff requests add 2 MB, so every node must serve some during the warm-up.
                     self._staff.url = self._urls[number // GUESTS_PER_HOUR % len(self._urls)]
                     for board in boards:
                         board.cancel()
@@ -152,7 +152,7 @@ class SteadyBar:
         await board.listen(f"{_PATH}/events", hear)
 
     async def _deliver(self) -> None:
-        """What was used since the last time."""
+        """Restocks the amounts used since the previous delivery."""
         for plan in INGREDIENTS:
             ingredient_id = self._bar.ingredients[plan.name]
             if amount := self.books.missing_base[ingredient_id] // _BASE_PER_UNIT:
@@ -181,7 +181,7 @@ class SteadyBar:
             listening.cancel()
 
     async def _come_in(self, number: int, phone: Device) -> Json:
-        """The guest's session."""
+        """Signs in a regular or seats a table guest, and returns the session."""
         if number % _REGULAR_EVERY == 0:
             email = f"guest-{number // _REGULAR_EVERY % _REGULARS}@{_SLUG}.example"
             return await self._sign_in(phone, email)
@@ -206,7 +206,7 @@ class SteadyBar:
         path = f"/orders/{order['id']}"
         for version, step in enumerate(STEPS, order["version"]):
             await asyncio.sleep(_STEP_S / self._speed)
-            # A step that is repeated may find itself done; the books tell one that never was.
+            # A retried transition may return 412. The final totals reveal one that was lost.
             await self._staff.ask(
                 f"POST {path}/transitions",
                 {"to": step},

@@ -1,7 +1,7 @@
-"""What series of readings say: flat, growing as it should, or neither. Pure.
+"""Classifies each series of readings as flat, growing as expected, or failing. It does no I/O.
 
-Trends go by orders, not by time, so they mean the same at any speed. They compare medians, which
-one password's hash or one stall of the machine does not move.
+Trends are measured per order, not per second, so they do not depend on the speed. They compare
+medians, which a single password hash or machine stall does not affect.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -15,42 +15,42 @@ WARM_UP_ORDERS: Final = 3_000
 2,400 orders. Memory that rises later is a leak, or belongs in the table in docs/internals/soak.md
 with its bound. Do not lengthen the warm-up to hide it."""
 TREND_ORDERS_MIN: Final = 3_000
-"""After the warm-up. In fewer a leak is not told from noise."""
+"""The number of orders after the warm-up that is needed to distinguish a leak from noise."""
 
 _LAST_SHARE: Final = 0.1
 _LEVEL_SHARE: Final = 0.02
-"""What is trimmed has levelled off if the last tenth of a run is no more above the rest."""
+"""A bounded series counts as flat if its last tenth exceeds the rest by at most this fraction."""
 
 
 @dataclass(frozen=True)
 class Sample:
-    """One look at everything, by the names of the series."""
+    """The value of every series at one moment, keyed by series name."""
 
     orders: int
-    """Served so far."""
+    """The number of orders served so far."""
     values: Mapping[str, float]
 
 
 @dataclass(frozen=True)
 class Flat:
-    """After the warm-up it rises by no more than `slack` and `share` of its level."""
+    """Expects a series to rise by at most `slack` plus `share` of its level after the warm-up."""
 
     slack: float
     share: float = 0.0
     besides: tuple[str, float] | None = None
-    """A cache that may still be filling: its series, and what one more of that may add."""
+    """A cache that may still be filling: its series name, and the growth allowed per entry."""
 
 
 @dataclass(frozen=True)
 class Bounded:
-    """It is trimmed, and so never above `value_max`."""
+    """Expects a series never to exceed `value_max`, because its data is trimmed."""
 
     value_max: float
 
 
 @dataclass(frozen=True)
 class Grows:
-    """It is kept for good: from the first sample to the last, so much for an order and `slack`."""
+    """Expects a series to grow by at most `per_order_max` per order, plus `slack`, over the run."""
 
     per_order_max: float
     slack: float
@@ -60,12 +60,12 @@ Expectation = Flat | Bounded | Grows
 
 
 class Outcome(StrEnum):
-    """What is said of one series."""
+    """The verdict on one series."""
 
     FAILS = "FAILS"
     GROWS = "grows"
     FILLING = "filling"
-    """Towards a bound that the run has not reached."""
+    """The series is still rising towards a bound that the run has not reached."""
     FLAT = "flat"
     NOT_JUDGED = "not judged"
     """The run was too short for a trend."""
@@ -73,7 +73,7 @@ class Outcome(StrEnum):
 
 @dataclass(frozen=True)
 class Finding:
-    """Of one series, in its unit."""
+    """The verdict and figures for one series, in that series' unit."""
 
     name: str
     outcome: Outcome
@@ -84,8 +84,8 @@ class Finding:
 
 
 def judge(samples: Sequence[Sample], expected: Callable[[str], Expectation]) -> list[Finding]:
-    """A finding for each series that any of two or more samples has; where one lacks it, it is 0,
-    as a table that was not there yet."""
+    """Returns a finding per series, given at least two samples. A missing value counts as 0, as
+    for a table that did not exist yet."""
     findings: list[Finding] = []
     for name in sorted({name for sample in samples for name in sample.values}):
         match expectation := expected(name):

@@ -1,6 +1,6 @@
-"""What `make sbom`, `make audit` and `make images-twice` run.
+"""Implements `make sbom`, `make audit` and `make images-twice`.
 
-Ends with 1 if something was found, and with 2 if there is no verdict.
+Exits with 1 if a check finds a problem, and with 2 if it cannot reach a verdict.
 """
 
 import argparse
@@ -20,7 +20,7 @@ from bitebyte_supply.sbom import build_sbom
 
 REPOSITORY: Final = Path(__file__).resolve().parents[3]
 AGE_DAYS_MAX: Final = 14
-"""Each ecosystem gets advisories every week; the second is for holidays."""
+"""The maximum age of the advisories. They appear weekly, and the second week covers holidays."""
 
 
 def write_sboms(options: argparse.Namespace) -> bool:

@@ -1,7 +1,7 @@
-"""Known vulnerabilities, by osv-scanner and a copy of the OSV database, without a network.
+"""Finds known vulnerabilities offline, with osv-scanner and a copy of the OSV database.
 
-The scanner finds nothing in a database that is empty, old or another ecosystem's. Here that is an
-error.
+The scanner reports nothing if the database is empty, outdated or for another ecosystem, so this
+module treats those cases as errors.
 """
 
 import json
@@ -26,9 +26,9 @@ class Finding(NamedTuple):
 
 
 def require_advisories(folder: Path, ecosystem: str, since: date) -> date:
-    """The day of the newest advisory of an ecosystem, or of a release as in `Debian:13`.
+    """Returns the date of the newest advisory for an ecosystem, or a release like `Debian:13`.
 
-    Raises SupplyError if there is none, or none since then.
+    Raises SupplyError if there is no advisory from `since` or later.
     """
     file = folder / ecosystem.partition(":")[0] / "all.zip"
     try:
@@ -54,7 +54,7 @@ def ecosystem_of(package: Package) -> str:
 
 
 def scan(scanner: Path, folder: Path, packages: set[Package]) -> list[Finding]:
-    """Raises SupplyError unless the scanner has looked at every one of them."""
+    """Returns the packages' vulnerabilities. Raises SupplyError if the scanner skips a package."""
     asked = {(ecosystem_of(one), one.name, one.version): one for one in packages}
     listed = [{"package": {"ecosystem": e, "name": n, "version": v}} for e, n, v in asked]
     with tempfile.TemporaryDirectory() as temporary:

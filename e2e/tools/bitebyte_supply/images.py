@@ -1,4 +1,4 @@
-"""The files of images, and whether two builds make the same."""
+"""Mounts and compares container images, to check that builds are reproducible."""
 
 import hashlib
 import os
@@ -29,7 +29,7 @@ def image_name(target: str, tag: str) -> str:
 
 @contextmanager
 def mounted(image: str, store: Mapping[str, str] | None = None) -> Generator[Path]:
-    """The root of an image of buildah's store, or of one that `build_anew` made."""
+    """Mounts an image from buildah's default store or from `store`, and yields its root."""
     container = run("buildah", "from", "--pull-never", image, env=store).strip()
     try:
         yield Path(run("buildah", "mount", container, env=store).strip())
@@ -38,12 +38,12 @@ def mounted(image: str, store: Mapping[str, str] | None = None) -> Generator[Pat
 
 
 def build_anew(repository: Path, folder: Path, base_image: str, tag: str) -> dict[str, str]:
-    """Makes site and images from nothing but the base image, in a store of their
-    own in `folder`. Returns the environment in which buildah uses that."""
+    """Builds the site and the images from the base image alone, in a new store in `folder`.
+    Returns the environment variables that make buildah use that store."""
     settings, base = folder / "storage.conf", f"docker-archive:{folder / 'base.tar'}"
     store = {"CONTAINERS_STORAGE_CONF": str(settings)}
     if settings.exists():
-        run("buildah", "rm", "--all", env=store)  # What a failed build has left mounted.
+        run("buildah", "rm", "--all", env=store)  # A failed build may have left mounts.
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     settings.write_text(STORAGE_CONF.format(folder=folder))
@@ -66,12 +66,13 @@ def build_anew(repository: Path, folder: Path, base_image: str, tag: str) -> dic
 
 
 def image_id(image: str, store: Mapping[str, str]) -> str:
-    """The hash of its settings and of all its layers."""
+    """Returns the image id, which is a hash of the configuration and all layers."""
     return run("buildah", "images", "--quiet", "--no-trunc", image, env=store).strip()
 
 
 def differing_files(first: Path, second: Path) -> list[str]:
-    """Those that only one has, or with another content, target, mode, owner or time."""
+    """Returns the files that exist in only one tree or differ in content, link target, mode,
+    owner or modification time."""
     return sorted({name for name, _ in _describe(first).items() ^ _describe(second).items()})
 
 

@@ -1,4 +1,4 @@
-"""What is shipped, read from what is installed: in this environment, or in an image's files."""
+"""Lists the shipped packages, as installed in this environment or in an image."""
 
 import importlib.metadata
 import json
@@ -17,7 +17,7 @@ from bitebyte_supply.model import Package, SupplyError
 
 
 def read_parts(repository: Path) -> dict[str, set[Package]]:
-    """Raises SupplyError if something of it is not installed."""
+    """Returns the packages of the app, operator and site. Raises SupplyError if one is missing."""
     return {
         "app": _with_crates(_needed(_requirements(repository))),
         "operator": _with_crates(_needed(_requirements(repository / "operator"))),
@@ -26,7 +26,7 @@ def read_parts(repository: Path) -> dict[str, set[Package]]:
 
 
 def read_image(root: Path, repository: Path) -> set[Package]:
-    """Of an image whose files are in `root`. Its site is taken to be that of the repository."""
+    """Returns the packages of the image at `root`. The site's come from the repository's lock."""
     folders = list(root.glob("opt/venv/lib/python*/site-packages"))
     installed = importlib.metadata.distributions(path=[str(folder) for folder in folders])
     has_site = any((folder / "bitebyte" / "site").is_dir() for folder in folders)
@@ -43,7 +43,7 @@ def _requirements(project: Path) -> list[str]:
 
 
 def _needed(requirements: list[str]) -> Iterable[Distribution]:
-    """Those, and all that they need on this platform."""
+    """Returns the required distributions and their transitive dependencies on this platform."""
     found: dict[tuple[str, str], Distribution] = {}
     pending = [(Requirement(text), "") for text in requirements]
     while pending:
@@ -78,7 +78,7 @@ def _with_crates(distributions: Iterable[Distribution]) -> set[Package]:
 
 
 def _crates(distribution: Distribution) -> Iterator[Package]:
-    """What is compiled into a wheel, by the bills of materials in it (PEP 770)."""
+    """Yields the Rust crates compiled into a wheel, according to its SBOMs (PEP 770)."""
     record = distribution.read_text("RECORD") or ""
     for file in (line.partition(",")[0] for line in record.splitlines()):
         if ".dist-info/sboms/" not in file or not file.endswith(".json"):
@@ -91,7 +91,7 @@ def _crates(distribution: Distribution) -> Iterator[Package]:
 
 
 def _site(repository: Path) -> set[Package]:
-    """All that the site depends on at run time, of which the bundler keeps a part."""
+    """Returns all the site's runtime dependencies, even those that the bundler drops."""
     lock = json.loads((repository / "web" / "package-lock.json").read_text())
     found: set[Package] = set()
     for folder, entry in lock["packages"].items():
@@ -108,7 +108,7 @@ def _conda(root: Path) -> Iterator[Package]:
 
 
 def _debian(root: Path) -> Iterator[Package]:
-    """`status.d` has the packages of which only some files were copied."""
+    """Yields the Debian packages, including the partially copied ones listed in `status.d`."""
     release = (root / "etc" / "debian_version").read_text().partition(".")[0].strip()
     dpkg = root / "var" / "lib" / "dpkg"
     for file in (dpkg / "status", *dpkg.glob("status.d/*")):

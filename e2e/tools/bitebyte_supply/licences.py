@@ -1,4 +1,4 @@
-"""Under which licences a package may be shipped with BiteByte, and how its own is found."""
+"""Determines a package's licence and whether it may be shipped with BiteByte."""
 
 from collections.abc import Iterable
 from typing import Any, Final
@@ -16,7 +16,7 @@ ALLOWED: Final = frozenset(
         *("BSD-3-Clause-Attribution", "OLDAP-2.8", "PostgreSQL", "X11"),
     }
 )
-"""They ask for no more than that their notice is passed on."""
+"""The permissive licences, which require at most that their notice is included."""
 
 EXCEPTIONS: Final = {
     ("certifi", "MPL-2.0"): "asks for the source of its own files, and is shipped as that source",
@@ -25,7 +25,7 @@ EXCEPTIONS: Final = {
         " of its own with its Python source and licence"
     ),
 }
-"""Who may be shipped under another licence, and why."""
+"""The packages that may be shipped under another licence, each with the reason."""
 
 _GCC_RUNTIME: Final = "GPL-3.0-only WITH GCC-exception-3.1"
 CONDA_EXCEPTIONS: Final = {
@@ -36,16 +36,16 @@ CONDA_EXCEPTIONS: Final = {
     ("readline", "GPL-3.0-only"): "only psql links to it, whose licence is compatible",
     ("tzdata", "LicenseRef-Public-Domain"): "asks for nothing",
 }
-"""The same for the database image, where no code of BiteByte links to any of them."""
+"""The exceptions for the database image, in which no BiteByte code links to these packages."""
 
 FROM_LICENCE_FILES: Final = {
     ("cronsim", "2.9"): "BSD-3-Clause",  # Its classifier does not say which BSD; LICENSE does.
-    ("lz4", "4.4.5"): "BSD-3-Clause",  # As cronsim.
-    ("pyrage", "1.4.0"): "MIT",  # Its metadata is silent; LICENSE is not.
-    ("segno", "1.6.6"): "BSD-3-Clause",  # As cronsim.
-    ("tinystr", "0.7.5"): "Unicode-3.0",  # The bill in pyrage has the text, without a name.
+    ("lz4", "4.4.5"): "BSD-3-Clause",  # Same as cronsim.
+    ("pyrage", "1.4.0"): "MIT",  # Only its LICENSE file names the licence.
+    ("segno", "1.6.6"): "BSD-3-Clause",  # Same as cronsim.
+    ("tinystr", "0.7.5"): "Unicode-3.0",  # The SBOM in pyrage has the text but no name.
 }
-"""What the text says, in one version whose metadata does not tell."""
+"""The licences read from the licence files of package versions whose metadata names none."""
 
 CLASSIFIERS: Final = {
     "License :: OSI Approved :: Apache Software License": "Apache-2.0",
@@ -55,7 +55,7 @@ CLASSIFIERS: Final = {
 
 
 def find_licence(name: str, version: str, stated: str, classifiers: Iterable[str] = ()) -> str:
-    """An SPDX expression, or nothing. Several classifiers are taken to apply all."""
+    """Returns an SPDX expression, or "" if unknown. Several classifiers are combined with AND."""
     try:
         return canonicalize_license_expression(stated)
     except InvalidLicenseExpression:
@@ -65,7 +65,7 @@ def find_licence(name: str, version: str, stated: str, classifiers: Iterable[str
 
 
 def may_ship(package: Package) -> bool:
-    """Never if its licence is unknown."""
+    """Returns whether the package's licence allows shipping it. An unknown licence does not."""
     exceptions = CONDA_EXCEPTIONS if package.ecosystem == "conda" else EXCEPTIONS
 
     def allows(term: Any) -> bool:

@@ -1,4 +1,4 @@
-"""Every package that a lock file names, of the product and of its tools."""
+"""Lists every package in the lock files of the product and its tools."""
 
 import json
 import re
@@ -13,11 +13,11 @@ from bitebyte_supply.model import Package
 class Locked(NamedTuple):
     package: Package
     is_pinned: bool
-    """To one version, whose content a hash vouches for."""
+    """Whether the package is pinned to one version and a content hash."""
 
 
 def read_locks(repository: Path) -> dict[str, list[Locked]]:
-    """By the name of the file."""
+    """Returns the locked packages, keyed by the lock file's path."""
     readers = {
         repository / "requirements.lock": _python,
         repository / "web" / "package-lock.json": _npm,
@@ -33,7 +33,7 @@ def npm_name(folder: str) -> str:
 
 
 def conda_package(entry: dict[str, Any]) -> Package:
-    """Of an entry in a lock file, or in `conda-meta`."""
+    """Converts an entry of a conda lock file or of `conda-meta` to a `Package`."""
     name, version = entry["name"], entry["version"]
     licence = find_licence(name, version, entry["license"])
     return Package("conda", name, version, licence, build=f"{entry['subdir']}/{entry['build']}")
@@ -55,7 +55,7 @@ def _python(file: Path) -> Iterator[Locked]:
 
 def _npm(file: Path) -> Iterator[Locked]:
     for folder, entry in json.loads(file.read_text())["packages"].items():
-        if folder:  # The entry without one is the project itself.
+        if folder:  # The entry with an empty folder is the project itself.
             package = Package("npm", entry.get("name", npm_name(folder)), entry.get("version", ""))
             yield Locked(package, entry.get("integrity", "").startswith("sha512-"))
 

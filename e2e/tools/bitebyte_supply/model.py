@@ -1,4 +1,4 @@
-"""A package of any ecosystem."""
+"""The ecosystem-independent model of a package, and the error type of this tool."""
 
 from dataclasses import dataclass
 from typing import Final, Literal
@@ -6,7 +6,7 @@ from typing import Final, Literal
 from packageurl import PackageURL
 
 Ecosystem = Literal["PyPI", "npm", "crates.io", "Go", "Debian", "conda"]
-"""As the OSV database calls them; it has no advisories for conda."""
+"""The ecosystems, named as in the OSV database. OSV has no advisories for conda."""
 
 PURL_TYPES: Final[dict[Ecosystem, str]] = {
     "PyPI": "pypi",
@@ -20,12 +20,12 @@ AUDITABLE: Final = tuple(one for one in PURL_TYPES if one != "conda")
 
 
 class SupplyError(Exception):
-    """No verdict is possible; the text says what is missing."""
+    """A check cannot reach a verdict. The message says what is missing."""
 
 
 @dataclass(frozen=True, order=True)
 class Package:
-    """Of Debian a source package, since those are what its advisories name."""
+    """One version of a package. For Debian this is the source package, which advisories name."""
 
     ecosystem: Ecosystem
     name: str
@@ -33,9 +33,9 @@ class Package:
     licence: str = ""
     """An SPDX expression; empty if it is not known."""
     release: str = ""
-    """Of Debian: its number."""
+    """The Debian release number, for Debian packages only."""
     build: str = ""
-    """Of conda: platform and build string, as in `linux-64/hcb5e64f_3`."""
+    """The platform and build string of a conda package, such as `linux-64/hcb5e64f_3`."""
 
     @property
     def purl(self) -> str:

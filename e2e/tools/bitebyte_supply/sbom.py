@@ -1,4 +1,4 @@
-"""A bill of materials in CycloneDX."""
+"""Writes a software bill of materials (SBOM) in CycloneDX format."""
 
 import json
 
@@ -6,7 +6,7 @@ from bitebyte_supply.model import Package
 
 
 def build_sbom(name: str, version: str, packages: set[Package]) -> str:
-    """The same text for the same packages: it has no time, no serial number and no path."""
+    """Returns a reproducible SBOM, which contains no timestamp, serial number or path."""
     components = [
         {
             "type": "library",

@@ -19,8 +19,8 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}
 data:
-  # Nothing is cached and little time to live: a changed endpoint is seen at once. What is not of the
-  # cluster does not exist. Two blocks, for in one the template would answer before the other.
+  # No cache and a short TTL, so that endpoint changes are visible at once. External names get
+  # NXDOMAIN, in a separate block because the template plugin would otherwise respond first.
   Corefile: |
     cluster.local in-addr.arpa ip6.arpa {
         errors

@@ -1,4 +1,4 @@
-# What nodeagent may do on every node, and the class of its volumes.
+# The RBAC permissions of nodeagent, and the StorageClass of its volumes.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: nodeagent}
