@@ -1,10 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from "@tanstack/react-query";
 import { getPartyPlan, planParty } from "~/client/sdk.gen";
 import type { PartyPlanAnswer, PartyPlanPatch } from "~/client/types.gen";
-import { showToast } from "~/components/toasts";
 import { unwrap } from "~/lib/api";
 import { noteNews, readNotOlder } from "~/lib/bar-news";
-import { describeError } from "~/lib/problem";
 import { useRefreshOn } from "~/lib/refresh-on";
 import { showPushed } from "~/lib/refresh-queries";
 
@@ -28,7 +26,7 @@ export function usePartyPlan(bar: string) {
 }
 
 /** Changes the named fields of the plan. Changes are sent one after another, so the last one wins. */
-export function useChangePartyPlan(bar: string) {
+export function useChangePartyPlan(bar: string, onError: (error: Error) => void) {
   const queryClient = useQueryClient();
   return useMutation({
     scope: { id: `party-plan ${bar}` },
@@ -39,6 +37,6 @@ export function useChangePartyPlan(bar: string) {
       return plan;
     },
     onSuccess: (plan) => showPushed(queryClient, partyPlanKey(bar), () => plan),
-    onError: (error) => showToast(describeError(error), { isBad: true }),
+    onError,
   });
 }

@@ -2,6 +2,7 @@ import { plural, t } from "@lingui/core/macro";
 import { useLocation, useNavigate } from "@tanstack/react-router";
 import { useEffect, useEffectEvent } from "react";
 import { Button, ButtonLink } from "~/components/button";
+import { showFailure } from "~/components/staff/failure-toast";
 import { Notice } from "~/components/states";
 import { CHOOSE_DRINKS_HASH, isPlanned, useChangePartyPlan, usePartyPlan } from "~/lib/party-plan";
 import type { SelectionState } from "./use-selection";
@@ -15,7 +16,7 @@ interface PartyNoticeProps {
 /** Above the drinks list: the way to plan a party, or the state of the one that is planned. */
 export function PartyNotice({ bar, isOwner, selection }: PartyNoticeProps) {
   const plan = usePartyPlan(bar).data;
-  const change = useChangePartyPlan(bar);
+  const change = useChangePartyPlan(bar, showFailure);
   const navigate = useNavigate();
   const wantsToChoose = useLocation({ select: ({ hash }) => hash === CHOOSE_DRINKS_HASH });
   const chooseDrinks = useEffectEvent((ids: string[]) => {
@@ -61,7 +62,7 @@ export function PartyNotice({ bar, isOwner, selection }: PartyNoticeProps) {
 /** In the selection bar: makes the ticked drinks the party's, and opens its shopping list. */
 export function PlanPartyButton({ bar, productIds }: { bar: string; productIds: string[] }) {
   const hasPlan = isPlanned(usePartyPlan(bar).data);
-  const change = useChangePartyPlan(bar);
+  const change = useChangePartyPlan(bar, showFailure);
   const navigate = useNavigate();
   const onSuccess = () => void navigate({ to: "/work/$bar/shopping", params: { bar } });
   return (

@@ -2,6 +2,7 @@ import { plural, t } from "@lingui/core/macro";
 import { useEffect, useState, type ReactNode } from "react";
 import { Button } from "~/components/button";
 import { Field } from "~/components/field";
+import { showFailure } from "~/components/staff/failure-toast";
 import { FieldRow } from "~/components/staff/form";
 import { Hint, Section } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
@@ -27,7 +28,7 @@ interface PartyPageProps {
 /** The shopping page while a party is planned: its size, its shopping list and its menu. */
 export function PartyPage({ bar, plan, card, onShowRestocking }: PartyPageProps) {
   const isOwner = useIsOwner(bar);
-  const change = useChangePartyPlan(bar);
+  const change = useChangePartyPlan(bar, showFailure);
   const drinks = { to: "/work/$bar/drinks", params: { bar } } as const;
   const hiddenCount = plan.product_ids.length - plan.drinks.length;
   return (
@@ -108,7 +109,7 @@ interface CountProps {
 
 /** Saves after a pause in typing, because a phone's number pad has no key to confirm with. */
 function Count({ bar, plan, field, label, max }: CountProps) {
-  const { mutate } = useChangePartyPlan(bar);
+  const { mutate } = useChangePartyPlan(bar, showFailure);
   const [typed, setTyped] = useState<string | null>(null);
   const count = /^\d+$/.test(typed?.trim() ?? "") ? Number(typed) : 0;
   const isValid = count >= 1 && count <= max;
