@@ -1,4 +1,4 @@
-"""Keeps released modules, classes and functions importable under their old names.
+"""Keeps released modules, classes, functions, attributes and arguments usable by their old names.
 
 `moved.toml`, next to this file, lists them. Using an old name gives the current object and a
 `DeprecationWarning`. The operator is installed without the node, so it has a copy of this file.
@@ -6,16 +6,17 @@
 
 import importlib
 import importlib.util
+import inspect
 import sys
 import tomllib
 import warnings
-from collections.abc import Sequence
-from functools import partial
+from collections.abc import Callable, Sequence
+from functools import partial, reduce, wraps
 from importlib.abc import Loader
 from importlib.machinery import ModuleSpec, PathFinder, SourceFileLoader
 from pathlib import Path
 from types import ModuleType
-from typing import Final
+from typing import Any, Final
 
 _TABLE: Final[dict[str, str]] = {
     f"{package}.{old}": f"{package}.{new}"
@@ -27,7 +28,8 @@ MOVED: Final = {old: new for old, new in _TABLE.items() if ":" not in old}
 """Released module to current module."""
 
 RENAMED: Final = {old: new for old, new in _TABLE.items() if ":" in old}
-"""`module:OldName` to `module:NewName`, where both modules have their current names."""
+"""`module:OldName` to `module:NewName`, where both modules have their current names. The name can
+also be `Class.attribute`, `function(argument)` or `Class.method(argument)`."""
 
 _FORWARDING: Final = {old.partition(":")[0] for old in _TABLE}
 _FORMER_PARENTS: Final = {old.rpartition(".")[0] for old in MOVED}
@@ -62,6 +64,59 @@ class _ForwardingLoader(SourceFileLoader):
     def exec_module(self, module: ModuleType) -> None:
         super().exec_module(module)
         vars(module)["__getattr__"] = partial(_resolve, self.name)
+        for old, new in RENAMED.items():
+            home, _, path = old.partition(":")
+            if home == self.name and not path.isidentifier():
+                _forward_member(module, path, new.partition(":")[2])
+
+
+class _RenamedAttribute:
+    """A descriptor that forwards a method's or attribute's old name to its current one."""
+
+    def __init__(self, name: str, warning: str) -> None:
+        self._name = name
+        self._warning = warning
+
+    def __get__(self, instance: object, owner: type) -> object:
+        warnings.warn(self._warning, DeprecationWarning, stacklevel=2)
+        if instance is None and self._name in inspect.get_annotations(owner):
+            return self  # Only instances have a value for a field.
+        return getattr(owner if instance is None else instance, self._name)
+
+    def __set__(self, instance: object, value: object) -> None:
+        warnings.warn(self._warning, DeprecationWarning, stacklevel=2)
+        setattr(instance, self._name, value)
+
+
+def _forward_member(module: ModuleType, old: str, new: str) -> None:
+    """Installs the old name of an attribute or an argument."""
+    warning = f"{module.__name__}.{old} is now {module.__name__}.{new}"
+    path, _, argument = old.removesuffix(")").partition("(")
+    *parents, name = path.split(".")
+    owner = reduce(getattr, parents, module)
+    if argument:
+        current = new.removesuffix(")").partition("(")[2]
+        setattr(owner, name, _accepting(getattr(owner, name), argument, current, warning))
+    else:
+        setattr(owner, name, _RenamedAttribute(new.rpartition(".")[2], warning))
+
+
+def _accepting(function: Callable[..., object], old: str, new: str, warning: str) -> object:
+    """Wraps `function` so that it also accepts its argument `new` under the keyword `old`."""
+
+    @wraps(function)
+    def call(*arguments: Any, **keywords: Any) -> object:
+        if old in keywords and new not in keywords:
+            warnings.warn(warning, DeprecationWarning, stacklevel=2)
+            keywords[new] = keywords.pop(old)
+        return function(*arguments, **keywords)
+
+    signature = inspect.signature(function)
+    alias = inspect.Parameter(old, inspect.Parameter.KEYWORD_ONLY, default=None)
+    vars(call)["__signature__"] = signature.replace(
+        parameters=[*signature.parameters.values(), alias]
+    )
+    return call
 
 
 def _resolve(module: str, name: str) -> object:

@@ -132,7 +132,7 @@ def _context(kube: Kube) -> Context:
         kube=kube,
         events=EventPoster(kube, instance="mortal", now_s=time.time),
         metrics=Metrics(),
-        surroundings=OperatorEnvironment(operator_namespace="operators"),
+        environment=OperatorEnvironment(operator_namespace="operators"),
         may_act=lambda: True,
-        chance=random.SystemRandom(),
+        rng=random.SystemRandom(),
     )

@@ -31,14 +31,16 @@ class AdminRequest(msgspec.Struct, frozen=True, kw_only=True):
     """A risk that the manual warns of. It is printed when the request is submitted."""
 
 
-def transfer(bar: ClusterState, word: str) -> AdminRequest:
+def transfer(cluster_state: ClusterState, name_or_id: str) -> AdminRequest:
     """Requests a leadership transfer to the member."""
-    name, before = bar.member(word).name, bar.status.leader
+    name, before = cluster_state.member(name_or_id).name, cluster_state.status.leader
     if before is None:
-        raise Failure(f"{bar.name} has no leader to transfer from. {_see(bar)}")
+        raise Failure(
+            f"{cluster_state.name} has no leader to transfer from. {_explain_hint(cluster_state)}"
+        )
 
-    def is_done(now: ClusterState) -> bool:
-        leader = now.status.leader
+    def is_done(current: ClusterState) -> bool:
+        leader = current.status.leader
         if leader is not None and leader.name != name and leader.term != before.term:
             raise Failure(
                 f"the transfer was cancelled because {leader.name} was elected in the meantime."
@@ -50,148 +52,175 @@ def transfer(bar: ClusterState, word: str) -> AdminRequest:
         is_done=is_done,
         outcome=f"{name} is the leader.",
         refused_by=(TRANSFER,),
-        undo=_withdrawal(bar, TRANSFER),
+        undo=_cancel_command(cluster_state, TRANSFER),
     )
 
 
-def replace(bar: ClusterState, word: str) -> AdminRequest:
+def replace(cluster_state: ClusterState, name_or_id: str) -> AdminRequest:
     """Requests that a new member on a new volume replace this one."""
-    member, earlier = _awake(bar).member(word), bar.cluster.orders.replace
-    if earlier != member.member_id and earlier in _ids(bar):
+    member, earlier = (
+        _require_awake(cluster_state).member(name_or_id),
+        cluster_state.cluster.orders.replace,
+    )
+    if earlier != member.member_id and earlier in _ids(cluster_state):
         raise Failure(
-            f"a replacement of {bar.member(earlier).name} is already pending. Wait for it, or "
-            f"cancel it: {_withdrawal(bar, REPLACE)}"
+            f"a replacement of {cluster_state.member(earlier).name} is already pending. "
+            f"Wait for it, or cancel it: {_cancel_command(cluster_state, REPLACE)}"
         )
     return AdminRequest(
         annotations={REPLACE: member.member_id},
-        is_done=lambda now: member.member_id not in _ids(now),
+        is_done=lambda current: member.member_id not in _ids(current),
         outcome=f"{member.name} has been replaced: member {member.member_id} was removed.",
         refused_by=(f"{member.name} gets no new volume",),
-        undo=_withdrawal(bar, REPLACE),
+        undo=_cancel_command(cluster_state, REPLACE),
         warning="until the new member has the data, the cluster tolerates one failure fewer.",
     )
 
 
-def fence(bar: ClusterState, word: str) -> AdminRequest:
+def fence(cluster_state: ClusterState, name_or_id: str) -> AdminRequest:
     """Requests that the member be fenced, keeping any other fences."""
-    name = _awake(bar).member(word).name
+    name = _require_awake(cluster_state).member(name_or_id).name
     return AdminRequest(
-        annotations={FENCE: ",".join(dict.fromkeys((*bar.cluster.orders.pods_to_fence, name)))},
-        is_done=lambda now: any(one.name == name and one.fenced for one in now.status.members),
+        annotations={
+            FENCE: ",".join(dict.fromkeys((*cluster_state.cluster.orders.pods_to_fence, name)))
+        },
+        is_done=lambda current: any(
+            one.name == name and one.fenced for one in current.status.members
+        ),
         outcome=f"{name} is fenced: PostgreSQL is running and BiteByte is stopped.",
         refused_by=(f"{name} is not fenced", FENCE),
-        undo=bar.kubectl.line("bar", "unfence", name),
+        undo=cluster_state.kubectl.line("bar", "unfence", name),
     )
 
 
-def unfence(bar: ClusterState, word: str) -> AdminRequest:
+def unfence(cluster_state: ClusterState, name_or_id: str) -> AdminRequest:
     """Requests that the member be unfenced. It also removes an invalid name from the annotation."""
-    fenced = bar.cluster.orders.pods_to_fence
-    name = word if word in fenced else bar.member(word).name
-    shall_return = name in bar.cluster.fenced_pods and not bar.cluster.spec.hibernated
+    fenced = cluster_state.cluster.orders.pods_to_fence
+    name = name_or_id if name_or_id in fenced else cluster_state.member(name_or_id).name
+    expects_restart = (
+        name in cluster_state.cluster.fenced_pods and not cluster_state.cluster.spec.hibernated
+    )
 
-    def is_done(now: ClusterState) -> bool:
-        is_back = all(one.healthy for one in now.status.members if one.name == name)
-        return name not in now.cluster.fenced_pods and (is_back or not shall_return)
+    def is_done(current: ClusterState) -> bool:
+        is_back = all(one.healthy for one in current.status.members if one.name == name)
+        return name not in current.cluster.fenced_pods and (is_back or not expects_restart)
 
     return AdminRequest(
         annotations={FENCE: ",".join(one for one in fenced if one != name) or None},
         is_done=is_done,
-        outcome=f"{name} is unfenced and healthy." if shall_return else f"{name} is not fenced.",
+        outcome=f"{name} is unfenced and healthy." if expects_restart else f"{name} is not fenced.",
     )
 
 
-def hibernate(bar: ClusterState) -> AdminRequest:
+def hibernate(cluster_state: ClusterState) -> AdminRequest:
     return AdminRequest(
         spec={"hibernated": True},
-        is_done=lambda now: (
-            now.is_observed and now.status.is_initialized and not now.status.replicas
+        is_done=lambda current: (
+            current.is_observed and current.status.is_initialized and not current.status.replicas
         ),
-        outcome=f"{bar.name} is hibernated: all pods are stopped and all volumes are retained.",
+        outcome=(
+            f"{cluster_state.name} is hibernated: all pods are stopped and all volumes are "
+            "retained."
+        ),
         refused_by=("hibernated",),
-        undo=bar.kubectl.line("bar", "wake", bar.name),
+        undo=cluster_state.kubectl.line("bar", "wake", cluster_state.name),
         warning="a hibernated cluster takes no orders and no backups, and BarDown does not fire.",
     )
 
 
-def wake(bar: ClusterState) -> AdminRequest:
+def wake(cluster_state: ClusterState) -> AdminRequest:
     return AdminRequest(
         spec={"hibernated": False},
-        is_done=lambda now: now.is_true(AVAILABLE),
-        outcome=f"{bar.name} is awake and accepting orders.",
+        is_done=lambda current: current.is_true(AVAILABLE),
+        outcome=f"{cluster_state.name} is awake and accepting orders.",
     )
 
 
-def offer_of(bar: ClusterState) -> RecoveryOffer:
+def offer_of(cluster_state: ClusterState) -> RecoveryOffer:
     """Returns the current recovery offer. Raises Failure if there is none."""
-    if bar.status.recovery_offer is not None:
-        return bar.status.recovery_offer
-    if bar.is_true(AVAILABLE):
-        raise Failure(f"{bar.name} has quorum, so there is nothing to recover from.")
+    if cluster_state.status.recovery_offer is not None:
+        return cluster_state.status.recovery_offer
+    if cluster_state.is_true(AVAILABLE):
+        raise Failure(f"{cluster_state.name} has quorum, so there is nothing to recover from.")
     raise Failure(
         "recovery is not available. It requires lost quorum, a reachable survivor, no fenced "
-        f"members and a running operator. If there is no survivor, restore a backup. {_see(bar)}"
+        "members and a running operator. If there is no survivor, restore a backup. "
+        f"{_explain_hint(cluster_state)}"
     )
 
 
-def recover(bar: ClusterState, token: str) -> AdminRequest:
+def recover(cluster_state: ClusterState, token: str) -> AdminRequest:
     """Confirms the recovery offer with this token."""
 
-    def is_done(now: ClusterState) -> bool:
-        begun, offer = now.status.recovery, now.status.recovery_offer
-        if begun is not None and begun.token == token:
-            return now.is_true(AVAILABLE)
-        if now.is_true(AVAILABLE) or (offer is not None and offer.token != token):
+    def is_done(current: ClusterState) -> bool:
+        recovery, offer = current.status.recovery, current.status.recovery_offer
+        if recovery is not None and recovery.token == token:
+            return current.is_true(AVAILABLE)
+        if current.is_true(AVAILABLE) or (offer is not None and offer.token != token):
             raise Failure(
                 "the recovery offer has changed, so nothing was rebuilt. Cancel the request: "
-                f"{_withdrawal(bar, RECOVER)}"
+                f"{_cancel_command(cluster_state, RECOVER)}"
             )
         return False
 
-    is_repeated = bar.status.recovery is not None and bar.status.recovery.token == token
-    if not is_repeated and offer_of(bar).token != token:
-        read = bar.kubectl.line("bar", "recover", bar.name)
+    is_repeated = (
+        cluster_state.status.recovery is not None and cluster_state.status.recovery.token == token
+    )
+    if not is_repeated and offer_of(cluster_state).token != token:
+        read = cluster_state.kubectl.line("bar", "recover", cluster_state.name)
         raise Failure(
             f"--confirm does not match the token of the current recovery offer. To see it: {read}"
         )
     return AdminRequest(
         annotations={RECOVER: token},
         is_done=is_done,
-        outcome=f"{bar.name} is rebuilt and accepting orders. New members will join automatically.",
-        undo=_withdrawal(bar, RECOVER),
+        outcome=(
+            f"{cluster_state.name} is rebuilt and accepting orders. "
+            "New members will join automatically."
+        ),
+        undo=_cancel_command(cluster_state, RECOVER),
     )
 
 
-def pending_requests(bar: ClusterState) -> Iterator[tuple[str, str]]:
+def pending_requests(cluster_state: ClusterState) -> Iterator[tuple[str, str]]:
     """Yields a description of each pending request, and the command that cancels it."""
-    given, leader = bar.cluster.orders, bar.status.leader
-    if given.replace in _ids(bar):
-        name, operation = bar.member(given.replace).name, bar.status.operation
-        if operation is None or (operation.type, operation.member) != ("Repair", name):
-            yield f"replace {name}", _withdrawal(bar, REPLACE)
-    name, _, term = given.transfer.partition("@")
-    if leader is not None and term == str(leader.term) and name != leader.name:
-        yield f"transfer to {name}", _withdrawal(bar, TRANSFER)
-    for name in given.pods_to_fence:
-        if name not in bar.cluster.fenced_pods:
-            yield f"fence {name}", bar.kubectl.line("bar", "unfence", bar.name, name)
-
-
-def _ids(bar: ClusterState) -> set[str]:
-    return {one.member_id for one in bar.status.members}
-
-
-def _awake(bar: ClusterState) -> ClusterState:
-    if bar.cluster.spec.hibernated:
-        raise Failure(
-            f"{bar.name} is hibernated. Wake it first: {bar.kubectl.line('bar', 'wake', bar.name)}"
+    requests, leader = cluster_state.cluster.orders, cluster_state.status.leader
+    if requests.replace in _ids(cluster_state):
+        name, operation = (
+            cluster_state.member(requests.replace).name,
+            cluster_state.status.operation,
         )
-    return bar
+        if operation is None or (operation.type, operation.member) != ("Repair", name):
+            yield f"replace {name}", _cancel_command(cluster_state, REPLACE)
+    name, _, term = requests.transfer.partition("@")
+    if leader is not None and term == str(leader.term) and name != leader.name:
+        yield f"transfer to {name}", _cancel_command(cluster_state, TRANSFER)
+    for name in requests.pods_to_fence:
+        if name not in cluster_state.cluster.fenced_pods:
+            yield (
+                f"fence {name}",
+                cluster_state.kubectl.line("bar", "unfence", cluster_state.name, name),
+            )
 
 
-def _withdrawal(bar: ClusterState, annotation: str) -> str:
-    return bar.kubectl.line("annotate", "barcluster", bar.name, f"{annotation}-")
+def _ids(cluster_state: ClusterState) -> set[str]:
+    return {one.member_id for one in cluster_state.status.members}
 
 
-def _see(bar: ClusterState) -> str:
-    return f"See: {bar.kubectl.line('bar', 'explain', bar.name)}"
+def _require_awake(cluster_state: ClusterState) -> ClusterState:
+    if cluster_state.cluster.spec.hibernated:
+        raise Failure(
+            f"{cluster_state.name} is hibernated. Wake it first: "
+            f"{cluster_state.kubectl.line('bar', 'wake', cluster_state.name)}"
+        )
+    return cluster_state
+
+
+def _cancel_command(cluster_state: ClusterState, annotation: str) -> str:
+    return cluster_state.kubectl.line(
+        "annotate", "barcluster", cluster_state.name, f"{annotation}-"
+    )
+
+
+def _explain_hint(cluster_state: ClusterState) -> str:
+    return f"See: {cluster_state.kubectl.line('bar', 'explain', cluster_state.name)}"

@@ -3,7 +3,13 @@
 import re
 from typing import Final
 
-from bitebyte_kubectl.cluster import BARBACKUPS, BARCLUSTERS, ClusterState, read_again, read_bar
+from bitebyte_kubectl.cluster import (
+    BARBACKUPS,
+    BARCLUSTERS,
+    ClusterState,
+    parse_cluster_state,
+    refresh,
+)
 from bitebyte_kubectl.kubectl import Failure
 from bitebyte_kubectl.submission import Progress, follow, progress_of
 from bitebyte_operator.model.status import AVAILABLE
@@ -20,19 +26,19 @@ RESTORE_WARNING: Final = (
 BACKUP_ID: Final = r"newest|\d{8}T\d{6}Z-\d+"
 
 
-def back_up(bar: ClusterState, timeout_s: float) -> str:
+def back_up(cluster_state: ClusterState, timeout_s: float) -> str:
     """Creates a BarBackup and waits until it has been verified."""
-    _store_of(bar)
+    _store_of(cluster_state)
     wanted = {
-        "apiVersion": bar.manifest["apiVersion"],
+        "apiVersion": cluster_state.manifest["apiVersion"],
         "kind": "BarBackup",
-        "metadata": {"generateName": f"{bar.name}-"},
-        "spec": {"cluster": bar.name},
+        "metadata": {"generateName": f"{cluster_state.name}-"},
+        "spec": {"cluster": cluster_state.name},
     }
-    name = bar.kubectl.create(wanted)["metadata"]["name"]
+    name = cluster_state.kubectl.create(wanted)["metadata"]["name"]
 
-    def look() -> Progress:
-        status = _backup(bar, name).get("status", {})
+    def poll() -> Progress:
+        status = _backup(cluster_state, name).get("status", {})
         failed, complete = _condition(status, "Failed"), _condition(status, "Complete")
         if failed.get("status") == "True":
             raise Failure(f"BarBackup {name} has failed: {failed['message']}")
@@ -40,8 +46,8 @@ def back_up(bar: ClusterState, timeout_s: float) -> str:
             return Progress(f"BarBackup {name} is complete: {status['backupID']}", is_done=True)
         return Progress(complete.get("message", ""))
 
-    see = bar.kubectl.line("describe", "barbackup", name)
-    return follow(bar, look, timeout_s, f"The backup continues in the background: {see}")
+    see = cluster_state.kubectl.line("describe", "barbackup", name)
+    return follow(cluster_state, poll, timeout_s, f"The backup continues in the background: {see}")
 
 
 def restored_manifest(
@@ -90,34 +96,35 @@ def restore(source: ClusterState, manifest: Manifest, timeout_s: float) -> str:
             f"volumes from an earlier cluster named {name} still exist and would be used instead "
             "of the backup. Choose another name."
         )
-    made = read_bar(kubectl, kubectl.create(manifest))
+    created = parse_cluster_state(kubectl, kubectl.create(manifest))
 
-    def look() -> Progress:
-        now = read_again(made)
-        if not now.is_true(AVAILABLE):
-            return progress_of(now)
+    def poll() -> Progress:
+        current = refresh(created)
+        if not current.is_true(AVAILABLE):
+            return progress_of(current)
         text = f"{name} is restored and accepting orders. It has no Ingress and no backups yet."
         return Progress(text, is_done=True)
 
     see = kubectl.line("bar", "explain", name)
-    return follow(source, look, timeout_s, f"{name} is being restored: {see}")
+    return follow(source, poll, timeout_s, f"{name} is being restored: {see}")
 
 
-def _store_of(bar: ClusterState) -> Manifest:
-    found = bar.manifest["spec"].get("backup")
+def _store_of(cluster_state: ClusterState) -> Manifest:
+    found = cluster_state.manifest["spec"].get("backup")
     if found is None:
         raise Failure(
-            f"{bar.name} has no backup store. Set backup.store and backup.secretName (see "
-            "docs/operating/backup.md)."
+            f"{cluster_state.name} has no backup store. Set backup.store and backup.secretName "
+            "(see docs/operating/backup.md)."
         )
     return {key: found[key] for key in ("store", "secretName", "endpoint") if key in found}
 
 
-def _backup(bar: ClusterState, name: str) -> Manifest:
-    found = bar.kubectl.get(BARBACKUPS, name)
-    if found is None or found["spec"]["cluster"] != bar.name:
+def _backup(cluster_state: ClusterState, name: str) -> Manifest:
+    found = cluster_state.kubectl.get(BARBACKUPS, name)
+    if found is None or found["spec"]["cluster"] != cluster_state.name:
         raise Failure(
-            f"{bar.name} has no BarBackup {name}: {bar.kubectl.line('get', 'barbackups')}"
+            f"{cluster_state.name} has no BarBackup {name}: "
+            f"{cluster_state.kubectl.line('get', 'barbackups')}"
         )
     return found
 

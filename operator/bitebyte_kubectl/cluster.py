@@ -46,17 +46,17 @@ class ClusterState(msgspec.Struct, frozen=True):
         found = self.status.condition(condition_type)
         return self.is_observed and found is not None and found.status == "True"
 
-    def member(self, word: str) -> MemberRecord:
+    def member(self, name_or_id: str) -> MemberRecord:
         """Finds a member by pod name or member id. Raises Failure."""
-        found = [one for one in self.status.members if word in (one.name, one.member_id)]
+        found = [one for one in self.status.members if name_or_id in (one.name, one.member_id)]
         if not found:
             names = ", ".join(one.name for one in self.status.members) or "none yet"
-            raise Failure(f"{word} is not a member of {self.name}. Members: {names}.")
+            raise Failure(f"{name_or_id} is not a member of {self.name}. Members: {names}.")
         # During a replacement, the learner has the same name as the voter that it replaces.
         return min(found, key=lambda one: one.role == "Learner")
 
 
-def read_bar(kubectl: Kubectl, manifest: Manifest) -> ClusterState:
+def parse_cluster_state(kubectl: Kubectl, manifest: Manifest) -> ClusterState:
     """Parses a BarCluster manifest. Raises Failure."""
     try:
         cluster, status = read_cluster(manifest), read_status(manifest)
@@ -65,13 +65,13 @@ def read_bar(kubectl: Kubectl, manifest: Manifest) -> ClusterState:
     return ClusterState(kubectl.within(cluster.namespace), manifest, cluster, status)
 
 
-def find_bar(kubectl: Kubectl, name: str | None) -> ClusterState:
+def find_cluster(kubectl: Kubectl, name: str | None) -> ClusterState:
     """Returns the named BarCluster, or the only one if `name` is None. Raises Failure."""
     if name is not None and (manifest := kubectl.get(BARCLUSTERS, name)) is not None:
-        return read_bar(kubectl, manifest)
+        return parse_cluster_state(kubectl, manifest)
     found = kubectl.list(BARCLUSTERS)
     if name is None and len(found) == 1:
-        return read_bar(kubectl, found[0])
+        return parse_cluster_state(kubectl, found[0])
     where = f"namespace {kubectl.namespace}" if kubectl.namespace else "the current namespace"
     if not found:
         raise Failure(
@@ -79,19 +79,19 @@ def find_bar(kubectl: Kubectl, name: str | None) -> ClusterState:
         )
     names = ", ".join(one["metadata"]["name"] for one in found[:NAMES_SHOWN_MAX])
     more = f" and {len(found) - NAMES_SHOWN_MAX} more" if len(found) > NAMES_SHOWN_MAX else ""
-    wrong = "there are several BarClusters" if name is None else f"there is no BarCluster {name}"
-    raise Failure(f"{wrong} in {where}. Specify one of: {names}{more}.")
+    problem = "there are several BarClusters" if name is None else f"there is no BarCluster {name}"
+    raise Failure(f"{problem} in {where}. Specify one of: {names}{more}.")
 
 
-def read_again(bar: ClusterState) -> ClusterState:
+def refresh(cluster_state: ClusterState) -> ClusterState:
     """Rereads the BarCluster. Raises Failure if it has been deleted or recreated."""
-    manifest = bar.kubectl.get(BARCLUSTERS, bar.name)
-    if manifest is None or manifest["metadata"]["uid"] != bar.cluster.uid:
-        raise Failure(f"{bar.name} has been deleted.")
-    return read_bar(bar.kubectl, manifest)
+    manifest = cluster_state.kubectl.get(BARCLUSTERS, cluster_state.name)
+    if manifest is None or manifest["metadata"]["uid"] != cluster_state.cluster.uid:
+        raise Failure(f"{cluster_state.name} has been deleted.")
+    return parse_cluster_state(cluster_state.kubectl, manifest)
 
 
-def pods_of(bar: ClusterState) -> tuple[Pod, ...]:
+def pods_of(cluster_state: ClusterState) -> tuple[Pod, ...]:
     """Lists the cluster's current pods, independently of its status. Raises CallFailed."""
-    found = bar.kubectl.list("pods", Naming(bar.cluster).selector_text)
-    return tuple(filter(None, (read_pod(one, bar.cluster) for one in found)))
+    found = cluster_state.kubectl.list("pods", Naming(cluster_state.cluster).selector_text)
+    return tuple(filter(None, (read_pod(one, cluster_state.cluster) for one in found)))

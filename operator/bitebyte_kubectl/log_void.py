@@ -6,10 +6,14 @@ from bitebyte_kubectl.pod_commands import in_ready_pod
 
 
 def void(
-    bar: ClusterState, entry: int | None, *, ignore_unreachable: bool, discard_orders: bool
+    cluster_state: ClusterState,
+    entry: int | None,
+    *,
+    ignore_unreachable: bool,
+    discard_orders: bool,
 ) -> str:
     """Returns the member's output. Without `entry`, nothing is changed. Raises Failure."""
     words = [] if entry is None else [str(entry)]
     words += ["--ignore-unreachable"] * ignore_unreachable + ["--discard-orders"] * discard_orders
-    said = bar.kubectl.run(*in_ready_pod(bar, "log", "void", *words))
-    return said.replace("this command with ", "this command with --entry ").rstrip()
+    output = cluster_state.kubectl.run(*in_ready_pod(cluster_state, "log", "void", *words))
+    return output.replace("this command with ", "this command with --entry ").rstrip()

@@ -14,13 +14,13 @@ from typing import Final
 import yaml
 
 from bitebyte_kubectl import admin_requests, backups
-from bitebyte_kubectl.cluster import ClusterState, find_bar, pods_of
+from bitebyte_kubectl.cluster import ClusterState, find_cluster, pods_of
 from bitebyte_kubectl.explain import explanation
 from bitebyte_kubectl.kubectl import CallFailed, Failure, Kubectl
 from bitebyte_kubectl.log_void import void
 from bitebyte_kubectl.operator_liveness import OperatorLiveness, find_operator
 from bitebyte_kubectl.pod_commands import FORWARDED, forward
-from bitebyte_kubectl.status_tables import members_screen, offer_screen, status_screen
+from bitebyte_kubectl.status_tables import format_members, format_offer, format_status
 from bitebyte_kubectl.submission import Pending, submit
 from bitebyte_kubectl.support_bundle import write_report
 from bitebyte_operator import __version__
@@ -45,17 +45,18 @@ Command = Callable[[ClusterState, Arguments], str]
 
 def run(words: Sequence[str] | None = None) -> int:
     """Runs the plugin and returns its exit code. Results go to stdout and progress to stderr."""
-    asked = _parse((sys.argv[1:] if words is None else words) or ["--help"])
-    given = vars(asked)
+    arguments = _parse((sys.argv[1:] if words is None else words) or ["--help"])
+    given = vars(arguments)
     flags = tuple(f"--{flag}={value}" for flag in KUBECTL_FLAGS for value in given.get(flag, ()))
-    of_pod = given.get("member", "").rpartition("-")[0] or None
+    member_cluster = given.get("member", "").rpartition("-")[0] or None
     try:
-        bar = find_bar(
-            Kubectl(flags, given.get("namespace", "")), of_pod if asked.bar is None else asked.bar
+        cluster_state = find_cluster(
+            Kubectl(flags, given.get("namespace", "")),
+            member_cluster if arguments.bar is None else arguments.bar,
         )
-        if "forwarded" in asked:
-            return forward(bar, asked.forwarded)
-        print(asked.command(bar, asked))
+        if "forwarded" in arguments:
+            return forward(cluster_state, arguments.forwarded)
+        print(arguments.command(cluster_state, arguments))
     except Failure as error:
         print(f"error: {error}", file=sys.stderr)
         return PENDING if isinstance(error, Pending) else FAILED
@@ -64,42 +65,55 @@ def run(words: Sequence[str] | None = None) -> int:
     return 0
 
 
-def _status(bar: ClusterState, asked: Arguments) -> str:
-    if asked.output:
-        return _dumped(bar.manifest.get("status", {}), asked.output)
-    return status_screen(bar, find_operator(bar))
+def _status(cluster_state: ClusterState, arguments: Arguments) -> str:
+    if arguments.output:
+        return _serialize(cluster_state.manifest.get("status", {}), arguments.output)
+    return format_status(cluster_state, find_operator(cluster_state))
 
 
-def _members(bar: ClusterState, asked: Arguments) -> str:
-    if asked.output:
-        return _dumped(bar.manifest.get("status", {}).get("members", []), asked.output)
-    if find_operator(bar).is_alive is False:
+def _members(cluster_state: ClusterState, arguments: Arguments) -> str:
+    if arguments.output:
+        return _serialize(
+            cluster_state.manifest.get("status", {}).get("members", []), arguments.output
+        )
+    if find_operator(cluster_state).is_alive is False:
         print("No operator is running: this may be out of date.", file=sys.stderr)
-    return members_screen(bar)
+    return format_members(cluster_state)
 
 
-def _explained(bar: ClusterState, operator: OperatorLiveness) -> str:
+def _explain(cluster_state: ClusterState, operator: OperatorLiveness) -> str:
     try:
-        pods = pods_of(bar)
+        pods = pods_of(cluster_state)
     except CallFailed:
         pods = None
-    return explanation(bar, operator, pods)
+    return explanation(cluster_state, operator, pods)
 
 
-def _report(bar: ClusterState, asked: Arguments) -> str:
-    operator = find_operator(bar)
-    screens = {"status.txt": status_screen(bar, operator), "explain.txt": _explained(bar, operator)}
-    file = asked.file or Path(time.strftime(f"{bar.name}-%Y%m%dT%H%M%SZ.zip", time.gmtime()))
-    return write_report(bar, operator, screens, file, with_logs=not asked.no_logs)
+def _report(cluster_state: ClusterState, arguments: Arguments) -> str:
+    operator = find_operator(cluster_state)
+    outputs = {
+        "status.txt": format_status(cluster_state, operator),
+        "explain.txt": _explain(cluster_state, operator),
+    }
+    file = arguments.file or Path(
+        time.strftime(f"{cluster_state.name}-%Y%m%dT%H%M%SZ.zip", time.gmtime())
+    )
+    return write_report(cluster_state, operator, outputs, file, with_logs=not arguments.no_logs)
 
 
-def _recover(bar: ClusterState, asked: Arguments) -> str:
-    if asked.confirm is not None:
-        return submit(bar, lambda now: admin_requests.recover(now, asked.confirm), asked.timeout)
-    offer = admin_requests.offer_of(bar)
-    confirm = bar.kubectl.line("bar", "recover", bar.name, "--confirm", offer.token)
+def _recover(cluster_state: ClusterState, arguments: Arguments) -> str:
+    if arguments.confirm is not None:
+        return submit(
+            cluster_state,
+            lambda current: admin_requests.recover(current, arguments.confirm),
+            arguments.timeout,
+        )
+    offer = admin_requests.offer_of(cluster_state)
+    confirm = cluster_state.kubectl.line(
+        "bar", "recover", cluster_state.name, "--confirm", offer.token
+    )
     return (
-        f"{offer_screen(offer)}\n\n"
+        f"{format_offer(offer)}\n\n"
         "Nothing was changed. No data is lost if you bring the other members back.\n"
         "Power off the missing machines first, in case they are only partitioned and still taking "
         "orders.\n"
@@ -108,56 +122,60 @@ def _recover(bar: ClusterState, asked: Arguments) -> str:
     )
 
 
-def _void(bar: ClusterState, asked: Arguments) -> str:
+def _void(cluster_state: ClusterState, arguments: Arguments) -> str:
     return void(
-        bar,
-        asked.entry,
-        ignore_unreachable=asked.ignore_unreachable,
-        discard_orders=asked.discard_orders,
+        cluster_state,
+        arguments.entry,
+        ignore_unreachable=arguments.ignore_unreachable,
+        discard_orders=arguments.discard_orders,
     )
 
 
-def _restore(bar: ClusterState, asked: Arguments) -> str:
+def _restore(cluster_state: ClusterState, arguments: Arguments) -> str:
     manifest = backups.restored_manifest(
-        bar,
-        asked.new,
-        asked.backup,
-        asked.until,
-        lineage=asked.lineage,
-        allow_partial=asked.allow_partial,
+        cluster_state,
+        arguments.new,
+        arguments.backup,
+        arguments.until,
+        lineage=arguments.lineage,
+        allow_partial=arguments.allow_partial,
     )
     print(f"Warning: {backups.RESTORE_WARNING}", file=sys.stderr)
-    if asked.dry_run:
-        return _dumped(manifest, "yaml")
-    return backups.restore(bar, manifest, asked.timeout)
+    if arguments.dry_run:
+        return _serialize(manifest, "yaml")
+    return backups.restore(cluster_state, manifest, arguments.timeout)
 
 
-def _to_member(make: Callable[[ClusterState, str], admin_requests.AdminRequest]) -> Command:
-    return lambda bar, asked: submit(bar, lambda now: make(now, asked.member), asked.timeout)
+def _member_command(make: Callable[[ClusterState, str], admin_requests.AdminRequest]) -> Command:
+    return lambda cluster_state, arguments: submit(
+        cluster_state, lambda current: make(current, arguments.member), arguments.timeout
+    )
 
 
-def _to_bar(make: Callable[[ClusterState], admin_requests.AdminRequest]) -> Command:
-    return lambda bar, asked: submit(bar, make, asked.timeout)
+def _cluster_command(make: Callable[[ClusterState], admin_requests.AdminRequest]) -> Command:
+    return lambda cluster_state, arguments: submit(cluster_state, make, arguments.timeout)
 
 
-def _dumped(found: object, form: str) -> str:
-    return json.dumps(found, indent=2) if form == "json" else yaml.safe_dump(found).rstrip()
+def _serialize(found: object, output_format: str) -> str:
+    return (
+        json.dumps(found, indent=2) if output_format == "json" else yaml.safe_dump(found).rstrip()
+    )
 
 
 def _parse(words: Sequence[str]) -> Arguments:
     parser = _parser()
-    asked, left = parser.parse_known_args(words)
-    if "forwarded" in asked:
-        asked.forwarded = (*asked.forwarded, *left)
+    arguments, left = parser.parse_known_args(words)
+    if "forwarded" in arguments:
+        arguments.forwarded = (*arguments.forwarded, *left)
         if left[:1] == ["export"] and "--help" not in left and sys.stdout.isatty():
             parser.error("redirect the archive to a file: add `> BAR.zip`")
-        return asked
-    if left and not left[0].startswith("-") and "member" in asked and asked.bar is None:
+        return arguments
+    if left and not left[0].startswith("-") and "member" in arguments and arguments.bar is None:
         # Older versions of argparse parse NAME as MEMBER if a flag comes between them.
-        asked.bar, asked.member = asked.member, left.pop(0)
+        arguments.bar, arguments.member = arguments.member, left.pop(0)
     if left:
         parser.error(f"unrecognized arguments: {' '.join(left)}")
-    return asked
+    return arguments
 
 
 def _parser() -> argparse.ArgumentParser:
@@ -195,33 +213,40 @@ def _parser() -> argparse.ArgumentParser:
             "-o", "--output", choices=("json", "yaml"), help="machine-readable output format"
         )
     text = "explain why the cluster is not ready and how to fix it"
-    add("explain", lambda bar, _: _explained(bar, find_operator(bar)), text)
+    add(
+        "explain",
+        lambda cluster_state, _: _explain(cluster_state, find_operator(cluster_state)),
+        text,
+    )
     for one in (
         add(
-            "transfer", _to_member(admin_requests.transfer), "transfer leadership to a member", "1m"
+            "transfer",
+            _member_command(admin_requests.transfer),
+            "transfer leadership to a member",
+            "1m",
         ),
         add(
             "replace",
-            _to_member(admin_requests.replace),
+            _member_command(admin_requests.replace),
             "replace a member, retaining its old volume",
             "10m",
         ),
         add(
             "fence",
-            _to_member(admin_requests.fence),
+            _member_command(admin_requests.fence),
             "stop a member but keep its database running",
             "5m",
         ),
-        add("unfence", _to_member(admin_requests.unfence), "restart a fenced member", "5m"),
+        add("unfence", _member_command(admin_requests.unfence), "restart a fenced member", "5m"),
     ):
         one.add_argument("member", metavar="MEMBER", help="pod name or member ID")
     add(
         "hibernate",
-        _to_bar(admin_requests.hibernate),
+        _cluster_command(admin_requests.hibernate),
         "stop all pods, retaining their volumes",
         "5m",
     )
-    add("wake", _to_bar(admin_requests.wake), "resume a hibernated cluster", "10m")
+    add("wake", _cluster_command(admin_requests.wake), "resume a hibernated cluster", "10m")
     one = add("recover", _recover, "preview or start recovery from quorum loss", "10m")
     one.add_argument(
         "--confirm",
@@ -230,7 +255,10 @@ def _parser() -> argparse.ArgumentParser:
         "missing machines first",
     )
     add(
-        "backup", lambda bar, asked: backups.back_up(bar, asked.timeout), "take a backup now", "30m"
+        "backup",
+        lambda cluster_state, arguments: backups.back_up(cluster_state, arguments.timeout),
+        "take a backup now",
+        "30m",
     )
     _add_void_flags(add("void", _void, "show or void a log entry at which members have halted"))
     _add_restore_flags(add("restore", _restore, "restore a backup into a new cluster", "30m"))

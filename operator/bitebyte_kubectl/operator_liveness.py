@@ -29,13 +29,13 @@ class OperatorLiveness(msgspec.Struct, frozen=True):
     text: str
 
 
-def find_operator(bar: ClusterState) -> OperatorLiveness:
+def find_operator(cluster_state: ClusterState) -> OperatorLiveness:
     """Checks the operator's Lease. If the Lease looks stale, this waits RENEWED_WITHIN_S for a
     renewal, because the local clock may be wrong."""
-    namespace = bar.cluster.namespace
+    namespace = cluster_state.cluster.namespace
     try:
-        namespace = _admitted_namespace(bar) or namespace
-        renewals = _renewals(bar.kubectl.within(namespace))
+        namespace = _admitted_namespace(cluster_state) or namespace
+        renewals = _renewals(cluster_state.kubectl.within(namespace))
         if not renewals:
             return OperatorLiveness(
                 namespace, None, f"unknown: no operator Lease in namespace {namespace}"
@@ -43,19 +43,21 @@ def find_operator(bar: ClusterState) -> OperatorLiveness:
         is_alive = any(abs(time.time() - one) < RENEWED_WITHIN_S for one in renewals)
         if not is_alive and any(renewals):
             time.sleep(RENEWED_WITHIN_S)  # noqa: TID251  silence shows only as time passes
-            is_alive = any(_renewals(bar.kubectl.within(namespace)) - renewals)
+            is_alive = any(_renewals(cluster_state.kubectl.within(namespace)) - renewals)
     except CallFailed:
         return OperatorLiveness(
             namespace, None, f"unknown: cannot read Leases in namespace {namespace}"
         )
     state = "running" if is_alive else "NOT RUNNING"
-    crash = "" if is_alive else _crash_in(bar.kubectl.within(namespace))
+    crash = "" if is_alive else _crash_in(cluster_state.kubectl.within(namespace))
     return OperatorLiveness(namespace, is_alive, f"{state} in namespace {namespace}{crash}")
 
 
-def _admitted_namespace(bar: ClusterState) -> str | None:
+def _admitted_namespace(cluster_state: ClusterState) -> str | None:
     """Returns the operator's namespace, as recorded in the cluster's NetworkPolicy."""
-    policy = bar.kubectl.get("networkpolicies.networking.k8s.io", bar.name) or {}
+    policy = (
+        cluster_state.kubectl.get("networkpolicies.networking.k8s.io", cluster_state.name) or {}
+    )
     return admitted_operator_namespace(policy)
 
 

@@ -14,29 +14,36 @@ FORWARDED: Final = {
 _PRINT_LINKS: Final = (("account", "reset"), ("admin", "invite"))
 
 
-def forward(bar: ClusterState, words: tuple[str, ...]) -> int:
+def forward(cluster_state: ClusterState, words: tuple[str, ...]) -> int:
     """Runs the command and returns its exit code. Commands that print links get the site's URL."""
-    if words[:2] in _PRINT_LINKS and (host := _public_host(bar)):
+    if words[:2] in _PRINT_LINKS and (host := _public_host(cluster_state)):
         # Insert it first, so that the user's own flag wins. Signing in always requires HTTPS.
         words = (*words[:2], f"--site-url=https://{host}", *words[2:])
-    return bar.kubectl.attach(*in_ready_pod(bar, *words))
+    return cluster_state.kubectl.attach(*in_ready_pod(cluster_state, *words))
 
 
-def _public_host(bar: ClusterState) -> str | None:
+def _public_host(cluster_state: ClusterState) -> str | None:
     """Returns the host of the Ingress, or else of the chart's HTTPRoute for this cluster."""
-    if bar.cluster.spec.ingress is not None:
-        return bar.cluster.spec.ingress.host
+    if cluster_state.cluster.spec.ingress is not None:
+        return cluster_state.cluster.spec.ingress.host
     try:
-        route = bar.kubectl.get("httproutes.gateway.networking.k8s.io", bar.name)
+        route = cluster_state.kubectl.get(
+            "httproutes.gateway.networking.k8s.io", cluster_state.name
+        )
     except CallFailed:  # the Gateway API is not installed, or the user may not read routes
         return None
     hosts: list[str] = route["spec"].get("hostnames", []) if route else []
     return next((host for host in hosts if "*" not in host), None)
 
 
-def in_ready_pod(bar: ClusterState, *words: str) -> tuple[str, ...]:
+def in_ready_pod(cluster_state: ClusterState, *words: str) -> tuple[str, ...]:
     """Returns the kubectl arguments that run `bitebyte WORDS` in a ready pod. Raises Failure."""
-    ready = sorted(pod.name for pod in pods_of(bar) if pod.is_ready and not pod.is_deleting)
+    ready = sorted(
+        pod.name for pod in pods_of(cluster_state) if pod.is_ready and not pod.is_deleting
+    )
     if not ready:
-        raise Failure(f"{bar.name} has no ready pod. See: {bar.kubectl.line('bar', 'explain')}")
+        raise Failure(
+            f"{cluster_state.name} has no ready pod. "
+            f"See: {cluster_state.kubectl.line('bar', 'explain')}"
+        )
     return ("exec", ready[0], "--container=node", "--", "bitebyte", *words)

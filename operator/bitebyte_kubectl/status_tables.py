@@ -16,33 +16,33 @@ def table(rows: Iterable[Sequence[object]]) -> str:
     return "\n".join("   ".join(map(str.ljust, row, widths)).rstrip() for row in cells)
 
 
-def status_screen(bar: ClusterState, operator: OperatorLiveness) -> str:
+def format_status(cluster_state: ClusterState, operator: OperatorLiveness) -> str:
     """Returns the output of `kubectl bar status`."""
-    status, leader = bar.status, bar.status.leader
+    status, leader = cluster_state.status, cluster_state.status.leader
     is_unknown = status.are_members_unreachable
     no_leader = "unknown" if is_unknown else "none"
     rows = [
-        ("Cluster:", f"{bar.name} in namespace {bar.cluster.namespace}"),
-        ("Ready:", _condition(bar, READY)),
-        ("Accepting orders:", _condition(bar, AVAILABLE)),
+        ("Cluster:", f"{cluster_state.name} in namespace {cluster_state.cluster.namespace}"),
+        ("Ready:", _condition(cluster_state, READY)),
+        ("Accepting orders:", _condition(cluster_state, AVAILABLE)),
         ("Leader:", f"{leader.name} (term {leader.term})" if leader else no_leader),
         (
             "Voters:",
-            f"{status.voters} of {bar.cluster.spec.replicas}, fault tolerance "
+            f"{status.voters} of {cluster_state.cluster.spec.replicas}, fault tolerance "
             f"{'unknown' if is_unknown else status.fault_tolerance}",
         ),
-        ("Can lose:", "unknown" if is_unknown else _tolerance(bar)),
-        *_backup_rows(bar),
+        ("Can lose:", "unknown" if is_unknown else _tolerance(cluster_state)),
+        *_backup_rows(cluster_state),
         ("Operator:", operator.text),
     ]
     available = status.condition(AVAILABLE)
     if status.operation is not None:
-        is_held_up = available is not None and available.reason == "QuorumLost"
+        is_blocked = available is not None and available.reason == "QuorumLost"
         since = to_text(status.operation.started_s)
-        title = "Waiting for quorum:" if is_held_up else "In progress:"
-        what = status.operation.type if is_held_up else status.operation.message
+        title = "Waiting for quorum:" if is_blocked else "In progress:"
+        what = status.operation.type if is_blocked else status.operation.message
         rows.append((title, f"{what} (since {since})"))
-    parts = [table(rows), members_screen(bar)]
+    parts = [table(rows), format_members(cluster_state)]
     if status.placement_warning and leader is not None:
         parts.append(f"Warning: {status.placement_warning}")
     if (conflict := status.condition(OPERATOR_CONFLICT)) is not None:
@@ -53,32 +53,32 @@ def status_screen(bar: ClusterState, operator: OperatorLiveness) -> str:
     if available is not None and available.status != "True":
         # Show only the first sentence. The rest may have a destructive command that needs context.
         parts.append(available.message.partition(". ")[0].removesuffix(".") + ".")
-    explain = bar.kubectl.line("bar", "explain", bar.name)
-    if operator.is_alive is False or not bar.is_observed:
+    explain = cluster_state.kubectl.line("bar", "explain", cluster_state.name)
+    if operator.is_alive is False or not cluster_state.is_observed:
         parts.append(f"This may be out of date: {explain}")
-    elif not bar.is_true(READY):
+    elif not cluster_state.is_true(READY):
         parts.append(f"For causes and next steps: {explain}")
     return "\n\n".join(parts)
 
 
-def members_screen(bar: ClusterState) -> str:
+def format_members(cluster_state: ClusterState) -> str:
     """Returns a table with one row per member."""
-    if not bar.status.members:
-        return f"{bar.name} has no members yet."
+    if not cluster_state.status.members:
+        return f"{cluster_state.name} has no members yet."
     head = ("NAME", "ROLE", "STATE", "LAG", "VERSION", "NODE", "ID")
     rows = [
         (
             one.name,
             one.role,
-            _state(one, bar),
+            _state(one, cluster_state),
             one.lag if one.lag >= 0 else "",
             one.version,
             one.node,
             one.member_id,
         )
-        for one in bar.status.members
+        for one in cluster_state.status.members
     ]
-    zones = [one.zone for one in bar.status.members]
+    zones = [one.zone for one in cluster_state.status.members]
     if any(zones):
         return table(
             (*row, zone) for row, zone in zip([head, *rows], ["ZONE", *zones], strict=True)
@@ -86,7 +86,7 @@ def members_screen(bar: ClusterState) -> str:
     return table([head, *rows])
 
 
-def offer_screen(offer: RecoveryOffer) -> str:
+def format_offer(offer: RecoveryOffer) -> str:
     """Returns a table of the survivors, and what a recovery would lose."""
     head = ("SURVIVOR", "LAST TERM", "LAST ENTRY", "COMMITTED", "AS OF")
     rows = [
@@ -96,22 +96,22 @@ def offer_screen(offer: RecoveryOffer) -> str:
     return f"{table([head, *rows])}\n\n{offer.message}"
 
 
-def _backup_rows(bar: ClusterState) -> list[tuple[str, str]]:
-    backup = bar.cluster.spec.backup
+def _backup_rows(cluster_state: ClusterState) -> list[tuple[str, str]]:
+    backup = cluster_state.cluster.spec.backup
     if backup is None:
         return [("Backups:", "none")]
     return [
         ("Backups:", backup.store),
-        ("Backed up:", _condition(bar, BACKED_UP)),
-        ("Last verified backup:", bar.last_verified_backup),
+        ("Backed up:", _condition(cluster_state, BACKED_UP)),
+        ("Last verified backup:", cluster_state.last_verified_backup),
     ]
 
 
-def _tolerance(bar: ClusterState) -> str:
+def _tolerance(cluster_state: ClusterState) -> str:
     counts = {
-        "member": bar.status.fault_tolerance,
-        "machine": bar.status.machine_fault_tolerance,
-        "zone": bar.status.zone_fault_tolerance,
+        "member": cluster_state.status.fault_tolerance,
+        "machine": cluster_state.status.machine_fault_tolerance,
+        "zone": cluster_state.status.zone_fault_tolerance,
     }
     return ", ".join(
         f"{unit}s unknown" if count is None else f"{count} {unit}{'' if count == 1 else 's'}"
@@ -119,20 +119,20 @@ def _tolerance(bar: ClusterState) -> str:
     )
 
 
-def _condition(bar: ClusterState, condition_type: str) -> str:
-    found = bar.status.condition(condition_type)
+def _condition(cluster_state: ClusterState, condition_type: str) -> str:
+    found = cluster_state.status.condition(condition_type)
     if found is None:
         return "unknown"
     word = {"True": "yes", "False": "no", "Unknown": "unknown"}[found.status]
     return word if word == "yes" else f"{word} ({found.reason})"
 
 
-def _state(member: MemberRecord, bar: ClusterState) -> str:
+def _state(member: MemberRecord, cluster_state: ClusterState) -> str:
     if member.fenced:
         return "Fenced"
-    if bar.cluster.spec.hibernated and not bar.status.replicas:
+    if cluster_state.cluster.spec.hibernated and not cluster_state.status.replicas:
         return "Hibernated"
-    if bar.status.leader is None:
+    if cluster_state.status.leader is None:
         return "Unknown"
     if not member.healthy:
         return "Unreachable"

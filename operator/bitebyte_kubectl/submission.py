@@ -7,7 +7,7 @@ from typing import Final, NamedTuple
 
 from bitebyte_kubectl.admin_requests import AdminRequest
 from bitebyte_kubectl.advice import HEALTHY_REASONS
-from bitebyte_kubectl.cluster import BARCLUSTERS, ClusterState, read_again
+from bitebyte_kubectl.cluster import BARCLUSTERS, ClusterState, refresh
 from bitebyte_kubectl.kubectl import CallFailed, Failure
 from bitebyte_kubectl.operator_liveness import find_operator
 from bitebyte_operator.model.status import PROGRESSING, READY
@@ -32,52 +32,57 @@ class Progress(NamedTuple):
 
 
 def submit(
-    bar: ClusterState, make: Callable[[ClusterState], AdminRequest], timeout_s: float
+    cluster_state: ClusterState, make: Callable[[ClusterState], AdminRequest], timeout_s: float
 ) -> str:
     """Submits the request, waits and returns the outcome message. Raises Failure or Pending."""
-    order = _write(bar, make)
-    if order.warning:
-        print(f"Warning: {order.warning}", file=sys.stderr)
+    request = _write(cluster_state, make)
+    if request.warning:
+        print(f"Warning: {request.warning}", file=sys.stderr)
 
-    def look() -> Progress:
-        now = read_again(bar)
-        if order.is_done(now):
-            return Progress(order.outcome, is_done=True)
-        return progress_of(now, order.refused_by)
+    def poll() -> Progress:
+        current = refresh(cluster_state)
+        if request.is_done(current):
+            return Progress(request.outcome, is_done=True)
+        return progress_of(current, request.refused_by)
 
-    afterwards = "The request is pending and will run as soon as possible."
-    if order.undo:
-        afterwards += f" To cancel it before it starts: {order.undo}"
-    return follow(bar, look, timeout_s, afterwards)
+    pending_message = "The request is pending and will run as soon as possible."
+    if request.undo:
+        pending_message += f" To cancel it before it starts: {request.undo}"
+    return follow(cluster_state, poll, timeout_s, pending_message)
 
 
-def _write(bar: ClusterState, make: Callable[[ClusterState], AdminRequest]) -> AdminRequest:
+def _write(
+    cluster_state: ClusterState, make: Callable[[ClusterState], AdminRequest]
+) -> AdminRequest:
     for _ in range(ATTEMPTS_MAX):
-        if bar.cluster.spec.paused:
+        if cluster_state.cluster.spec.paused:
             raise Failure(
-                f"{bar.name} is paused. Set spec.paused to false before running this command."
+                f"{cluster_state.name} is paused. "
+                "Set spec.paused to false before running this command."
             )
-        order = make(bar)
-        version = bar.cluster.resource_version
-        metadata = {"annotations": order.annotations, "resourceVersion": version}
+        request = make(cluster_state)
+        version = cluster_state.cluster.resource_version
+        metadata = {"annotations": request.annotations, "resourceVersion": version}
         try:
-            bar.kubectl.merge(BARCLUSTERS, bar.name, {"metadata": metadata, "spec": order.spec})
+            cluster_state.kubectl.merge(
+                BARCLUSTERS, cluster_state.name, {"metadata": metadata, "spec": request.spec}
+            )
         except CallFailed as error:
             if "(Conflict)" not in str(error):
                 raise
-            bar = read_again(bar)
+            cluster_state = refresh(cluster_state)
         else:
-            return order
+            return request
     raise Failure(
-        f"the request was not submitted because of repeated update conflicts on {bar.name}. Try "
-        "again."
+        "the request was not submitted because of repeated update conflicts on "
+        f"{cluster_state.name}. Try again."
     )
 
 
-def progress_of(bar: ClusterState, refused_by: tuple[str, ...] = ()) -> Progress:
+def progress_of(cluster_state: ClusterState, refused_by: tuple[str, ...] = ()) -> Progress:
     """Returns the operator's progress message, or else the reason why the cluster is not ready."""
-    for one in (bar.status.condition(PROGRESSING), bar.status.condition(READY)):
-        if one is not None and bar.is_observed and one.reason not in HEALTHY_REASONS:
+    for one in (cluster_state.status.condition(PROGRESSING), cluster_state.status.condition(READY)):
+        if one is not None and cluster_state.is_observed and one.reason not in HEALTHY_REASONS:
             is_ours = any(words in one.message for words in refused_by)
             is_refused = one.reason == "OrderRefused" and is_ours
             return Progress(f"{one.reason}: {one.message}", is_refused=is_refused)
@@ -85,37 +90,40 @@ def progress_of(bar: ClusterState, refused_by: tuple[str, ...] = ()) -> Progress
 
 
 def follow(
-    bar: ClusterState, look: Callable[[], Progress], timeout_s: float, afterwards: str
+    cluster_state: ClusterState,
+    poll: Callable[[], Progress],
+    timeout_s: float,
+    pending_message: str,
 ) -> str:
-    """Polls `look` until it is done, printing progress. A timeout of 0 returns `afterwards` at
-    once. Raises Pending, whose message ends with `afterwards`, and any error from `look` but
+    """Polls `poll` until it is done, printing progress. A timeout of 0 returns `pending_message` at
+    once. Raises Pending, whose message ends with `pending_message`, and any error from `poll` but
     CallFailed."""
     if not timeout_s:
-        return afterwards
+        return pending_message
     try:
-        return _wait(bar, look, timeout_s)
+        return _wait(cluster_state, poll, timeout_s)
     except (Pending, KeyboardInterrupt) as error:
-        raise Pending(f"{str(error) or 'interrupted'}. {afterwards}") from None
+        raise Pending(f"{str(error) or 'interrupted'}. {pending_message}") from None
 
 
-def _wait(bar: ClusterState, look: Callable[[], Progress], timeout_s: float) -> str:
-    began_s = unrefused_s = time.monotonic()
-    if find_operator(bar).is_alive is False:
+def _wait(cluster_state: ClusterState, poll: Callable[[], Progress], timeout_s: float) -> str:
+    began_s = last_accepted_s = time.monotonic()
+    if find_operator(cluster_state).is_alive is False:
         print("No operator is running: nothing happens until one is back.", file=sys.stderr)
-    told = ""
+    last_printed = ""
     while True:
         try:
-            found = look()
+            found = poll()
         except CallFailed as error:  # The cluster keeps running during an API server outage.
             found = Progress(str(error).rpartition("\n")[2])
         if found.is_done:
             return found.text
-        if found.text not in ("", told):
-            print(told := found.text, file=sys.stderr)
+        if found.text not in ("", last_printed):
+            print(last_printed := found.text, file=sys.stderr)
         now_s = time.monotonic()
         if not found.is_refused:
-            unrefused_s = now_s
-        elif now_s >= min(unrefused_s + REFUSED_S_MAX, began_s + timeout_s):
+            last_accepted_s = now_s
+        elif now_s >= min(last_accepted_s + REFUSED_S_MAX, began_s + timeout_s):
             raise Pending("blocked for now")
         if now_s >= began_s + timeout_s:
             raise Pending(f"timed out after {timeout_s:g} s")

@@ -22,7 +22,7 @@ OWNED: Final = (
 )
 LOG_BOUNDS: Final = ("--tail=2000", "--limit-bytes=2000000", "--request-timeout=15s")
 """Keeps the bundle small enough to email, and limits the wait for an unresponsive machine."""
-CALLS_AT_ONCE_MAX: Final = 4
+CONCURRENCY_MAX: Final = 4
 """The maximum number of concurrent kubectl processes."""
 REDACTED: Final = "REDACTED"
 
@@ -30,19 +30,21 @@ Source = Callable[[], Any]
 
 
 def write_report(
-    bar: ClusterState,
+    cluster_state: ClusterState,
     operator: OperatorLiveness,
-    screens: Mapping[str, str],
+    outputs: Mapping[str, str],
     file: Path,
     *,
     with_logs: bool,
 ) -> str:
     """Creates a ZIP file that only its owner can read, listing failures in missing.txt. Raises
     Failure."""
-    sources = _objects(bar, operator) | (_logs(bar, operator) if with_logs else {})
-    with ThreadPoolExecutor(CALLS_AT_ONCE_MAX) as pool:
+    sources = _objects(cluster_state, operator) | (
+        _logs(cluster_state, operator) if with_logs else {}
+    )
+    with ThreadPoolExecutor(CONCURRENCY_MAX) as pool:
         fetched = {name: pool.submit(source) for name, source in sources.items()}
-    texts: dict[str, str] = {name: redacted(text) for name, text in screens.items()}
+    texts: dict[str, str] = {name: redacted(text) for name, text in outputs.items()}
     missing: list[str] = []
     for name, outcome in fetched.items():
         try:
@@ -59,7 +61,7 @@ def write_report(
             zipfile.ZipFile(opened, "w", zipfile.ZIP_DEFLATED) as archive,
         ):
             for name, text in texts.items():
-                archive.writestr(f"{bar.name}/{name}", text.rstrip("\n") + "\n")
+                archive.writestr(f"{cluster_state.name}/{name}", text.rstrip("\n") + "\n")
     except OSError as error:
         raise Failure(
             f"cannot write {file}: {error.strerror}. Choose another path with --file."
@@ -89,19 +91,21 @@ def _field(key: str, value: Any) -> Any:
     return REDACTED if key in ("command", "args", "volumeAttributes") else redacted(value)
 
 
-def _objects(bar: ClusterState, operator: OperatorLiveness) -> dict[str, Source]:
-    kubectl, selector = bar.kubectl, Naming(bar.cluster).selector_text
-    ours = re.compile(rf"(data-)?{re.escape(bar.name)}(-(\d|leader|read|peers))?")
+def _objects(cluster_state: ClusterState, operator: OperatorLiveness) -> dict[str, Source]:
+    kubectl, selector = cluster_state.kubectl, Naming(cluster_state.cluster).selector_text
+    ours = re.compile(rf"(data-)?{re.escape(cluster_state.name)}(-(\d|leader|read|peers))?")
 
-    def naming_it(resource: str) -> list[Any]:
-        return [one for one in kubectl.list(resource) if one["spec"]["cluster"] == bar.name]
+    def list_for_cluster(resource: str) -> list[Any]:
+        return [
+            one for one in kubectl.list(resource) if one["spec"]["cluster"] == cluster_state.name
+        ]
 
     return {
         "version.txt": partial(kubectl.run, "version"),
-        "barcluster.yaml": lambda: bar.manifest,
+        "barcluster.yaml": lambda: cluster_state.manifest,
         **{f"{kind}.yaml": partial(kubectl.list, kind, selector) for kind in OWNED},
-        "barbackups.yaml": partial(naming_it, BARBACKUPS),
-        "barbackupschedules.yaml": partial(naming_it, "barbackupschedules.bitebyte.io"),
+        "barbackups.yaml": partial(list_for_cluster, BARBACKUPS),
+        "barbackupschedules.yaml": partial(list_for_cluster, "barbackupschedules.bitebyte.io"),
         "events.yaml": lambda: [
             one
             for one in kubectl.list("events")
@@ -111,20 +115,20 @@ def _objects(bar: ClusterState, operator: OperatorLiveness) -> dict[str, Source]
     }
 
 
-def _logs(bar: ClusterState, operator: OperatorLiveness) -> dict[str, Source]:
+def _logs(cluster_state: ClusterState, operator: OperatorLiveness) -> dict[str, Source]:
     """Returns the log sources. PostgreSQL's log is excluded, because its errors quote rows."""
 
-    def of_operator() -> str:
-        there = bar.kubectl.within(operator.namespace)
-        lines = there.run("logs", f"--selector={OPERATORS}", *LOG_BOUNDS).splitlines()
-        own = (f'"{bar.name}"', f'"{bar.cluster.namespace}"')
+    def operator_log() -> str:
+        operator_kubectl = cluster_state.kubectl.within(operator.namespace)
+        lines = operator_kubectl.run("logs", f"--selector={OPERATORS}", *LOG_BOUNDS).splitlines()
+        own = (f'"{cluster_state.name}"', f'"{cluster_state.cluster.namespace}"')
         return "\n".join(
             line for line in lines if '"barcluster"' not in line or all(one in line for one in own)
         )
 
-    found: dict[str, Source] = {"logs/operator.log": of_operator}
-    for ordinal in range(max(bar.cluster.spec.replicas, bar.status.replicas)):
-        pod = bar.cluster.pod_name(ordinal)
-        read = partial(bar.kubectl.run, "logs", pod, "--container=node", *LOG_BOUNDS)
+    found: dict[str, Source] = {"logs/operator.log": operator_log}
+    for ordinal in range(max(cluster_state.cluster.spec.replicas, cluster_state.status.replicas)):
+        pod = cluster_state.cluster.pod_name(ordinal)
+        read = partial(cluster_state.kubectl.run, "logs", pod, "--container=node", *LOG_BOUNDS)
         found |= {f"logs/{pod}.log": read, f"logs/{pod}.previous.log": partial(read, "--previous")}
     return found

@@ -8,7 +8,7 @@ from typing import Final
 
 from bitebyte_operator import administrator, generated_key, tls_secrets
 from bitebyte_operator.admin_client import AdminClient, AdminNotNow, AdminRefused, PodAddress
-from bitebyte_operator.drift import stamped
+from bitebyte_operator.drift import with_digest
 from bitebyte_operator.kube import Kube, KubeConflict, KubeRefused
 from bitebyte_operator.model import (
     AddFinalizer,
@@ -59,19 +59,19 @@ class StepExecutor:
         self,
         kube: Kube,
         observer: Observer,
-        surroundings: OperatorEnvironment,
+        environment: OperatorEnvironment,
         *,
         utc_now: Callable[[], datetime.datetime],
     ) -> None:
         self._kube = kube
         self._observer = observer
-        self._surroundings = surroundings
+        self._environment = environment
         self._utc_now = utc_now
         self.written: Final[set[ObjectRef]] = set()
         """The objects that were written since the caller last cleared this set."""
 
-    async def take(
-        self, step: Step, cluster: BarCluster, look: Observation, cluster_id: str
+    async def execute(
+        self, step: Step, cluster: BarCluster, observation: Observation, cluster_id: str
     ) -> None:
         """Executes the step. `cluster` must be the version returned by the status update. Raises
         KubeError, AdminError or StepDropped."""
@@ -81,24 +81,24 @@ class StepExecutor:
             case AddFinalizer() | RemoveFinalizer():
                 await self._set_finalizer(cluster, is_held=isinstance(step, AddFinalizer))
             case ApplyObjects():
-                await self._keep_generated_key(step, cluster, look, cluster_id)
-                await self._apply(step, cluster, look, cluster_id)
-            case SetReplicas() if look.observed.is_stateful_set_held:
+                await self._keep_generated_key(step, cluster, observation, cluster_id)
+                await self._apply(step, cluster, observation, cluster_id)
+            case SetReplicas() if observation.observed.is_stateful_set_held:
                 await self._set_only_replicas(step, cluster)
             case SetReplicas():
                 await self._set_replicas(step, cluster, cluster_id)
             case DeletePod() | DeleteClaim() | DeleteStatefulSet() | OrphanPods():
-                await self._delete(step, cluster, look)
+                await self._delete(step, cluster, observation)
             case StampClaim():
-                await self._stamp(step, cluster, {RETIRED_MEMBER: step.retired_member})
+                await self._annotate_claim(step, cluster, {RETIRED_MEMBER: step.retired_member})
             case AdoptClaim():
-                await self._stamp(step, cluster, {CLUSTER_ID: step.cluster_id})
+                await self._annotate_claim(step, cluster, {CLUSTER_ID: step.cluster_id})
             case ReleaseClaim():
                 await self._observer.volumes.release(step, cluster)
             case GrowClaim():
                 await self._observer.volumes.grow(step, cluster)
             case _:
-                await self._administer(step, look)
+                await self._call_admin_api(step, observation)
 
     # Kubernetes ---------------------------------------------------------------------------------
 
@@ -119,21 +119,21 @@ class StepExecutor:
         )
 
     async def _keep_generated_key(
-        self, step: ApplyObjects, cluster: BarCluster, look: Observation, cluster_id: str
+        self, step: ApplyObjects, cluster: BarCluster, observation: Observation, cluster_id: str
     ) -> None:
         """Raises if a new cluster's Secret is rejected, so that no pod starts without the key."""
         ref = ObjectRef("Secret", cluster.key_secret_name)
-        is_new = generated_key.has_no_data(look.observed, cluster_id)
+        is_new = generated_key.has_no_data(observation.observed, cluster_id)
         if not cluster.has_generated_key or not (is_new or ref in step.objects):
             return
         self._observer.expect_changes()
         if is_new:
             key_file = generated_key.new_key_file()
         else:
-            admin, pods = self._observer.admin, look.addresses.values()
+            admin, pods = self._observer.admin, observation.addresses.values()
             key_file = await generated_key.key_file_of_members(admin, pods)
         try:
-            with self._noting_refusal(ref):
+            with self._recording_rejection(ref):
                 await generated_key.ensure_secret(self._kube, cluster, key_file)
         except generated_key.KeyLost as error:
             self._observer.note_failure(ref, str(error))
@@ -141,37 +141,39 @@ class StepExecutor:
                 raise StepDropped(str(error)) from error
 
     async def _apply(
-        self, step: ApplyObjects, cluster: BarCluster, look: Observation, cluster_id: str
+        self, step: ApplyObjects, cluster: BarCluster, observation: Observation, cluster_id: str
     ) -> None:
         """Applies the objects one at a time, in dependency order."""
         self._observer.expect_changes()
         refs = set(step.objects)
         for name in tls_secrets.secret_names(Naming(cluster)):
             if (ref := ObjectRef("Secret", name)) in refs:
-                with self._noting_refusal(ref):
+                with self._recording_rejection(ref):
                     await self._make_secret(cluster, name)
         if (ref := ObjectRef("Secret", cluster.spec.administrator_secret_name or "")) in refs:
-            with self._noting_refusal(ref):
+            with self._recording_rejection(ref):
                 await administrator.generate_password(self._kube, cluster)
         wanted = owned_objects(
             cluster,
             cluster_id=cluster_id,
             replicas=step.replicas,
-            surroundings=self._surroundings,
+            environment=self._environment,
         )
         for manifest in wanted:
             ref = ObjectRef(manifest["kind"], manifest["metadata"]["name"])
-            if ref in refs and not (ref.kind == "Ingress" and look.observed.is_ingress_withheld):
+            if ref in refs and not (
+                ref.kind == "Ingress" and observation.observed.is_ingress_withheld
+            ):
                 refs.discard(ref)
-                with self._noting_refusal(ref):
-                    await self._kube.apply(stamped(manifest))
+                with self._recording_rejection(ref):
+                    await self._kube.apply(with_digest(manifest))
         for ref in sorted(refs):
             if ref.kind in DELETED_IF_UNWANTED:
-                with self._noting_refusal(ref):
+                with self._recording_rejection(ref):
                     await self._delete_owned(ref, cluster)
 
     @contextlib.contextmanager
-    def _noting_refusal(self, ref: ObjectRef) -> Generator[None]:
+    def _recording_rejection(self, ref: ObjectRef) -> Generator[None]:
         """Reports a rejected object to the observer, so that it is not retried at once."""
         try:
             yield
@@ -204,22 +206,22 @@ class StepExecutor:
             cluster,
             cluster_id=cluster_id,
             replicas=step.replicas,
-            surroundings=self._surroundings,
+            environment=self._environment,
         )
-        (manifest,) = (stamped(one) for one in wanted if one["kind"] == "StatefulSet")
-        same_one = {"uid": step.uid, "resourceVersion": step.resource_version}
-        await self._kube.apply(manifest | {"metadata": manifest["metadata"] | same_one})
+        (manifest,) = (with_digest(one) for one in wanted if one["kind"] == "StatefulSet")
+        preconditions = {"uid": step.uid, "resourceVersion": step.resource_version}
+        await self._kube.apply(manifest | {"metadata": manifest["metadata"] | preconditions})
         self.written.add(ObjectRef("StatefulSet", cluster.name))
 
     async def _set_only_replicas(self, step: SetReplicas, cluster: BarCluster) -> None:
-        same_one = {"uid": step.uid, "resourceVersion": step.resource_version}
-        change = {"metadata": same_one, "spec": {"replicas": step.replicas}}
+        preconditions = {"uid": step.uid, "resourceVersion": step.resource_version}
+        change = {"metadata": preconditions, "spec": {"replicas": step.replicas}}
         await self._kube.merge("StatefulSet", cluster.namespace, cluster.name, change)
         self.written.add(ObjectRef("StatefulSet", cluster.name))
 
-    async def _delete(self, step: _Deletion, cluster: BarCluster, look: Observation) -> None:
+    async def _delete(self, step: _Deletion, cluster: BarCluster, observation: Observation) -> None:
         if isinstance(step, DeletePod) and step.unless_leader:
-            await self._drop_if_leader(step, look)
+            await self._drop_if_leader(step, observation)
         kind, name = _target(step, cluster)
         if kind == "StatefulSet":
             self._observer.drift.expect_absence(ObjectRef(kind, name))
@@ -233,9 +235,9 @@ class StepExecutor:
             is_forced=isinstance(step, DeletePod) and step.is_forced,
         )
 
-    async def _drop_if_leader(self, step: DeletePod, look: Observation) -> None:
+    async def _drop_if_leader(self, step: DeletePod, observation: Observation) -> None:
         """Rechecks the leader, which may have changed since the observation."""
-        admin, leader = self._reach_leader(look)
+        admin, leader = self._leader_client(observation)
         try:
             confirmed = await admin.confirmed_members(leader)
         except AdminNotNow as error:
@@ -243,7 +245,7 @@ class StepExecutor:
         if confirmed.leader_id == step.unless_leader:
             raise StepDropped(f"{step.name} is the leader again")
 
-    async def _stamp(
+    async def _annotate_claim(
         self, step: StampClaim | AdoptClaim, cluster: BarCluster, annotations: dict[str, str | None]
     ) -> None:
         await self._kube.merge(
@@ -261,12 +263,12 @@ class StepExecutor:
 
     # Nodes --------------------------------------------------------------------------------------
 
-    async def _administer(self, step: Step, look: Observation) -> None:
+    async def _call_admin_api(self, step: Step, observation: Observation) -> None:
         match step:
             case OrderBootstrap():
-                await self._order_bootstrap(step, look)
+                await self._request_bootstrap(step, observation)
             case AddLearner():
-                admin, leader = self._reach_leader(look)
+                admin, leader = self._leader_client(observation)
                 await admin.add_learner(
                     leader,
                     member_id=step.member_id,
@@ -274,7 +276,7 @@ class StepExecutor:
                     peer_address=step.peer_address,
                 )
             case ReplaceMember():
-                admin, leader = self._reach_leader(look)
+                admin, leader = self._leader_client(observation)
                 await admin.replace_member(
                     leader,
                     step.old_id,
@@ -283,18 +285,18 @@ class StepExecutor:
                     peer_address=step.peer_address,
                 )
             case WithdrawLearner():
-                await self._withdraw(step, look)
+                await self._remove_learner(step, observation)
             case RemoveMember():
-                admin, leader = self._reach_leader(look)
+                admin, leader = self._leader_client(observation)
                 await admin.remove_member(leader, step.member_id)
             case TransferLeader():
-                admin, leader = self._reach_leader(look)
+                admin, leader = self._leader_client(observation)
                 await admin.transfer_leader(leader, step.to_id)
             case _:
                 raise AssertionError(f"unsupported step: {step}")
 
-    async def _order_bootstrap(self, step: OrderBootstrap, look: Observation) -> None:
-        admin, address = self._observer.admin, look.addresses.get(step.pod)
+    async def _request_bootstrap(self, step: OrderBootstrap, observation: Observation) -> None:
+        admin, address = self._observer.admin, observation.addresses.get(step.pod)
         if admin is None or address is None:
             raise StepDropped(f"{step.pod} is unreachable")
         try:
@@ -304,19 +306,19 @@ class StepExecutor:
             if error.code != "already_member":
                 raise
 
-    async def _withdraw(self, step: WithdrawLearner, look: Observation) -> None:
+    async def _remove_learner(self, step: WithdrawLearner, observation: Observation) -> None:
         """Removes a learner, unless the leader has promoted it since the observation."""
-        admin, leader = self._reach_leader(look)
+        admin, leader = self._leader_client(observation)
         confirmed = await admin.confirmed_members(leader)
         states = {member.id: member.state for member in confirmed.members}
         if states.get(step.member_id, "learner") != "learner":
             raise StepDropped(f"{step.name} is already a voter")
         await admin.remove_member(leader, step.member_id)
 
-    def _reach_leader(self, look: Observation) -> tuple[AdminClient, PodAddress]:
-        if self._observer.admin is None or look.leader is None:
+    def _leader_client(self, observation: Observation) -> tuple[AdminClient, PodAddress]:
+        if self._observer.admin is None or observation.leader is None:
             raise StepDropped("no leader is reachable")
-        return self._observer.admin, look.leader
+        return self._observer.admin, observation.leader
 
 
 def _target(step: _Deletion, cluster: BarCluster) -> tuple[str, str]:

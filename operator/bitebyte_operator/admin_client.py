@@ -18,7 +18,7 @@ from bitebyte_operator.model.observed import BackupHealth, EncryptionHealth, Hal
 from bitebyte_operator.resources.naming import ADMIN_PORT
 from bitebyte_operator.timestamps import to_text
 
-LOOK_S_MAX: Final = 2.0
+READ_S_MAX: Final = 2.0
 """The timeout for requests that a node serves from memory."""
 CONFIRM_S_MAX: Final = 3.0
 """The timeout for a read that a majority must confirm."""
@@ -26,7 +26,7 @@ CHANGE_S_MAX: Final = 5.0
 """The timeout for committing a change. The wait blocks only this BarCluster's reconciliation."""
 ROUND_TRIP_S: Final = 1.0
 """The node gets a timeout this much shorter than ours, so that its own error arrives in time."""
-ANSWER_BYTES_MAX: Final = 1024 * 1024
+RESPONSE_BYTES_MAX: Final = 1024 * 1024
 """The response size limit. A member list takes a few KiB."""
 
 _MEMBER_STATES: Final = frozenset({"voter", "learner", "leaving"})
@@ -67,7 +67,7 @@ class PodAddress(msgspec.Struct, frozen=True):
     port: int = ADMIN_PORT
 
 
-class _IdentityAnswer(msgspec.Struct):
+class _IdentityResponse(msgspec.Struct):
     cluster_id: str
     id: str
     name: str
@@ -86,7 +86,7 @@ class _IdentityAnswer(msgspec.Struct):
     encryption: EncryptionHealth | None = None
 
 
-class _MemberAnswer(msgspec.Struct):
+class _MemberResponse(msgspec.Struct):
     id: str
     name: str
     state: str
@@ -97,19 +97,19 @@ class _MemberAnswer(msgspec.Struct):
     replaces: str | None = None
 
 
-class _MembersAnswer(msgspec.Struct):
+class _MembersResponse(msgspec.Struct):
     cluster_id: str
     term: int
     leader_id: str | None
     answered_by: str
-    members: tuple[_MemberAnswer, ...]
+    members: tuple[_MemberResponse, ...]
 
 
-class _CertificateAnswer(msgspec.Struct):
+class _CertificateResponse(msgspec.Struct):
     sha256: str
 
 
-class _GeneratedKeysAnswer(msgspec.Struct):
+class _GeneratedKeysResponse(msgspec.Struct):
     content: str
 
 
@@ -134,48 +134,50 @@ class AdminClient:
 
     async def identity(self, pod: PodAddress) -> Identity:
         """Returns the node's identity and state. Raises AdminError."""
-        answer = await self._call(pod, "GET", "/identity", _IdentityAnswer, timeout_s=LOOK_S_MAX)
+        response = await self._call(
+            pod, "GET", "/identity", _IdentityResponse, timeout_s=READ_S_MAX
+        )
         return Identity(
-            cluster_id=answer.cluster_id,
-            member_id=answer.id,
-            name=answer.name,
-            peer_address=answer.peer_address or "",
-            state=answer.state,
-            version=answer.version,
-            last_term=answer.last_term,
-            last_index=answer.last_index,
-            commit_index=answer.commit_index,
-            applied_at=to_text(answer.applied_at_ms // 1000) if answer.applied_at_ms else "",
-            volume=answer.volume,
-            halt=answer.halt,
-            setup_problem=answer.setup_problem,
-            settings_problem=answer.settings_problem,
-            backups=answer.backups,
-            encryption=answer.encryption,
+            cluster_id=response.cluster_id,
+            member_id=response.id,
+            name=response.name,
+            peer_address=response.peer_address or "",
+            state=response.state,
+            version=response.version,
+            last_term=response.last_term,
+            last_index=response.last_index,
+            commit_index=response.commit_index,
+            applied_at=to_text(response.applied_at_ms // 1000) if response.applied_at_ms else "",
+            volume=response.volume,
+            halt=response.halt,
+            setup_problem=response.setup_problem,
+            settings_problem=response.settings_problem,
+            backups=response.backups,
+            encryption=response.encryption,
         )
 
     async def leader_seen_by(self, pod: PodAddress) -> str | None:
         """Returns the leader's id according to this node, unconfirmed. Raises AdminError."""
-        answer = await self._call(pod, "GET", "/members", _MembersAnswer, timeout_s=LOOK_S_MAX)
-        return answer.leader_id
+        response = await self._call(pod, "GET", "/members", _MembersResponse, timeout_s=READ_S_MAX)
+        return response.leader_id
 
     async def confirmed_members(self, leader: PodAddress) -> ConfirmedMembers:
         """Returns the membership, after a majority has confirmed the node's leadership. Raises
         AdminError, which is AdminNotNow with `no_leader` if the node is not the leader."""
-        answer = await self._call(
+        response = await self._call(
             leader,
             "GET",
             "/members",
-            _MembersAnswer,
+            _MembersResponse,
             timeout_s=CONFIRM_S_MAX,
             query={"confirmed": "true"},
         )
-        if answer.leader_id is None or answer.answered_by != answer.leader_id:
+        if response.leader_id is None or response.answered_by != response.leader_id:
             raise AdminNotNow("no_leader", "The member is no longer the leader.")
         return ConfirmedMembers(
-            cluster_id=answer.cluster_id,
-            leader_id=answer.leader_id,
-            term=answer.term,
+            cluster_id=response.cluster_id,
+            leader_id=response.leader_id,
+            term=response.term,
             members=tuple(
                 Member(
                     id=member.id,
@@ -187,15 +189,15 @@ class AdminClient:
                     wants_vote=member.wants_vote,
                     replaces=member.replaces or "",
                 )
-                for member in answer.members
+                for member in response.members
                 if member.state in _MEMBER_STATES
             ),
         )
 
     async def bootstrap(self, pod: PodAddress, *, cluster_id: str, member_id: str) -> None:
         """Tells the node to bootstrap the cluster. Raises AdminError."""
-        order = {"cluster_id": cluster_id, "member_id": member_id}
-        await self._change(pod, "POST", "/bootstrap", order)
+        body = {"cluster_id": cluster_id, "member_id": member_id}
+        await self._change(pod, "POST", "/bootstrap", body)
 
     async def add_learner(
         self, leader: PodAddress, *, member_id: str, name: str, peer_address: str
@@ -227,22 +229,22 @@ class AdminClient:
     async def certificates(self, pod: PodAddress) -> frozenset[str]:
         """Returns the `CertificateSet.pod_digest` of each loaded leaf. Raises AdminError."""
         used = await self._call(
-            pod, "GET", "/certificates", dict[str, _CertificateAnswer], timeout_s=LOOK_S_MAX
+            pod, "GET", "/certificates", dict[str, _CertificateResponse], timeout_s=READ_S_MAX
         )
         return frozenset(one.sha256 for one in used.values())
 
     async def generated_keys(self, pod: PodAddress) -> str:
         """Returns the generated key file as the node last read it, or "". Raises AdminError."""
         path = "/generated-keys"
-        answer = await self._call(pod, "GET", path, _GeneratedKeysAnswer, timeout_s=LOOK_S_MAX)
-        return answer.content
+        response = await self._call(pod, "GET", path, _GeneratedKeysResponse, timeout_s=READ_S_MAX)
+        return response.content
 
     async def back_up(self, pod: PodAddress, key: str, store: str, attempt: int) -> BackupResponse:
         """Starts the backup with this key, or returns its progress. Raises AdminError."""
         self._before_change()
-        order = {"store": store, "attempt": attempt}
+        body = {"store": store, "attempt": attempt}
         return await self._call(
-            pod, "PUT", f"/backups/{key}", BackupResponse, timeout_s=LOOK_S_MAX, body=order
+            pod, "PUT", f"/backups/{key}", BackupResponse, timeout_s=READ_S_MAX, body=body
         )
 
     async def _change(
@@ -258,7 +260,7 @@ class AdminClient:
         pod: PodAddress,
         method: str,
         path: str,
-        answer_type: type[T],
+        response_type: type[T],
         *,
         timeout_s: float,
         query: Mapping[str, str] | None = None,
@@ -280,7 +282,7 @@ class AdminClient:
         if status >= 300:
             raise _error_of(status, content, pod)
         try:
-            return msgspec.json.decode(content, type=answer_type)
+            return msgspec.json.decode(content, type=response_type)
         except msgspec.DecodeError as error:
             raise AdminUnreachable(
                 f"{pod.dns_name}: invalid admin API response: {error}"
@@ -305,17 +307,17 @@ class AdminClient:
             ssl=self._context,
             server_hostname=pod.dns_name,
             allow_redirects=False,
-            middlewares=() if method == "GET" else (_only_once,),
-        ) as answer:
+            middlewares=() if method == "GET" else (_without_retries,),
+        ) as response:
             content = bytearray()
-            async for piece in answer.content.iter_any():
-                content += piece
-                if len(content) > ANSWER_BYTES_MAX:
+            async for chunk in response.content.iter_any():
+                content += chunk
+                if len(content) > RESPONSE_BYTES_MAX:
                     raise aiohttp.ClientPayloadError("the response is too large")
-            return answer.status, bytes(content)
+            return response.status, bytes(content)
 
 
-async def _only_once(
+async def _without_retries(
     request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
 ) -> aiohttp.ClientResponse:
     """Stops aiohttp from retrying after a broken connection, which would hide the first attempt."""

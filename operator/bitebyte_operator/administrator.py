@@ -21,8 +21,8 @@ async def find_secret_without_password(kube: Kube, cluster: BarCluster) -> Manif
         return None
     if secret is None or "password" in secret.get("data", {}):
         return None
-    is_asked = secret["metadata"].get("annotations", {}).get(GENERATE_PASSWORD) == "true"
-    return secret if is_asked else None
+    is_requested = secret["metadata"].get("annotations", {}).get(GENERATE_PASSWORD) == "true"
+    return secret if is_requested else None
 
 
 async def generate_password(kube: Kube, cluster: BarCluster) -> None:

@@ -57,8 +57,10 @@ class Authority(msgspec.Struct, frozen=True):
     @property
     def trusted_pem(self) -> bytes:
         """The trust bundle for the leaves' `ca.crt`."""
-        coming = self.successor.certificate_pem if self.successor else b""
-        return b"\n".join(filter(None, (self.signer.certificate_pem, coming, self.predecessor_pem)))
+        successor = self.successor.certificate_pem if self.successor else b""
+        return b"\n".join(
+            filter(None, (self.signer.certificate_pem, successor, self.predecessor_pem))
+        )
 
     @property
     def is_rotating(self) -> bool:
@@ -68,9 +70,9 @@ class Authority(msgspec.Struct, frozen=True):
 def make_authority(name: str, now: datetime.datetime) -> Credential:
     """Creates a self-signed CA that can sign only leaf certificates."""
     key = ec.generate_private_key(ec.SECP256R1())
-    subject = _named(name)
+    subject = _common_name(name)
     certificate = (
-        _begun(subject, subject, key.public_key(), now, AUTHORITY_VALID_FOR)
+        _certificate_builder(subject, subject, key.public_key(), now, AUTHORITY_VALID_FOR)
         .add_extension(x509.BasicConstraints(ca=True, path_length=0), critical=True)
         .add_extension(_usage(signs_certificates=True), critical=True)
         .add_extension(x509.SubjectKeyIdentifier.from_public_key(key.public_key()), critical=False)
@@ -93,8 +95,10 @@ def make_leaf(
     key = ec.generate_private_key(ec.SECP256R1())
     usages = [ExtendedKeyUsageOID.SERVER_AUTH] if is_server else []
     usages += [ExtendedKeyUsageOID.CLIENT_AUTH] if is_client else []
-    begun = (
-        _begun(_named(name), issuer.subject, key.public_key(), now, LEAF_VALID_FOR)
+    builder = (
+        _certificate_builder(
+            _common_name(name), issuer.subject, key.public_key(), now, LEAF_VALID_FOR
+        )
         .add_extension(x509.BasicConstraints(ca=False, path_length=None), critical=True)
         .add_extension(_usage(signs_certificates=False), critical=True)
         .add_extension(x509.ExtendedKeyUsage(usages), critical=False)
@@ -102,11 +106,11 @@ def make_leaf(
     )
     if dns_names:
         names = [x509.DNSName(one) for one in dns_names]
-        begun = begun.add_extension(x509.SubjectAlternativeName(names), critical=False)
-    return _credential(begun.sign(issuer_key, hashes.SHA256()), key)
+        builder = builder.add_extension(x509.SubjectAlternativeName(names), critical=False)
+    return _credential(builder.sign(issuer_key, hashes.SHA256()), key)
 
 
-def is_leaf_good(
+def is_leaf_valid(
     leaf: Credential, authority_pem: bytes, dns_names: Sequence[str], now: datetime.datetime
 ) -> bool:
     """Checks that the leaf is signed by this CA, covers these names and is not due for renewal."""
@@ -121,7 +125,7 @@ def is_leaf_good(
     )
 
 
-def is_authority_good(authority: Credential, now: datetime.datetime) -> bool:
+def is_authority_valid(authority: Credential, now: datetime.datetime) -> bool:
     """Checks that the CA is readable and has not expired."""
     try:
         certificate, _ = _read(authority)
@@ -139,7 +143,7 @@ def is_readable(credential: Credential) -> bool:
     return True
 
 
-def is_authority_old(authority: Credential, now: datetime.datetime) -> bool:
+def is_authority_expiring(authority: Credential, now: datetime.datetime) -> bool:
     """Returns whether the CA is in the last tenth of its lifetime, which is a year for our own CAs.
     cert-manager renews earlier, with a third left."""
     certificate = x509.load_pem_x509_certificate(authority.certificate_pem)
@@ -153,7 +157,7 @@ def is_intermediate(authority: Credential) -> bool:
     return certificate.issuer != certificate.subject
 
 
-def made_at(leaf: Credential) -> datetime.datetime:
+def issued_at(leaf: Credential) -> datetime.datetime:
     """Returns the time at which `make_leaf` issued the certificate."""
     return x509.load_pem_x509_certificate(leaf.certificate_pem).not_valid_before_utc + CLOCK_SKEW
 
@@ -164,17 +168,17 @@ def adopt_authority(
     """Returns a user-supplied CA without its chain. Raises CertificateUnusable if it is about to
     expire, or if a trial handshake between two members with these names fails."""
     adopted = _credential(*_read(given))
-    if is_authority_old(adopted, now):
+    if is_authority_expiring(adopted, now):
         raise CertificateUnusable("it has expired or has less than 10% of its lifetime left")
-    dialled = next(name for name in dns_names if "*" not in name)
+    server_name = next(name for name in dns_names if "*" not in name)
     leaf = make_leaf(adopted, "trial", dns_names, now, is_server=True, is_client=True)
-    there, back = ssl.MemoryBIO(), ssl.MemoryBIO()
+    to_server, to_client = ssl.MemoryBIO(), ssl.MemoryBIO()
     client = client_context(adopted.certificate_pem, leaf).wrap_bio(
-        back, there, server_hostname=dialled
+        to_client, to_server, server_hostname=server_name
     )
     serving = _context(ssl.PROTOCOL_TLS_SERVER, adopted.certificate_pem, leaf)
     try:
-        for side in (client, serving.wrap_bio(there, back, server_side=True)) * 3:
+        for side in (client, serving.wrap_bio(to_server, to_client, server_side=True)) * 3:
             with contextlib.suppress(ssl.SSLWantReadError):
                 side.do_handshake()
     except ssl.SSLError as error:
@@ -218,7 +222,7 @@ def _context(protocol: int, authority_pem: bytes, leaf: Credential) -> ssl.SSLCo
     return context
 
 
-def _begun(
+def _certificate_builder(
     subject: x509.Name,
     issuer: x509.Name,
     key: ec.EllipticCurvePublicKey,
@@ -245,7 +249,7 @@ def _key_identifier(issuer: x509.Certificate, key: _Key) -> x509.AuthorityKeyIde
     return x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(own.value)
 
 
-def _named(name: str) -> x509.Name:
+def _common_name(name: str) -> x509.Name:
     # A common name is limited to 64 characters.
     return x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name[:64])])
 

@@ -5,6 +5,7 @@ rereads the state that it depends on.
 """
 
 import asyncio
+import dataclasses
 import datetime
 import random
 import time
@@ -16,7 +17,7 @@ import structlog
 
 from bitebyte_operator.act import StepDropped, StepExecutor, is_race
 from bitebyte_operator.admin_client import AdminError
-from bitebyte_operator.decide import AT_REST_S, decide
+from bitebyte_operator.decide import REQUEUE_IDLE_S, decide
 from bitebyte_operator.decide.backup_health import FAILURE_REASONS
 from bitebyte_operator.decide.corrections import correction_event
 from bitebyte_operator.events import EventPoster
@@ -62,17 +63,18 @@ class NotLeading(Exception):
     """This operator no longer holds the Lease."""
 
 
-class Context(msgspec.Struct, frozen=True, kw_only=True):
+@dataclasses.dataclass(frozen=True, kw_only=True)
+class Context:
     """The dependencies that all reconcile loops share."""
 
     kube: Kube
     events: EventPoster
     metrics: Metrics
-    tracer: Tracer = Tracer()
-    surroundings: OperatorEnvironment
+    tracer: Tracer = dataclasses.field(default_factory=Tracer)
+    environment: OperatorEnvironment
     may_act: Callable[[], bool]
     """Checked before each mutating request to the API server or a node."""
-    chance: random.Random
+    rng: random.Random
     now_s: Callable[[], float] = time.time
     monotonic: Callable[[], float] = time.monotonic
 
@@ -80,7 +82,7 @@ class Context(msgspec.Struct, frozen=True, kw_only=True):
         """Returns `now_s` as a datetime."""
         return datetime.datetime.fromtimestamp(self.now_s(), datetime.UTC)
 
-    def demand_lease(self) -> None:
+    def require_lease(self) -> None:
         """Raises NotLeading unless this operator holds the Lease."""
         if not self.may_act():
             raise NotLeading
@@ -91,10 +93,10 @@ class Controller:
 
     def __init__(self, context: Context) -> None:
         self._context = context
-        context.kube.before_write = context.demand_lease
-        self._daemons: dict[Key, Reconciler] = {}
+        context.kube.before_write = context.require_lease
+        self._reconcilers: dict[Key, Reconciler] = {}
         self._lanes = LaneLimiter()
-        namespaces = context.surroundings.watched_namespaces
+        namespaces = context.environment.watched_namespaces
         self._routes = RouteRegistry(context.kube, namespaces, context.monotonic)
 
     def wake(
@@ -109,24 +111,30 @@ class Controller:
         """Schedules a reconciliation, starting a loop if needed. The loop exits if the BarCluster
         does not exist. `generation` is the spec's generation, if the event carries one."""
         key = (namespace, name)
-        daemon = self._daemons.get(key)
-        if daemon is None:
-            daemon = Reconciler(self._context, key, self._lanes, self._routes, on_end=self._forget)
-            self._daemons[key] = daemon
-        daemon.wake(lane, generation, have_objects_changed=have_objects_changed)
+        reconciler = self._reconcilers.get(key)
+        if reconciler is None:
+            reconciler = Reconciler(
+                self._context, key, self._lanes, self._routes, on_end=self._forget
+            )
+            self._reconcilers[key] = reconciler
+        reconciler.wake(lane, generation, have_objects_changed=have_objects_changed)
 
     async def stop(self) -> None:
         """Cancels all loops, even in the middle of a request."""
-        await asyncio.gather(*(daemon.stop() for daemon in list(self._daemons.values())))
+        await asyncio.gather(
+            *(reconciler.stop() for reconciler in list(self._reconcilers.values()))
+        )
 
     @property
-    def why_not_alive(self) -> str:
+    def liveness_error(self) -> str:
         """A liveness error that names the stuck loops, or an empty string."""
-        stuck = [daemon.name for daemon in self._daemons.values() if daemon.is_stuck]
+        stuck = [
+            reconciler.name for reconciler in self._reconcilers.values() if reconciler.is_stuck
+        ]
         return f"stuck: {', '.join(stuck)}" if stuck else ""
 
     def _forget(self, key: Key) -> None:
-        self._daemons.pop(key, None)
+        self._reconcilers.pop(key, None)
         self._routes.forget(key)
 
 
@@ -144,32 +152,32 @@ class Reconciler:
     ) -> None:
         self._context = context
         self._key = key
-        self._pacer = ReconcileScheduler(lanes)
+        self._scheduler = ReconcileScheduler(lanes)
         self._on_end = on_end
         self._routes = routes
         self._ownership = Ownership(
             context.kube,
             context.events,
-            context.surroundings,
+            context.environment,
             now_s=context.now_s,
             monotonic=context.monotonic,
         )
-        self._is_standing_back = False
-        self._is_at_rest = False
-        self._pass_began_s: float | None = None
-        self._last_told: tuple[int, int] | None = None
+        self._is_owned_elsewhere = False
+        self._is_idle = False
+        self._reconcile_start_s: float | None = None
+        self._last_exported: tuple[int, int] | None = None
         """The trace and span ids of the last exported reconciliation."""
-        self._told_generation = 0
-        self._untold_since_s: float | None = None
+        self._watched_generation = 0
+        self._watch_behind_since_s: float | None = None
         self._observer = Observer(
             context.kube,
-            context.surroundings,
+            context.environment,
             monotonic=context.monotonic,
             utc_now=context.utc_now,
             routes=routes,
         )
-        self._actor = StepExecutor(
-            context.kube, self._observer, context.surroundings, utc_now=context.utc_now
+        self._executor = StepExecutor(
+            context.kube, self._observer, context.environment, utc_now=context.utc_now
         )
         self._rotator = Rotator(context.kube, context.events, self._observer, context.utc_now)
         self._task = asyncio.create_task(self._run(), name=self.name)
@@ -180,15 +188,15 @@ class Reconciler:
 
     @property
     def is_stuck(self) -> bool:
-        began_s = self._pass_began_s
+        began_s = self._reconcile_start_s
         return began_s is not None and self._context.monotonic() > began_s + STUCK_S
 
     def wake(self, lane: Lane, generation: int, *, have_objects_changed: bool) -> None:
         """Schedules the next reconciliation."""
-        self._told_generation = max(self._told_generation, generation)
+        self._watched_generation = max(self._watched_generation, generation)
         if have_objects_changed:
             self._observer.expect_changes()
-        self._pacer.wake(lane)
+        self._scheduler.wake(lane)
 
     async def stop(self) -> None:
         self._task.cancel()
@@ -200,47 +208,47 @@ class Reconciler:
         namespace, name = self._key
         # The binding is local to this task and the tasks that it starts.
         structlog.contextvars.bind_contextvars(namespace=namespace, barcluster=name)
-        passes, lane = 0, Lane.LISTED
+        count, lane = 0, Lane.LISTED
         delay_s: float | None = 0.0
         try:
             while delay_s is not None:
-                passes += 1
-                structlog.contextvars.bind_contextvars(reconcile=passes)
-                async with self._pacer.turn(delay_s, lane) as seated:
-                    delay_s, failures = await self._traced_pass(failures)
-                    if self._is_standing_back:  # Alerts must use only the owner's series.
+                count += 1
+                structlog.contextvars.bind_contextvars(reconcile=count)
+                async with self._scheduler.slot(delay_s, lane) as acquired_lane:
+                    delay_s, failures = await self._reconcile_traced(failures)
+                    if self._is_owned_elsewhere:  # Alerts must use only the owner's series.
                         self._context.metrics.forget(self._key)
                     if self._observer.admin is not None:
                         await self._observer.admin.close()
                 # A change reported by a watch may reach the nodes a moment later, so check again.
-                is_calm = self._is_at_rest and not failures and seated < Lane.CHANGED
-                lane = Lane.ROUTINE if is_calm else Lane.DUE
+                is_routine = self._is_idle and not failures and acquired_lane < Lane.CHANGED
+                lane = Lane.ROUTINE if is_routine else Lane.DUE
         finally:
             await self._observer.close()
             self._on_end(self._key)
         self._context.metrics.forget(self._key)
         log.info("barcluster.gone")
 
-    async def _traced_pass(self, failures: int) -> tuple[float | None, int]:
-        """Runs `_guarded_pass` in a trace."""
+    async def _reconcile_traced(self, failures: int) -> tuple[float | None, int]:
+        """Runs `_reconcile_guarded` in a trace."""
         namespace, name = self._key
-        who = {"k8s.namespace.name": namespace, "bitebyte.barcluster.name": name}
-        with self._context.tracer.tracing_pass(who, self._last_told) as trace:
-            outcome = await self._guarded_pass(failures, trace)
-        if trace is not None and trace.is_worth_telling:
-            self._last_told = (trace.trace_id, trace.span_id)
+        attributes = {"k8s.namespace.name": namespace, "bitebyte.barcluster.name": name}
+        with self._context.tracer.trace_reconcile(attributes, self._last_exported) as trace:
+            outcome = await self._reconcile_guarded(failures, trace)
+        if trace is not None and trace.should_export:
+            self._last_exported = (trace.trace_id, trace.span_id)
         return outcome
 
-    async def _guarded_pass(
+    async def _reconcile_guarded(
         self, failures: int, trace: ReconcileTrace | None
     ) -> tuple[float | None, int]:
         """Returns the next delay (None if the BarCluster is gone) and the consecutive failures."""
         metrics = self._context.metrics
-        self._pass_began_s = began_s = self._context.monotonic()
-        metrics.begin_pass(self._key, self._context.now_s())
+        self._reconcile_start_s = began_s = self._context.monotonic()
+        metrics.begin_reconcile(self._key, self._context.now_s())
         outcome = Outcome.CONFLICT  # Also used if the operator stops mid-reconciliation.
         try:
-            delay_s = await self._pass(trace)
+            delay_s = await self._reconcile(trace)
             outcome = Outcome.SUCCESS
             return delay_s, 0
         except EXPECTED_ERRORS as e:
@@ -256,8 +264,8 @@ class Reconciler:
                 trace.fail(type(error).__name__)
             return self._after_failure(error, failures), failures + 1
         finally:
-            metrics.end_pass(self._key, outcome, self._context.monotonic() - began_s)
-            self._pass_began_s = None
+            metrics.end_reconcile(self._key, outcome, self._context.monotonic() - began_s)
+            self._reconcile_start_s = None
 
     def _after_failure(self, error: Exception, failures: int) -> float:
         if is_race(error):
@@ -271,9 +279,9 @@ class Reconciler:
     def _backoff_s(self, failures: int) -> float:
         """Returns an exponential backoff, with jitter so that clusters do not retry together."""
         longest = min(BACKOFF_S_MAX, BACKOFF_S_MIN * 2.0 ** min(failures, 10))
-        return longest * self._context.chance.uniform(0.5, 1.0)
+        return longest * self._context.rng.uniform(0.5, 1.0)
 
-    async def _pass(self, trace: ReconcileTrace | None) -> float | None:
+    async def _reconcile(self, trace: ReconcileTrace | None) -> float | None:
         manifest = await self._context.kube.get("BarCluster", *self._key)
         if manifest is None:
             return None
@@ -281,71 +289,75 @@ class Reconciler:
         if manifest is None:
             self._routes.forget(self._key)
             self._observer.expect_changes()
-            self._is_standing_back = self._is_at_rest = True
-            return AT_REST_S
+            self._is_owned_elsewhere = self._is_idle = True
+            return REQUEUE_IDLE_S
         metrics = self._context.metrics
-        if self._is_standing_back:
-            self._is_standing_back = False
+        if self._is_owned_elsewhere:
+            self._is_owned_elsewhere = False
             metrics.begin(self._key)
         cluster = read_cluster(manifest)
         before = read_status(manifest)
-        metrics.tell_read(cluster, before, watch_lag_s=self._watch_lag_s(cluster.generation))
-        look = await self._observer.look(cluster, before.cluster_id)
-        fresh_id = str(self._context.chance.randrange(1, 2**63))
-        decision = decide(cluster, look.observed, before, self._context.now_s(), fresh_id)
+        metrics.record_read(cluster, before, watch_lag_s=self._watch_lag_s(cluster.generation))
+        observation = await self._observer.observe(cluster, before.cluster_id)
+        fresh_id = str(self._context.rng.randrange(1, 2**63))
+        decision = decide(cluster, observation.observed, before, self._context.now_s(), fresh_id)
         if trace is not None:
             trace.decide(cluster.generation, decision.rule, decision.step)
-        self._context.demand_lease()
+        self._context.require_lease()
         if not is_same_status(manifest, decision.status):
             written = await self._context.kube.apply_status(status_patch(cluster, decision.status))
             cluster = read_cluster(written)
-            metrics.tell_change(before, decision.status, self._context.now_s())
-        await self._take(decision, cluster, look)
-        await self._rotator.look(cluster, manifest, look)
-        metrics.tell(cluster, look.observed, decision.status, self._context.now_s())
-        self._is_at_rest = _is_at_rest(decision)
+            metrics.record_change(before, decision.status, self._context.now_s())
+        await self._execute(decision, cluster, observation)
+        await self._rotator.reconcile(cluster, manifest, observation)
+        metrics.record(cluster, observation.observed, decision.status, self._context.now_s())
+        self._is_idle = _is_idle(decision)
         return decision.requeue_after_s
 
     def _watch_lag_s(self, generation: int) -> float:
         """Returns the age of a spec change that has been read but not delivered by a watch."""
         now_s = self._context.monotonic()
-        if generation <= self._told_generation:
-            self._untold_since_s = None
-        elif self._untold_since_s is None:
-            self._untold_since_s = now_s
-        return 0.0 if self._untold_since_s is None else now_s - self._untold_since_s
+        if generation <= self._watched_generation:
+            self._watch_behind_since_s = None
+        elif self._watch_behind_since_s is None:
+            self._watch_behind_since_s = now_s
+        return 0.0 if self._watch_behind_since_s is None else now_s - self._watch_behind_since_s
 
-    async def _take(self, decision: Decision, cluster: BarCluster, look: Observation) -> None:
+    async def _execute(
+        self, decision: Decision, cluster: BarCluster, observation: Observation
+    ) -> None:
         """Executes the step. Events are posted even if it fails: the status is already written, so
         the next reconciliation would see no change to report."""
         step = decision.step
         kind = type(step).__name__
-        self._actor.written.clear()
+        self._executor.written.clear()
         try:
             if not isinstance(step, Wait):
-                log.info("step.begun", step=kind, rule=decision.rule, **_told_of(step))
-                await self._actor.take(step, cluster, look, _cluster_id(decision.status))
+                log.info("step.begun", step=kind, rule=decision.rule, **_log_fields(step))
+                await self._executor.execute(
+                    step, cluster, observation, _cluster_id(decision.status)
+                )
                 self._context.metrics.count_step(kind)
         finally:
-            if undone := [one for one in decision.drift if one.ref in self._actor.written]:
+            if undone := [one for one in decision.drift if one.ref in self._executor.written]:
                 await self._context.events.post(cluster, correction_event(undone))
             for event in decision.events:
                 await self._context.events.post(cluster, event)
 
 
-def _is_at_rest(decision: Decision) -> bool:
+def _is_idle(decision: Decision) -> bool:
     degraded = decision.status.condition(DEGRADED)
-    is_well = degraded is not None and (
+    is_healthy = degraded is not None and (
         degraded.status == "False" or degraded.reason in EXTERNAL_REASONS
     )
-    return is_well and decision.requeue_after_s >= AT_REST_S
+    return is_healthy and decision.requeue_after_s >= REQUEUE_IDLE_S
 
 
 def _cluster_id(status: StatusRecord) -> str:
     return status.cluster_id or ""
 
 
-def _told_of(step: Step) -> dict[str, object]:
+def _log_fields(step: Step) -> dict[str, object]:
     """Returns the step's fields for the log. They are names, ids and counts, never secrets."""
     if isinstance(step, ApplyObjects):
         return {"objects": [f"{one.kind} {one.name}" for one in step.objects]}

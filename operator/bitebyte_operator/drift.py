@@ -13,7 +13,7 @@ from bitebyte_operator.resources.metadata import digest_of
 from bitebyte_operator.resources.naming import APPLIED, Manifest
 
 
-def stamped(manifest: Manifest) -> Manifest:
+def with_digest(manifest: Manifest) -> Manifest:
     """Returns the manifest annotated with its own digest. The digest excludes the replica count,
     which follows the membership rather than the spec."""
     spec = manifest.get("spec")
@@ -25,8 +25,8 @@ def stamped(manifest: Manifest) -> Manifest:
     return manifest | {"metadata": {**metadata, "annotations": annotations}}
 
 
-def is_as_wanted(wanted: Manifest, found: Manifest) -> bool:
-    """Checks `found` against a `stamped` manifest, ignoring the replica count."""
+def matches_desired(wanted: Manifest, found: Manifest) -> bool:
+    """Checks `found` against a `with_digest` manifest, ignoring the replica count."""
     if wanted["kind"] == "StatefulSet":
         wanted = wanted | {"spec": {k: v for k, v in wanted["spec"].items() if k != "replicas"}}
     return _contains(found, wanted)
@@ -46,7 +46,7 @@ class DriftTracker:
     def classify(
         self, ref: ObjectRef, wanted: Manifest | None, found: Manifest | None
     ) -> Drift | None:
-        """Returns the outside change, if any. `wanted` must be `stamped`."""
+        """Returns the outside change, if any. `wanted` must be `with_digest`."""
         if wanted is None:
             self.expect_absence(ref)
             return None
@@ -57,7 +57,7 @@ class DriftTracker:
         self._absent_on_purpose.discard(ref)
         digest = wanted["metadata"]["annotations"][APPLIED]
         is_same_spec = found["metadata"].get("annotations", {}).get(APPLIED, digest) == digest
-        return Drift(ref, "edited") if is_same_spec and not is_as_wanted(wanted, found) else None
+        return Drift(ref, "edited") if is_same_spec and not matches_desired(wanted, found) else None
 
 
 def _contains(found: Any, wanted: Any, *, is_quantity: bool = False) -> bool:
@@ -66,7 +66,7 @@ def _contains(found: Any, wanted: Any, *, is_quantity: bool = False) -> bool:
             # The API server omits empty objects.
             return not wanted and found is None
         return all(
-            _contains(found.get(key), value, is_quantity=is_quantity or key in _OF_QUANTITIES)
+            _contains(found.get(key), value, is_quantity=is_quantity or key in _QUANTITY_KEYS)
             for key, value in wanted.items()
         )
     if isinstance(wanted, list):
@@ -77,7 +77,7 @@ def _contains(found: Any, wanted: Any, *, is_quantity: bool = False) -> bool:
     return found == wanted or (found is None and wanted in ("", 0, False))
 
 
-_OF_QUANTITIES: Final = frozenset({"requests", "limits", "sizeLimit"})
+_QUANTITY_KEYS: Final = frozenset({"requests", "limits", "sizeLimit"})
 
 
 def _contains_list(found: Any, wanted: list[Any]) -> bool:

@@ -14,10 +14,10 @@ from bitebyte_operator.timestamps import to_micro_text
 
 log = structlog.get_logger()
 
-REPEATED_AFTER_S: Final = 600.0
+DEDUPLICATION_WINDOW_S: Final = 600.0
 """Identical events are posted once per window of this length. The event's name is derived from its
 content and window, so this also holds across operator restarts."""
-REMEMBERED_MAX: Final = 1000
+CACHED_EVENTS_MAX: Final = 1000
 NOTE_LENGTH_MAX: Final = 1024
 """The API server's limit."""
 
@@ -36,7 +36,7 @@ class EventPoster:
         if name in self._posted:
             return
         self._posted[name] = None
-        if len(self._posted) > REMEMBERED_MAX:
+        if len(self._posted) > CACHED_EVENTS_MAX:
             self._posted.popitem(last=False)
         try:
             await self._kube.create(manifest)
@@ -47,9 +47,9 @@ class EventPoster:
 
     def _manifest(self, cluster: BarCluster, event: Event) -> Manifest:
         now_s = self._now_s()
-        window = int(now_s // REPEATED_AFTER_S)
-        said = f"{cluster.uid} {event.reason} {event.message} {window}"
-        digest = hashlib.sha256(said.encode()).hexdigest()[:16]
+        window = int(now_s // DEDUPLICATION_WINDOW_S)
+        key = f"{cluster.uid} {event.reason} {event.message} {window}"
+        digest = hashlib.sha256(key.encode()).hexdigest()[:16]
         return {
             "apiVersion": "events.k8s.io/v1",
             "kind": "Event",

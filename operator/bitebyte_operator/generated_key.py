@@ -16,7 +16,7 @@ from bitebyte_operator.admin_client import AdminClient, AdminError, PodAddress
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.model import BarCluster, Observed
 from bitebyte_operator.resources import Manifest, Naming
-from bitebyte_operator.resources.pod import SEALING_KEYS
+from bitebyte_operator.resources.pod import ENCRYPTION_KEYS_FILE
 
 KEY_BYTES: Final = 32
 
@@ -59,8 +59,8 @@ async def ensure_secret(kube: Kube, cluster: BarCluster, key_file: str) -> None:
     name = cluster.key_secret_name
     if found is not None:
         raise KeyLost(
-            f"Secret {name} has no `{SEALING_KEYS}` entry. The operator keeps this cluster's "
-            "encryption key there. Put the entry back, or delete the Secret."
+            f"Secret {name} has no `{ENCRYPTION_KEYS_FILE}` entry. The operator keeps this "
+            "cluster's encryption key there. Put the entry back, or delete the Secret."
         )
     if not key_file:
         raise KeyLost(
@@ -78,7 +78,7 @@ async def ensure_secret(kube: Kube, cluster: BarCluster, key_file: str) -> None:
             "kind": "Secret",
             "metadata": {"name": name, "namespace": cluster.namespace, "labels": labels},
             "type": "Opaque",
-            "data": {SEALING_KEYS: base64.b64encode(key_file.encode()).decode()},
+            "data": {ENCRYPTION_KEYS_FILE: base64.b64encode(key_file.encode()).decode()},
         }
     )
 
@@ -88,4 +88,4 @@ async def _get(kube: Kube, cluster: BarCluster) -> Manifest | None:
 
 
 def _has_key(secret: Manifest | None) -> bool:
-    return secret is not None and bool(secret.get("data", {}).get(SEALING_KEYS))
+    return secret is not None and bool(secret.get("data", {}).get(ENCRYPTION_KEYS_FILE))

@@ -66,7 +66,7 @@ _KINDS: Final[dict[str, tuple[str, str, str]]] = {
 """The group, version and plural of every kind that the operator uses. This avoids the client's
 discovery, which would fetch them at every start and cache them in a file."""
 
-_OF_NO_NAMESPACE: Final = frozenset(
+_CLUSTER_SCOPED_KINDS: Final = frozenset(
     {"IngressClass", "Node", "PersistentVolume", "PriorityClass", "StorageClass"}
 )
 
@@ -76,7 +76,7 @@ _RESOURCES: Final = {
         group,
         version,
         kind,
-        namespaced=kind not in _OF_NO_NAMESPACE,
+        namespaced=kind not in _CLUSTER_SCOPED_KINDS,
         name=plural,
     )
     for kind, (group, version, plural) in _KINDS.items()
@@ -303,23 +303,25 @@ class Kube:
         began_s = self._monotonic()
 
         def count(outcome: str) -> None:
-            of_role = "patch" if verb == "apply" else verb
-            self._count_call(of_role, target.plural, outcome, self._monotonic() - began_s)
+            rbac_verb = "patch" if verb == "apply" else verb
+            self._count_call(rbac_verb, target.plural, outcome, self._monotonic() - began_s)
 
         try:
-            answer = await self._ask(verb, target, options, deadline_s=began_s + CALL_S_MAX)
+            response = await self._send_with_retries(
+                verb, target, options, deadline_s=began_s + CALL_S_MAX
+            )
         except KubeError as error:
             count(error.outcome)
             raise
         count("ok")
-        return answer
+        return response
 
-    async def _ask(
+    async def _send_with_retries(
         self, verb: str, target: _Target, options: dict[str, object], *, deadline_s: float
     ) -> Manifest:
-        what, turned_away = f"{verb} {target.path}", ""
+        what, last_rejection = f"{verb} {target.path}", ""
         for _ in range(ATTEMPTS_MAX):
-            await self._wait_as_asked(target, what, deadline_s)
+            await self._wait_for_backoff(target, what, deadline_s)
             connection = await self._connection(what, deadline_s)
             try:
                 async with asyncio.timeout_at(deadline_s):
@@ -327,10 +329,10 @@ class Kube:
             except ApiException as error:
                 if error.status == 401:
                     self._login.note_refusal(connection)
-                    turned_away = f"401 the credential from {connection.source} was rejected"
+                    last_rejection = f"401 the credential from {connection.source} was rejected"
                 elif error.status == 429:
-                    self._note_busy(target, (error.headers or {}).get("Retry-After", ""))
-                    turned_away = "429 the API server is overloaded"
+                    self._record_throttling(target, (error.headers or {}).get("Retry-After", ""))
+                    last_rejection = "429 the API server is overloaded"
                 else:
                     raise _error_of(error.status or 0, error.body or "", what) from None
             except TimeoutError:
@@ -339,14 +341,14 @@ class Kube:
                 raise KubeUnavailable(f"{what}: {error}") from error
             except msgspec.DecodeError as error:
                 raise KubeUnavailable(f"{what}: the response is not JSON: {error}") from error
-        raise KubeUnavailable(f"{what}: {turned_away}")
+        raise KubeUnavailable(f"{what}: {last_rejection}")
 
-    def _note_busy(self, target: _Target, retry_after: str) -> None:
-        asked_s = float(retry_after) if retry_after.isdecimal() else 0.0
-        until_s = self._monotonic() + min(max(asked_s, RETRY_AFTER_S_MIN), RETRY_AFTER_S_MAX)
+    def _record_throttling(self, target: _Target, retry_after: str) -> None:
+        retry_after_s = float(retry_after) if retry_after.isdecimal() else 0.0
+        until_s = self._monotonic() + min(max(retry_after_s, RETRY_AFTER_S_MIN), RETRY_AFTER_S_MAX)
         self._not_before_s[target.plural] = max(until_s, self._not_before_s.get(target.plural, 0.0))
 
-    async def _wait_as_asked(self, target: _Target, what: str, deadline_s: float) -> None:
+    async def _wait_for_backoff(self, target: _Target, what: str, deadline_s: float) -> None:
         """Waits out a 429 backoff. Fails at once if that would exceed the request's deadline."""
         until_s = self._not_before_s.get(target.plural, 0.0)
         left_s = until_s - self._monotonic()
@@ -372,11 +374,11 @@ class Kube:
         client = await self._clients.of(connection, self._monotonic())
         if verb not in ("get", "list"):
             self.before_write()
-        answer: aiohttp.ClientResponse = await _METHODS[verb](
+        response: aiohttp.ClientResponse = await _METHODS[verb](
             client, target.resource, serialize=False, **target.place, **options
         )
-        async with answer:
-            return msgspec.json.decode(await answer.read())
+        async with response:
+            return msgspec.json.decode(await response.read())
 
 
 def path_of(kind: str, namespace: str, name: str = "") -> str:
@@ -410,17 +412,17 @@ async def _without_redirects(
     request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
 ) -> aiohttp.ClientResponse:
     """Rejects redirects, which the client would follow with a body that may contain a Secret."""
-    answer = await send(request)
-    if 300 <= answer.status < 400:
-        answer.close()
-        raise aiohttp.ClientError(f"{answer.status} redirects are not followed")
-    return answer
+    response = await send(request)
+    if 300 <= response.status < 400:
+        response.close()
+        raise aiohttp.ClientError(f"{response.status} redirects are not followed")
+    return response
 
 
 def _error_of(status: int, content: str, what: str) -> KubeError:
     try:
-        told = msgspec.json.decode(content)
-        reason, message = str(told.get("reason", "")), str(told.get("message", ""))
+        body = msgspec.json.decode(content)
+        reason, message = str(body.get("reason", "")), str(body.get("message", ""))
     except (msgspec.DecodeError, AttributeError):
         reason, message = "", content[:200]
     text = f"{what}: {status} {message or reason}"

@@ -52,7 +52,7 @@ class Lease:
         self._renewed_s: float | None = None
         self._seen: tuple[str, str] | None = None
         self._seen_s = 0.0
-        self.answered_s: float | None = None
+        self.last_response_s: float | None = None
         """The monotonic time at which the Lease was last read successfully."""
 
     @property
@@ -110,9 +110,9 @@ class Lease:
 
     async def _try(self) -> bool:
         """Acquires or renews the Lease. Returns False while another operator holds it."""
-        asked_s = self._monotonic()
+        requested_s = self._monotonic()
         found = await self._kube.get("Lease", self._namespace, self._name)
-        self.answered_s = self._monotonic()
+        self.last_response_s = self._monotonic()
         if found is None:
             await self._kube.create(self._manifest(None))
         elif self._is_free(found):
@@ -124,7 +124,7 @@ class Lease:
             self._renewed_s = None
             return False
         # Count from before the request, which is the earliest that the write could have happened.
-        self._renewed_s = asked_s
+        self._renewed_s = requested_s
         return True
 
     def _is_free(self, found: Manifest) -> bool:

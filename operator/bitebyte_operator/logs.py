@@ -29,18 +29,18 @@ def configure_logs(log_format: LogFormat, log_level: LogLevel, *, operator: str)
     """Sends logs to standard error, as JSON lines or console text. Call it once, at startup. The
     `operator` field corresponds to `member` in a node's logs."""
 
-    def place(_logger: WrappedLogger, _method: str, event: EventDict) -> EventDict:
+    def order_fields(_logger: WrappedLogger, _method: str, event: EventDict) -> EventDict:
         """Puts the common fields first and truncates long strings."""
-        placed = {name: event.pop(name) for name in ("timestamp", "level", "event")}
-        placed["operator"] = operator
+        ordered = {name: event.pop(name) for name in ("timestamp", "level", "event")}
+        ordered["operator"] = operator
         for name, value in event.items():
-            placed[name] = value[:TEXT_CHARACTERS_MAX] if isinstance(value, str) else value
-        return placed
+            ordered[name] = value[:TEXT_CHARACTERS_MAX] if isinstance(value, str) else value
+        return ordered
 
     renderers: list[Processor]
     if log_format == "json":
-        told = structlog.processors.ExceptionRenderer(tell_exception)
-        renderers = [told, place, structlog.processors.JSONRenderer()]
+        exceptions = structlog.processors.ExceptionRenderer(serialize_exception)
+        renderers = [exceptions, order_fields, structlog.processors.JSONRenderer()]
     else:
         plain = structlog.dev.plain_traceback
         renderers = [structlog.dev.ConsoleRenderer(exception_formatter=plain)]
@@ -67,16 +67,16 @@ def configure_logs(log_format: LogFormat, log_level: LogLevel, *, operator: str)
         wrapper_class=structlog.stdlib.BoundLogger,
         cache_logger_on_first_use=True,
     )
-    sys.excepthook = _tell_crash
+    sys.excepthook = _log_crash
     if sys.__stderr__ is not None:
         faulthandler.enable(sys.__stderr__)  # A crash in native code bypasses the hook.
 
 
-def tell_exception(exc_info: ExcInfo) -> list[dict[str, Any]]:
+def serialize_exception(exc_info: ExcInfo) -> list[dict[str, Any]]:
     """Returns the type, message and stack frames of an exception and its causes."""
-    told: list[dict[str, Any]] = []
+    exceptions: list[dict[str, Any]] = []
     waiting = [extract(*exc_info)]
-    while waiting and len(told) < ERRORS_MAX:
+    while waiting and len(exceptions) < ERRORS_MAX:
         for stack in waiting.pop(0).stacks:
             frames = [
                 f"{'/'.join(call.filename.split('/')[-FRAME_FOLDERS:])}:{call.lineno} {call.name}"
@@ -84,9 +84,9 @@ def tell_exception(exc_info: ExcInfo) -> list[dict[str, Any]]:
             ]
             # Keep only the first line: libraries quote their input on later lines.
             message = stack.exc_value.partition("\n")[0][:TEXT_CHARACTERS_MAX]
-            told.append({"type": stack.exc_type, "message": message, "frames": frames})
+            exceptions.append({"type": stack.exc_type, "message": message, "frames": frames})
             waiting += stack.exceptions
-    return told[:ERRORS_MAX]
+    return exceptions[:ERRORS_MAX]
 
 
 def _name_library(_logger: WrappedLogger, _method: str, event: EventDict) -> EventDict:
@@ -95,7 +95,7 @@ def _name_library(_logger: WrappedLogger, _method: str, event: EventDict) -> Eve
     return {**event, "event": "library.message", "library": library, "message": text}
 
 
-def _tell_crash(
+def _log_crash(
     kind: type[BaseException], error: BaseException, traceback: TracebackType | None
 ) -> None:
     log.critical("process.crashed", exc_info=(kind, error, traceback))

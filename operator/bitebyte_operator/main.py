@@ -109,11 +109,11 @@ async def serve(settings: Settings, tracer: Tracer) -> int:
     )
     context = _context(settings, kube, metrics, tracer, may_act=lambda: lease.is_held)
     controller = Controller(context)
-    backups = BackupRunner(kube, context.events, context.utc_now, context.surroundings)
+    backups = BackupRunner(kube, context.events, context.utc_now, context.environment)
     crd = CrdCheck(kube, settings.watch_namespaces)
     health = Health(
-        why_not_alive=lambda: controller.why_not_alive,
-        why_not_ready=lambda: crd.problem or _why_not_ready(lease),
+        why_not_alive=lambda: controller.liveness_error,
+        why_not_ready=lambda: crd.problem or _readiness_error(lease),
     )
     try:
         async with serving_health(
@@ -144,7 +144,7 @@ async def _lead(
         await _cancel(acquiring)
         return 0
     acquiring.result()
-    metrics.lead(is_leader=True)
+    metrics.record_leadership(is_leader=True)
     keeping = asyncio.create_task(lease.keep())
     backing_up = asyncio.create_task(backups.run(settings.watch_namespaces))
     watching = asyncio.create_task(
@@ -154,22 +154,22 @@ async def _lead(
     await asyncio.wait((stopping, keeping, watching, guarding), return_when=asyncio.FIRST_COMPLETED)
     ended = guarding if guarding.done() else watching
     guarding.cancel()
-    metrics.lead(is_leader=False)
+    metrics.record_leadership(is_leader=False)
     await _cancel(backing_up)
     if keeping.done():
         with contextlib.suppress(LeaseLost):
             keeping.result()
         log.error("operator.lease_lost", reason=str(keeping.exception()))
         return FAILED
-    is_asked_to = stop.is_set() or (ended.done() and ended.exception() is None)
-    if not is_asked_to:
+    is_stop_requested = stop.is_set() or (ended.done() and ended.exception() is None)
+    if not is_stop_requested:
         log.error("operator.watches_failed", reason=str(ended.exception()))
     stop.set()
     await controller.stop()
     await _cancel(keeping)
     await lease.release()
     log.info("operator.stopped")
-    return 0 if is_asked_to else FAILED
+    return 0 if is_stop_requested else FAILED
 
 
 async def _acquire(lease: Lease, crd: CrdCheck) -> None:
@@ -191,7 +191,7 @@ def _context(
         events=EventPoster(kube, instance=settings.pod_name, now_s=time.time),
         metrics=metrics,
         tracer=tracer,
-        surroundings=OperatorEnvironment(
+        environment=OperatorEnvironment(
             operator_namespace=settings.namespace,
             operator_name=settings.lease_name,
             watched_namespaces=settings.watch_namespaces,
@@ -200,13 +200,13 @@ def _context(
             may_read_nodes=settings.read_nodes,
         ),
         may_act=may_act,
-        chance=random.SystemRandom(),
+        rng=random.SystemRandom(),
     )
 
 
-def _why_not_ready(lease: Lease) -> str:
-    answered_s = lease.answered_s
-    if answered_s is None or time.monotonic() > answered_s + SILENCE_S_MAX:
+def _readiness_error(lease: Lease) -> str:
+    last_response_s = lease.last_response_s
+    if last_response_s is None or time.monotonic() > last_response_s + SILENCE_S_MAX:
         return "the API server is not responding"
     return ""
 

@@ -17,7 +17,7 @@ from bitebyte_operator.admin_client import (
     PodAddress,
 )
 from bitebyte_operator.certificates import CertificateUnusable
-from bitebyte_operator.drift import DriftTracker, is_as_wanted, stamped
+from bitebyte_operator.drift import DriftTracker, matches_desired, with_digest
 from bitebyte_operator.kube import Kube, KubeError
 from bitebyte_operator.model import (
     BarCluster,
@@ -37,22 +37,22 @@ from bitebyte_operator.resources import (
     Manifest,
     Naming,
     OperatorEnvironment,
+    conflict_message,
     owned_kinds,
     owned_objects,
-    why_in_the_way,
 )
 from bitebyte_operator.routes import RouteRegistry
 from bitebyte_operator.volumes import Volumes
 from bitebyte_operator.zones import Zones
 
-FULL_LOOK_S: Final = 120.0
+DRIFT_CHECK_S: Final = 120.0
 """The interval between full drift checks when no watch event triggers one. They cover Secrets,
 which the operator may not watch, and missed events. Rejected objects are retried after the same
 interval, because a quota or permission may have been fixed."""
-IN_THE_WAY_S: Final = 10.0
+CONFLICT_RECHECK_S: Final = 10.0
 """The shorter interval while an object is blocked, because no watch reports the conflict's end."""
 
-Answer = TypeVar("Answer")
+Response = TypeVar("Response")
 
 
 class Observation(msgspec.Struct, frozen=True, kw_only=True):
@@ -65,14 +65,14 @@ class Observation(msgspec.Struct, frozen=True, kw_only=True):
 
 
 class _Refusal(msgspec.Struct, frozen=True):
-    told: str
+    message: str
     until_s: float
 
 
 class _Objects(msgspec.Struct, frozen=True):
     differ: tuple[ObjectRef, ...]
-    in_the_way: tuple[str, ...]
-    looked_s: float
+    conflicts: tuple[str, ...]
+    checked_s: float
     is_tried_again: bool = False
     drift: tuple[Drift, ...] = ()
     stateful_set_version: str = ""
@@ -85,14 +85,14 @@ class Observer:
     def __init__(
         self,
         kube: Kube,
-        surroundings: OperatorEnvironment,
+        environment: OperatorEnvironment,
         *,
         monotonic: Callable[[], float],
         utc_now: Callable[[], datetime.datetime],
         routes: RouteRegistry | None = None,
     ) -> None:
         self._kube = kube
-        self._surroundings = surroundings
+        self._environment = environment
         self._monotonic = monotonic
         self._utc_now = utc_now
         self._objects: _Objects | None = None
@@ -111,7 +111,7 @@ class Observer:
         self._rejections = PodRejections(kube, monotonic)
         self._held: frozenset[str] = frozenset()
         """The kinds that are not updated, because an object that they would refer to is missing."""
-        self._routes = routes or RouteRegistry(kube, surroundings.watched_namespaces, monotonic)
+        self._routes = routes or RouteRegistry(kube, environment.watched_namespaces, monotonic)
         self._collision: Collision | None = None
         self._are_routes_known = False
         self._admin_ca_created_s: float | None = None
@@ -133,14 +133,14 @@ class Observer:
 
     def note_refusal(self, ref: ObjectRef, reason: str) -> None:
         """Records that the API server rejected an object. The status reports this, and the object
-        is not retried for FULL_LOOK_S unless the spec changes."""
+        is not retried for DRIFT_CHECK_S unless the spec changes."""
         self.note_failure(ref, f"The API server rejected {ref.kind} {ref.name}: {reason}")
 
-    def note_failure(self, ref: ObjectRef, told: str) -> None:
+    def note_failure(self, ref: ObjectRef, message: str) -> None:
         """Records that an object cannot be written for another reason, with the same effects."""
-        self._refusals[ref] = _Refusal(told, self._monotonic() + FULL_LOOK_S)
+        self._refusals[ref] = _Refusal(message, self._monotonic() + DRIFT_CHECK_S)
 
-    async def look(self, cluster: BarCluster, cluster_id: str | None) -> Observation:
+    async def observe(self, cluster: BarCluster, cluster_id: str | None) -> Observation:
         """Observes the cluster. Raises KubeError rather than return a partial observation."""
         namespace, selector = cluster.namespace, Naming(cluster).selector_text
         stateful_set, pods, claims = await asyncio.gather(
@@ -160,7 +160,7 @@ class Observer:
                 self.expect_changes()
                 objects = await self._compare(cluster, cluster_id, stateful_set)
         # Before the members are asked, so that a slow lookup cannot age their responses.
-        zones = await self._zones.of_pods(pods) if self._surroundings.may_read_nodes else {}
+        zones = await self._zones.of_pods(pods) if self._environment.may_read_nodes else {}
         addresses = _addresses(cluster, pods)
         identities = await self._identities(addresses)
         # An unresponsive node may have switched to a new CA, so reread our certificate.
@@ -180,13 +180,13 @@ class Observer:
             is_ingress_withheld=self._is_ingress_withheld,
             admin_ca_created_s=self._admin_ca_created_s,
             is_tried_again=objects.is_tried_again,
-            objects_in_the_way=objects.in_the_way,
+            objects_in_the_way=objects.conflicts,
             missing_references=references.missing,
             unchecked_references=references.unchecked,
         )
         rejections = await self._rejections.find(cluster, observed.stateful_set, observed.pods)
         observed = msgspec.structs.replace(observed, pod_rejections=rejections)
-        observed = await self.volumes.look_closer(cluster, observed)
+        observed = await self.volumes.inspect(cluster, observed)
         return Observation(observed=observed, addresses=addresses, leader=leader)
 
     # Objects ------------------------------------------------------------------------------------
@@ -220,8 +220,8 @@ class Observer:
             self._are_changes_expected, self._objects = False, None
         known = self._objects
         if known is not None and not known.differ:
-            holds_s = IN_THE_WAY_S if known.in_the_way else FULL_LOOK_S
-            is_recent = self._monotonic() < known.looked_s + holds_s
+            valid_for_s = CONFLICT_RECHECK_S if known.conflicts else DRIFT_CHECK_S
+            is_recent = self._monotonic() < known.checked_s + valid_for_s
             version = _version_of(stateful_set)
             if is_recent and version == known.stateful_set_version != "":
                 return known  # The fast path: the StatefulSet is unchanged since the last check.
@@ -229,7 +229,7 @@ class Observer:
                 self._objects = msgspec.structs.replace(known, stateful_set_version=version)
                 return self._objects
         self._is_secret_due = True
-        self._objects = await self._full_look(cluster, cluster_id)
+        self._objects = await self._check_all_objects(cluster, cluster_id)
         return self._objects
 
     def _differs(self, cluster: BarCluster, cluster_id: str, stateful_set: Manifest | None) -> bool:
@@ -244,19 +244,19 @@ class Observer:
     def _wanted(self, cluster: BarCluster, cluster_id: str) -> dict[tuple[str, str], Manifest]:
         """Returns the desired manifests by kind and name, with a placeholder replica count."""
         wanted = owned_objects(
-            cluster, cluster_id=cluster_id, replicas=1, surroundings=self._surroundings
+            cluster, cluster_id=cluster_id, replicas=1, environment=self._environment
         )
-        return {(one["kind"], one["metadata"]["name"]): stamped(one) for one in wanted}
+        return {(one["kind"], one["metadata"]["name"]): with_digest(one) for one in wanted}
 
-    async def _full_look(self, cluster: BarCluster, cluster_id: str) -> _Objects:
+    async def _check_all_objects(self, cluster: BarCluster, cluster_id: str) -> _Objects:
         wanted, naming = self._wanted(cluster, cluster_id), Naming(cluster)
         refs = owned_kinds(cluster)
         found = await asyncio.gather(
             *(self._kube.get(kind, cluster.namespace, name) for kind, name in refs)
         )
         differ: list[ObjectRef] = []
-        in_the_way: list[str] = []
-        await self._compare_secrets(naming, differ, in_the_way)
+        conflicts: list[str] = []
+        await self._compare_secrets(naming, differ, conflicts)
         drift = [await tls_secrets.find_drift(self._kube, naming, ref.name) for ref in differ]
         if await generated_key.is_missing(self._kube, cluster):
             differ.append(ObjectRef("Secret", cluster.key_secret_name))
@@ -264,25 +264,25 @@ class Observer:
         if secret := await administrator.find_secret_without_password(self._kube, cluster):
             differ.append(ObjectRef("Secret", secret["metadata"]["name"]))
         foreign_claims = await self.volumes.find_foreign_claims(cluster)
-        in_the_way += (why_in_the_way("PVC", one) for one in foreign_claims)
-        for (kind, name), there in zip(refs, found, strict=True):
+        conflicts += (conflict_message("PVC", one) for one in foreign_claims)
+        for (kind, name), existing in zip(refs, found, strict=True):
             ref, ours = ObjectRef(kind, name), wanted.get((kind, name))
-            if there is not None and not naming.owns(there):
+            if existing is not None and not naming.owns(existing):
                 self.drift.expect_absence(ref)
                 if ours is not None:
-                    in_the_way.append(why_in_the_way(kind, there))
-            elif kind == "StatefulSet" and there is None and foreign_claims:
+                    conflicts.append(conflict_message(kind, existing))
+            elif kind == "StatefulSet" and existing is None and foreign_claims:
                 continue  # Its pods would mount those PVCs.
             elif kind == "Ingress" and ours is not None and self._is_ingress_withheld:
                 self.drift.expect_absence(ref)
                 # An Ingress that still has the cluster's previous host keeps serving it.
-                if there is not None and self._must_withdraw_ingress:
+                if existing is not None and self._must_withdraw_ingress:
                     differ.append(ref)
             else:
-                drift.append(self.drift.classify(ref, ours, there))
-                if _differs(ours, there) and (there is None or kind not in self._held):
+                drift.append(self.drift.classify(ref, ours, existing))
+                if _differs(ours, existing) and (existing is None or kind not in self._held):
                     differ.append(ref)
-        objects = self._without_refused(differ, in_the_way)
+        objects = self._without_refused(differ, conflicts)
         undone = (one for one in drift if one is not None and one.ref in objects.differ)
         return msgspec.structs.replace(objects, drift=tuple(undone))
 
@@ -290,27 +290,27 @@ class Observer:
     def _must_withdraw_ingress(self) -> bool:
         return self._are_routes_known and self._collision is not None and self._collision.is_in_use
 
-    def _without_refused(self, differ: list[ObjectRef], in_the_way: list[str]) -> _Objects:
+    def _without_refused(self, differ: list[ObjectRef], conflicts: list[str]) -> _Objects:
         """Excludes recently rejected objects from those to apply. A rejection is still reported
         during its retry, so that the status does not flap."""
         now_s = self._monotonic()
         self._refusals = {ref: one for ref, one in self._refusals.items() if ref in differ}
         refused = {ref for ref, one in self._refusals.items() if now_s < one.until_s}
-        told = (refusal.told for refusal in self._refusals.values())
+        message = (refusal.message for refusal in self._refusals.values())
         return _Objects(
             tuple(ref for ref in differ if ref not in refused),
-            (*told, *in_the_way),
+            (*message, *conflicts),
             now_s,
             is_tried_again=len(refused) < len(self._refusals),
         )
 
     async def _compare_secrets(
-        self, naming: Naming, differ: list[ObjectRef], in_the_way: list[str]
+        self, naming: Naming, differ: list[ObjectRef], conflicts: list[str]
     ) -> None:
         try:
             missing = await tls_secrets.find_missing(self._kube, naming, self._utc_now())
         except tls_secrets.SecretConflict as error:
-            in_the_way.append(str(error))
+            conflicts.append(str(error))
         else:
             differ.extend(ObjectRef("Secret", name) for name in missing)
 
@@ -340,12 +340,12 @@ class Observer:
         admin = self._admin
         if admin is None:
             return {}
-        asked = [admin.identity(address) for address in addresses.values()]
-        answers = await _outcomes(asked)
+        requests = [admin.identity(address) for address in addresses.values()]
+        responses = await _outcomes(requests)
         return {
-            name: answer
-            for name, answer in zip(addresses, answers, strict=True)
-            if isinstance(answer, Identity) and answer.name == name
+            name: response
+            for name, response in zip(addresses, responses, strict=True)
+            if isinstance(response, Identity) and response.name == name
         }
 
     async def _members(
@@ -363,29 +363,34 @@ class Observer:
             with contextlib.suppress(AdminError):
                 leader = by_id[self._leader_id]
                 return await admin.confirmed_members(leader), leader
-        believed = await _outcomes([admin.leader_seen_by(addresses[name]) for name in identities])
-        told, is_out_of_reach = "", all(isinstance(one, AdminUnreachable) for one in believed)
-        for leader_id in dict.fromkeys(one for one in believed if isinstance(one, str)):
+        reported_leaders = await _outcomes(
+            [admin.leader_seen_by(addresses[name]) for name in identities]
+        )
+        message, is_unreachable = (
+            "",
+            all(isinstance(one, AdminUnreachable) for one in reported_leaders),
+        )
+        for leader_id in dict.fromkeys(one for one in reported_leaders if isinstance(one, str)):
             leader = by_id.get(leader_id)
             if leader is None:
-                told = f"The leader (member {leader_id}) is not responding to the operator."
-                is_out_of_reach = len(identities) < len(addresses)
+                message = f"The leader (member {leader_id}) is not responding to the operator."
+                is_unreachable = len(identities) < len(addresses)
                 continue
             try:
                 confirmed = await admin.confirmed_members(leader)
                 self._leader_id = leader_id
                 return confirmed, leader
             except AdminError as error:
-                told = error.detail if isinstance(error, AdminNotNow) else str(error)
-                is_out_of_reach = isinstance(error, AdminUnreachable)
-        reason = "Unreachable" if is_out_of_reach else "NoLeader"
-        return MembershipUnknown(reason=reason, message=told), None
+                message = error.detail if isinstance(error, AdminNotNow) else str(error)
+                is_unreachable = isinstance(error, AdminUnreachable)
+        reason = "Unreachable" if is_unreachable else "NoLeader"
+        return MembershipUnknown(reason=reason, message=message), None
 
 
-def _differs(ours: Manifest | None, there: Manifest | None) -> bool:
-    if there is None or ours is None:
-        return (there is None) != (ours is None)
-    return "deletionTimestamp" in there["metadata"] or not is_as_wanted(ours, there)
+def _differs(ours: Manifest | None, existing: Manifest | None) -> bool:
+    if existing is None or ours is None:
+        return (existing is None) != (ours is None)
+    return "deletionTimestamp" in existing["metadata"] or not matches_desired(ours, existing)
 
 
 def _version_of(manifest: Manifest | None) -> str:
@@ -424,10 +429,10 @@ def _claims(cluster: BarCluster, manifests: Iterable[Manifest]) -> tuple[Claim, 
     return tuple(sorted((one for one in read if one is not None), key=lambda claim: claim.ordinal))
 
 
-async def _outcomes(calls: Iterable[Awaitable[Answer]]) -> list[Answer | AdminError]:
+async def _outcomes(calls: Iterable[Awaitable[Response]]) -> list[Response | AdminError]:
     """Runs the requests concurrently, and returns each one's response or AdminError."""
     outcomes = await asyncio.gather(*calls, return_exceptions=True)
-    found: list[Answer | AdminError] = []
+    found: list[Response | AdminError] = []
     for outcome in outcomes:
         if isinstance(outcome, BaseException) and not isinstance(outcome, AdminError):
             raise outcome

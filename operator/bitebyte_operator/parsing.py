@@ -74,7 +74,7 @@ def read_stateful_set(manifest: Manifest) -> StatefulSet:
         update_revision=status.get("updateRevision", ""),
         cluster_id=_annotations(manifest).get(CLUSTER_ID),
         is_deleting="deletionTimestamp" in metadata,
-        claim_template=next((_asked_for(one) for one in templates), None),
+        claim_template=next((_requested_storage(one) for one in templates), None),
         has_generated_key=any(KEY_SECRET in _annotations(one) for one in templates),
         is_scaled_by_others=_has_lost_replicas(metadata.get("managedFields", ())),
     )
@@ -139,7 +139,7 @@ def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
     if ordinal is None or not metadata["name"].startswith("data-"):
         return None
     annotations, status = _annotations(manifest), manifest.get("status", {})
-    requested_bytes, storage_class = _asked_for(manifest)
+    requested_bytes, storage_class = _requested_storage(manifest)
     failed = _condition(status, "ControllerResizeError") or _condition(status, "NodeResizeError")
     is_volume_gone = status.get("phase") == "Lost"
     return Claim(
@@ -160,7 +160,7 @@ def read_claim(manifest: Manifest, cluster: BarCluster) -> Claim | None:
     )
 
 
-def _asked_for(claim: Manifest) -> tuple[int, str | None]:
+def _requested_storage(claim: Manifest) -> tuple[int, str | None]:
     spec = claim.get("spec", {})
     size = spec.get("resources", {}).get("requests", {}).get("storage")
     return to_bytes(size), spec.get("storageClassName")

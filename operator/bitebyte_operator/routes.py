@@ -47,7 +47,7 @@ class RouteRegistry:
         self._listed: list[Route] = []
         self._listed_s = -math.inf
         self._failed_s = -math.inf
-        self._listings_begun = 0
+        self._listings_started = 0
         self._newest_listing = 0
         self._listing = asyncio.Lock()
         self._granted: dict[Key, Route] = {}
@@ -64,10 +64,10 @@ class RouteRegistry:
         if self._monotonic() >= self._listed_s + LISTING_AGE_S_MAX:
             await self._list(newer_than=self._newest_listing)
         # An Ingress is created or deleted only on the basis of a fresh listing.
-        is_news = self._results.get(key) != (wanted, self._collision(key, wanted))
+        has_changed = self._results.get(key) != (wanted, self._collision(key, wanted))
         is_settled = key not in self._results and self._holds(key, wanted)
-        if wanted is not None and is_news and not is_settled:
-            await self._list(newer_than=self._listings_begun)
+        if wanted is not None and has_changed and not is_settled:
+            await self._list(newer_than=self._listings_started)
         found = self._collision(key, wanted)
         self._results[key] = (wanted, found)
         if wanted is None or (found is not None and found.is_withheld):
@@ -107,7 +107,7 @@ class RouteRegistry:
             began_s = self._monotonic()
             if began_s < self._failed_s + RETRY_S:
                 raise KubeUnavailable("the routes could not be listed")
-            self._listings_begun += 1
+            self._listings_started += 1
             try:
                 self._listed = [
                     route
@@ -119,7 +119,7 @@ class RouteRegistry:
                 log.warning("routes.not_listed", reason=str(error))
                 self._failed_s = self._monotonic()
                 raise
-            self._listed_s, self._newest_listing = began_s, self._listings_begun
+            self._listed_s, self._newest_listing = began_s, self._listings_started
 
     async def _routes_in(self, namespace: str, kind: str) -> list[Route]:
         try:

@@ -22,7 +22,7 @@ class Lane(enum.IntEnum):
     """An operation is in progress, or the cluster has a problem."""
     CHANGED = 3
     """A watch has reported a change to an owned object."""
-    ASKED = 4
+    REQUESTED = 4
     """A user has changed the spec or made a request."""
 
 
@@ -31,12 +31,12 @@ CONCURRENCY_LIMITS: Final = {
     Lane.LISTED: 4,
     Lane.DUE: 8,
     Lane.CHANGED: 16,
-    Lane.ASKED: 8,
+    Lane.REQUESTED: 8,
 }
 """Concurrent reconciliations per lane. A dead machine makes many clusters wait for a timeout."""
 ROUTINE_PER_S_MAX: Final = 10.0
 """Limits the idle load on the operator and the API server. Above 150 clusters, checks slow down."""
-BETWEEN_PASSES_S: Final = 0.3
+DEBOUNCE_S: Final = 0.3
 """The debounce interval, which merges the events of one change into one reconciliation."""
 
 
@@ -44,21 +44,21 @@ class LaneLimiter:
     """Enforces each lane's concurrency limit across all BarClusters, first come, first served."""
 
     def __init__(self) -> None:
-        self._seats = {lane: asyncio.Semaphore(count) for lane, count in CONCURRENCY_LIMITS.items()}
+        self._slots = {lane: asyncio.Semaphore(count) for lane, count in CONCURRENCY_LIMITS.items()}
         self._routine_gate = asyncio.Lock()
 
-    async def take(self, lane: Lane) -> None:
-        """Waits for a slot, which the caller must `leave`. No slot is held after cancellation."""
+    async def acquire(self, lane: Lane) -> None:
+        """Waits for a slot, which the caller must `release`. No slot is held after cancellation."""
         if lane is Lane.ROUTINE:
             async with self._routine_gate:
                 await asyncio.sleep(1 / ROUTINE_PER_S_MAX)
-                await self._seats[lane].acquire()
+                await self._slots[lane].acquire()
         else:
-            await self._seats[lane].acquire()
+            await self._slots[lane].acquire()
 
-    def leave(self, lane: Lane) -> None:
+    def release(self, lane: Lane) -> None:
         """Releases a slot."""
-        self._seats[lane].release()
+        self._slots[lane].release()
 
 
 class ReconcileScheduler:
@@ -78,23 +78,23 @@ class ReconcileScheduler:
             self._waiting.reschedule(0)
 
     @contextlib.asynccontextmanager
-    async def turn(self, delay_s: float, lane: Lane) -> AsyncGenerator[Lane]:
+    async def slot(self, delay_s: float, lane: Lane) -> AsyncGenerator[Lane]:
         """Holds a slot in `lane` after `delay_s`. `wake` ends the delay and can raise the lane."""
-        await asyncio.sleep(min(BETWEEN_PASSES_S, delay_s))
+        await asyncio.sleep(min(DEBOUNCE_S, delay_s))
         if self._wanted is None:
             async with self._unless_woken():
-                await asyncio.sleep(max(0.0, delay_s - BETWEEN_PASSES_S))
-        seated = None
-        while seated is None:
+                await asyncio.sleep(max(0.0, delay_s - DEBOUNCE_S))
+        acquired = None
+        while acquired is None:
             self._wanted = lane = max(lane, self._wanted or lane)
             async with self._unless_woken():
-                await self._lanes.take(lane)
-                seated = lane
+                await self._lanes.acquire(lane)
+                acquired = lane
         self._wanted = None
         try:
-            yield seated
+            yield acquired
         finally:
-            self._lanes.leave(seated)
+            self._lanes.release(acquired)
 
     @contextlib.asynccontextmanager
     async def _unless_woken(self) -> AsyncGenerator[None]:

@@ -8,7 +8,7 @@ from bitebyte_operator.model import BarCluster, StatusRecord
 from bitebyte_operator.resources.naming import Manifest
 from bitebyte_operator.timestamps import to_seconds, to_text
 
-_MOMENTS: Final = frozenset(
+_TIMESTAMP_FIELDS: Final = frozenset(
     {"lastTransitionTime", "startedAt", "deadline", "lastVerifiedBackupTime"}
 )
 """The fields that are RFC 3339 strings in Kubernetes and epoch seconds in the model."""
@@ -52,14 +52,16 @@ def is_same_status(manifest: Manifest, record: StatusRecord) -> bool:
     return _without_empty(manifest.get("status") or {}) == write_status(record)
 
 
-def _convert(found: Any, moment: Any) -> Any:
+def _convert(found: Any, convert_time: Any) -> Any:
     if isinstance(found, dict):
         return {
-            key: moment(value) if key in _MOMENTS and value else _convert(value, moment)
+            key: convert_time(value)
+            if key in _TIMESTAMP_FIELDS and value
+            else _convert(value, convert_time)
             for key, value in found.items()
         }
     if isinstance(found, list | tuple):
-        return [_convert(one, moment) for one in found]
+        return [_convert(one, convert_time) for one in found]
     return found
 
 

@@ -23,10 +23,10 @@ from bitebyte_operator.certificates import (
     admin_names,
     adopt_authority,
     client_context,
-    is_authority_good,
-    is_leaf_good,
+    is_authority_valid,
+    is_leaf_valid,
     is_readable,
-    made_at,
+    issued_at,
     make_authority,
     make_leaf,
     peer_names,
@@ -43,7 +43,7 @@ from bitebyte_operator.resources import (
     Naming,
     build_authority_secret,
     build_leaf_secret,
-    why_in_the_way,
+    conflict_message,
 )
 
 AUTHORITIES: Final = (PEER_CA, ADMIN_CA)
@@ -88,8 +88,12 @@ async def find_missing(kube: Kube, naming: Naming, now: datetime.datetime) -> tu
         if authorities[one] is None or not _is_owned(secrets[one], naming)
     ]
     for purpose, signer in LEAVES.items():
-        leaf, authority = _ours(secrets[purpose], naming), authorities[signer]
-        if authority is None or leaf is None or not _is_good(leaf, authority, naming, purpose, now):
+        leaf, authority = _require_owned(secrets[purpose], naming), authorities[signer]
+        if (
+            authority is None
+            or leaf is None
+            or not _is_valid(leaf, authority, naming, purpose, now)
+        ):
             missing.append(purpose)
     return tuple(f"{naming.name}-{one}" for one in missing)
 
@@ -109,7 +113,7 @@ async def find_drift(kube: Kube, naming: Naming, name: str) -> Drift | None:
 
 def authority_created_at(secret: Manifest) -> datetime.datetime:
     """Returns when the CA of a leaf Secret was created. `operator_context` must accept it."""
-    return made_at(Credential(_file(secret, "ca.crt"), b""))
+    return issued_at(Credential(_file(secret, "ca.crt"), b""))
 
 
 async def make_secret(kube: Kube, naming: Naming, name: str, now: datetime.datetime) -> None:
@@ -119,8 +123,8 @@ async def make_secret(kube: Kube, naming: Naming, name: str, now: datetime.datet
         await _ensure_authority(kube, naming, purpose, now)
         return
     authority = await _ensure_authority(kube, naming, LEAVES[purpose], now)
-    found = _ours(await kube.get("Secret", naming.namespace, name), naming)
-    if found is not None and _is_good(found, authority, naming, purpose, now):
+    found = _require_owned(await kube.get("Secret", naming.namespace, name), naming)
+    if found is not None and _is_valid(found, authority, naming, purpose, now):
         return
     leaf = make_leaf(
         authority.signer,
@@ -155,7 +159,7 @@ async def read_authority(
     return _authority_in(await _get(kube, naming, purpose), naming, now)
 
 
-async def read_ring(
+async def read_certificate_set(
     kube: Kube, naming: Naming, purpose: str, now: datetime.datetime
 ) -> CertificateSet | None:
     """Returns None if any of the CA's Secrets needs writing. Raises SecretConflict or KubeError."""
@@ -163,26 +167,26 @@ async def read_ring(
     authority = _authority_in(secret, naming, now)
     if secret is None or authority is None or not naming.owns(secret):
         return None
-    ring = None
+    certificate_set = None
     for one in (leaf for leaf, signer in LEAVES.items() if signer == purpose):
-        found = _ours(await _get(kube, naming, one), naming)
-        if found is None or not _is_good(found, authority, naming, one, now):
+        found = _require_owned(await _get(kube, naming, one), naming)
+        if found is None or not _is_valid(found, authority, naming, one, now):
             return None
         if one != OPERATOR_TLS:
             trusted_pem, leaf = _leaf_in(found)
             digest = hashlib.sha256(trusted_pem + leaf.certificate_pem).hexdigest()
-            ring = CertificateSet(authority, secret, digest, made_at(leaf))
-    return ring
+            certificate_set = CertificateSet(authority, secret, digest, issued_at(leaf))
+    return certificate_set
 
 
 async def write_authority(kube: Kube, secret: Manifest, authority: Authority) -> None:
     """Writes the CA to the Secret, provided that the Secret is unchanged. Raises KubeError."""
-    coming = authority.successor or Credential(b"", b"")
+    successor = authority.successor or Credential(b"", b"")
     files = {
         "ca.crt": authority.signer.certificate_pem,
         "ca.key": authority.signer.key_pem,
-        "next.crt": coming.certificate_pem,
-        "next.key": coming.key_pem,
+        "next.crt": successor.certificate_pem,
+        "next.key": successor.key_pem,
         "previous.crt": authority.predecessor_pem,
         "order": authority.order.encode(),
     }
@@ -199,7 +203,7 @@ def new_authority(naming: Naming, purpose: str, now: datetime.datetime) -> Crede
     return make_authority(f"{naming.namespace}/{naming.name} {purpose}", now)
 
 
-def given_authority(
+def supplied_authority(
     secret: Manifest | None, naming: Naming, purpose: str, now: datetime.datetime
 ) -> Credential:
     """Returns the CA in a user-supplied TLS Secret. Raises CertificateUnusable."""
@@ -218,24 +222,24 @@ async def _get(kube: Kube, naming: Naming, purpose: str) -> Manifest | None:
 async def _ensure_authority(
     kube: Kube, naming: Naming, purpose: str, now: datetime.datetime
 ) -> Authority:
-    found = await _take_up_authority(kube, naming, purpose, now)
+    found = await _load_authority(kube, naming, purpose, now)
     if found is not None:
         return found
-    made = new_authority(naming, purpose, now)
+    created = new_authority(naming, purpose, now)
     secret = build_authority_secret(
-        naming, purpose, certificate_pem=made.certificate_pem, key_pem=made.key_pem
+        naming, purpose, certificate_pem=created.certificate_pem, key_pem=created.key_pem
     )
     try:
         await kube.create(secret)
     except KubeAlreadyExists:
-        found = await _take_up_authority(kube, naming, purpose, now)
+        found = await _load_authority(kube, naming, purpose, now)
         if found is None:
             raise
         return found
-    return Authority(made)
+    return Authority(created)
 
 
-async def _take_up_authority(
+async def _load_authority(
     kube: Kube, naming: Naming, purpose: str, now: datetime.datetime
 ) -> Authority | None:
     """Returns the existing CA, adopting it if it has no owner and replacing it if it expired."""
@@ -251,8 +255,8 @@ async def _take_up_authority(
         owned = build_authority_secret(
             naming, purpose, certificate_pem=signer.certificate_pem, key_pem=signer.key_pem
         )
-        same_one = {key: secret["metadata"][key] for key in ("uid", "resourceVersion")}
-        await kube.apply(owned | {"metadata": owned["metadata"] | same_one})
+        preconditions = {key: secret["metadata"][key] for key in ("uid", "resourceVersion")}
+        await kube.apply(owned | {"metadata": owned["metadata"] | preconditions})
     return found
 
 
@@ -260,7 +264,7 @@ def _is_owned(secret: Manifest | None, naming: Naming) -> bool:
     return secret is not None and naming.owns(secret)
 
 
-def _is_nobodys(secret: Manifest) -> bool:
+def _is_orphan(secret: Manifest) -> bool:
     """Returns whether the Secret has no controller and is not being deleted."""
     metadata = secret["metadata"]
     owners = metadata.get("ownerReferences", ())
@@ -269,10 +273,10 @@ def _is_nobodys(secret: Manifest) -> bool:
     )
 
 
-def _ours(secret: Manifest | None, naming: Naming) -> Manifest | None:
+def _require_owned(secret: Manifest | None, naming: Naming) -> Manifest | None:
     """Returns the Secret unchanged. Raises SecretConflict if this BarCluster does not own it."""
     if secret is not None and not naming.owns(secret):
-        raise SecretConflict(why_in_the_way("Secret", secret))
+        raise SecretConflict(conflict_message("Secret", secret))
     return secret
 
 
@@ -284,39 +288,39 @@ def _authority_in(
         return None
     try:
         found = Credential(_file(secret, "ca.crt"), _file(secret, "ca.key"))
-        is_good = is_authority_good(found, now)
+        is_valid = is_authority_valid(found, now)
     except CertificateUnusable:
-        is_good = False
+        is_valid = False
         found = None
-    if not (is_good and _is_nobodys(secret)):
-        _ours(secret, naming)
-    if found is None or not (is_good or is_readable(found)):
+    if not (is_valid and _is_orphan(secret)):
+        _require_owned(secret, naming)
+    if found is None or not (is_valid or is_readable(found)):
         raise SecretConflict(
             f"Secret {secret['metadata']['name']} does not contain a usable CA, and the cluster's "
             "certificates depend on it. Restore the Secret, or delete it so that the operator "
             "generates a new CA, which all pods load within minutes."
         )
-    if not is_good:
+    if not is_valid:
         return None
     files = {name: base64.b64decode(text) for name, text in secret["data"].items()}
-    coming = Credential(files.get("next.crt", b""), files.get("next.key", b""))
+    successor = Credential(files.get("next.crt", b""), files.get("next.key", b""))
     return Authority(
         found,
-        successor=coming if is_authority_good(coming, now) else None,
+        successor=successor if is_authority_valid(successor, now) else None,
         predecessor_pem=files.get("previous.crt", b""),
         order=files.get("order", b"").decode(errors="replace"),
     )
 
 
-def _is_good(
+def _is_valid(
     secret: Manifest, authority: Authority, naming: Naming, purpose: str, now: datetime.datetime
 ) -> bool:
     try:
         authority_pem, leaf = _leaf_in(secret)
     except CertificateUnusable:
         return False
-    is_of_it = authority_pem == authority.trusted_pem
-    return is_of_it and is_leaf_good(leaf, authority_pem, _names_for(naming, purpose), now)
+    is_match = authority_pem == authority.trusted_pem
+    return is_match and is_leaf_valid(leaf, authority_pem, _names_for(naming, purpose), now)
 
 
 def _names_for(naming: Naming, purpose: str) -> tuple[str, ...]:

@@ -39,7 +39,7 @@ class ReconcileTrace:
         self.end_ns = 0
         self.attributes: dict[str, str | int] = {}
         self.error_type = ""
-        self.is_worth_telling = False
+        self.should_export = False
         """Whether to export the trace, because the reconciliation took a step or failed."""
         self.calls: list[Call] = []
         self.previous: tuple[int, int] | None = None
@@ -47,14 +47,14 @@ class ReconcileTrace:
 
     def decide(self, generation: int, rule: str, step: Step) -> None:
         """Records the rule and step that were chosen."""
-        self.is_worth_telling = not isinstance(step, Wait)
+        self.should_export = not isinstance(step, Wait)
         self.attributes["bitebyte.barcluster.generation"] = generation
         self.attributes["bitebyte.rule"] = rule
         self.attributes["bitebyte.step"] = type(step).__name__
 
     def fail(self, error_type: str) -> None:
         """Marks the reconciliation as failed."""
-        self.is_worth_telling = True
+        self.should_export = True
         self.error_type = error_type
 
 
@@ -75,7 +75,7 @@ class Tracer:
         self._random = random.Random()
 
     @contextlib.contextmanager
-    def tracing_pass(
+    def trace_reconcile(
         self, attributes: Mapping[str, str | int], previous: tuple[int, int] | None
     ) -> Generator[ReconcileTrace | None]:
         """Traces the enclosed reconciliation. Yields None if tracing is disabled."""
@@ -92,7 +92,7 @@ class Tracer:
         finally:
             _current.reset(token)
             found.end_ns = time.time_ns()
-            if found.is_worth_telling:
+            if found.should_export:
                 self._exporter.put(found)
 
 

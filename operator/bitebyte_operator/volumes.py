@@ -21,7 +21,7 @@ from bitebyte_operator.model import (
 )
 from bitebyte_operator.resources.naming import APP, KEPT_FOR, RETIRED_MEMBER, Manifest
 
-ASK_AGAIN_S: Final = 120.0
+RETRY_AFTER_S: Final = 120.0
 """The retry delay after a rejected expansion. The quota or StorageClass may have changed by
 then."""
 REFUSAL_TEXT_MAX: Final = 200
@@ -37,7 +37,7 @@ class Volumes:
         self._refusals: dict[str, tuple[str, float]] = {}
         """The reason and retry time of each rejected expansion, by PVC uid."""
 
-    async def look_closer(self, cluster: BarCluster, observed: Observed) -> Observed:
+    async def inspect(self, cluster: BarCluster, observed: Observed) -> Observed:
         """Adds the volumes that may need releasing to `observed`. Idle clusters need no
         requests."""
         uids = {claim.uid for claim in observed.claims}
@@ -45,7 +45,7 @@ class Volumes:
         claims = [self._with_refusal(claim) for claim in observed.claims]
         is_missing = False
         for index, claim in enumerate(claims):
-            if claim.volume_name and _is_in_question(claim, cluster, observed):
+            if claim.volume_name and _needs_inspection(claim, cluster, observed):
                 claims[index] = await self._with_volume(claim)
         wanted = cluster.spec.storage.storage_class_name
         if any(one.volume is not None and one.is_of_another_class(wanted) for one in claims):
@@ -94,7 +94,7 @@ class Volumes:
             await self._kube.merge("PersistentVolumeClaim", cluster.namespace, step.name, change)
         except KubeRefused as error:
             why = str(error).rpartition("is forbidden: ")[2][:REFUSAL_TEXT_MAX]
-            self._refusals[step.uid] = (why, self._monotonic() + ASK_AGAIN_S)
+            self._refusals[step.uid] = (why, self._monotonic() + RETRY_AFTER_S)
         else:
             self._refusals.pop(step.uid, None)
 
@@ -128,9 +128,9 @@ class Volumes:
             return False
 
 
-def _is_in_question(claim: Claim, cluster: BarCluster, observed: Observed) -> bool:
+def _needs_inspection(claim: Claim, cluster: BarCluster, observed: Observed) -> bool:
     # A released PVC can outlive its pod, and only its volume shows that it was released.
-    if claim.is_deleting or _is_ordered_or_unheard(claim, cluster, observed):
+    if claim.is_deleting or _is_replacement_candidate(claim, cluster, observed):
         return True
     pod = next((one for one in observed.pods if one.ordinal == claim.ordinal), None)
     if pod is None:
@@ -140,12 +140,12 @@ def _is_in_question(claim: Claim, cluster: BarCluster, observed: Observed) -> bo
     return claim.is_of_another_class(cluster.spec.storage.storage_class_name)
 
 
-def _is_ordered_or_unheard(claim: Claim, cluster: BarCluster, observed: Observed) -> bool:
+def _is_replacement_candidate(claim: Claim, cluster: BarCluster, observed: Observed) -> bool:
     """Returns whether the PVC's member is to be replaced or is unhealthy according to the
     leader."""
-    answer = observed.members
-    return isinstance(answer, ConfirmedMembers) and any(
+    membership = observed.members
+    return isinstance(membership, ConfirmedMembers) and any(
         member.id == cluster.orders.replace or not member.is_healthy
-        for member in answer.members
+        for member in membership.members
         if member.name == cluster.pod_name(claim.ordinal)
     )

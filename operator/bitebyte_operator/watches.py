@@ -35,7 +35,7 @@ OWNED: Final = (
     ("rbac.authorization.k8s.io", "v1", "rolebindings"),
 )
 """Secrets are not watched, because that permission would allow reading all of them."""
-CHANGE_BY_THEMSELVES: Final = frozenset(
+SELF_UPDATING_KINDS: Final = frozenset(
     {"pods", "statefulsets", "endpointslices", "poddisruptionbudgets", "ingresses"}
 )
 """These kinds change constantly in normal operation, so an update does not trigger a full drift
@@ -44,7 +44,7 @@ LIST_PAGE_MAX: Final = 20
 """The page size of a watch's initial list, which limits the objects in memory per kind."""
 WORKER_IDLE_S: Final = 0.001
 """How long kopf keeps an idle task for each object, which holds the whole object in memory."""
-LOGIN_AGAIN_S: Final = 1.0
+LOGIN_RETRY_S: Final = 1.0
 """The retry delay after a failed login. Retries end when the Lease is lost for the same reason."""
 
 
@@ -115,12 +115,12 @@ def _registry(
         on_cluster_event()
         if namespace and name:
             generation = meta.get("generation", 0)
-            wish = hash((generation, frozenset(meta.annotations.items())))
-            is_asked = type == "ADDED" or memo.get("wish", wish) != wish
-            memo["wish"] = wish
+            spec_hash = hash((generation, frozenset(meta.annotations.items())))
+            is_requested = type == "ADDED" or memo.get("wish", spec_hash) != spec_hash
+            memo["wish"] = spec_hash
             # Usually triggered by our own status update.
-            lane = Lane.ASKED if is_asked else Lane.DUE
-            if type is None and not is_asked and _is_settled(status, generation):
+            lane = Lane.REQUESTED if is_requested else Lane.DUE
+            if type is None and not is_requested and _is_settled(status, generation):
                 lane = Lane.LISTED
             controller.wake(namespace, name, lane=lane, generation=generation)
 
@@ -134,7 +134,7 @@ def _registry(
         metrics.count_event("owned", time.time())
         name = labels.get("app.kubernetes.io/instance")
         if namespace and name:
-            is_ordinary = resource.plural in CHANGE_BY_THEMSELVES and type != "DELETED"
+            is_ordinary = resource.plural in SELF_UPDATING_KINDS and type != "DELETED"
             is_pod = resource.plural == "pods"
             lane = Lane.LISTED if type is None else Lane.CHANGED
             controller.wake(
@@ -166,7 +166,7 @@ def _log_in_with(login: Login, registry: kopf.OperatorRegistry) -> None:
         try:
             given = await login.current()
         except NoConnection as error:
-            raise kopf.TemporaryError(str(error), delay=LOGIN_AGAIN_S) from None
+            raise kopf.TemporaryError(str(error), delay=LOGIN_RETRY_S) from None
         return given.for_watches()
 
     kopf.on.login(registry=registry)(log_in)

@@ -61,8 +61,8 @@ MUTANTS: Final = (
     ),
     Mutant(
         "running pods are remade without a leader",
-        quorum._does_not_run,
-        "if pod.is_ready or pod.identity is not None or situation.loses_its_volume(pod):\n"
+        quorum._is_not_running,
+        "if pod.is_ready or pod.identity is not None or situation.is_claim_deleting(pod):\n"
         "        return False",
         "return True",
         "upgrade 3",
@@ -79,7 +79,7 @@ MUTANTS: Final = (
     Mutant(
         "a voter is removed without one to spare",
         safety_checks.may_remove,
-        "is_missed and len(fit) >= quorum_of(len(remaining))",
+        "can_be_spared and len(fit) >= quorum_of(len(remaining))",
         "True",
         "3 to 1",
         "3:",
@@ -87,7 +87,7 @@ MUTANTS: Final = (
     Mutant(
         "what is wrong does not matter",
         safety_checks.obstacle,
-        "if not (is_own or is_the_victims or is_helped):",
+        "if not (is_own or concerns_target or is_fixed_by_operation):",
         "if False:",
         "3 to 5",
         "4:",
@@ -95,7 +95,7 @@ MUTANTS: Final = (
     Mutant(
         "claims go at first sight",
         deletion._delete_claims,
-        "situation.now_s >= recorded.started_s + LOOKS_APART_S",
+        "situation.now_s >= recorded.started_s + RECHECK_DELAY_S",
         "True",
         "delete with the data",
         "5:",
@@ -159,8 +159,8 @@ MUTANTS: Final = (
     Mutant(
         "the claim of a removed member is not marked",
         scale_down.release_the_last_pod,
-        "_stamp(name, pod, situation) or _one_pod_less(name, found)",
-        "_one_pod_less(name, found)",
+        "_mark_claim_retired(name, pod, situation) or _scale_down_by_one(name, found)",
+        "_scale_down_by_one(name, found)",
         "3 to 1",
         "the claim of a removed member is not stamped",
     ),
@@ -183,7 +183,7 @@ MUTANTS: Final = (
     Mutant(
         "whoever leads at the moment of the restart",
         upgrade._delete,
-        'unless_leader=member.id if member is not None and not is_announced else ""',
+        'unless_leader=member.id if member is not None and not is_planned_downtime else ""',
         'unless_leader=""',
         "upgrade 3",
         "a voter is restarted whoever leads by then",
@@ -198,14 +198,14 @@ MUTANTS: Final = (
         also=(
             Edit(
                 safety_checks.obstacle,
-                "if not (is_own or is_the_victims or is_helped):",
+                "if not (is_own or concerns_target or is_fixed_by_operation):",
                 "if False:",
             ),
         ),
     ),
     Mutant(
         "an unheard voter gets a template that is failing",
-        repair._may_be_remade,
+        repair._may_recreate,
         "return unsettled_pod(situation) is None",
         "return True",
         "upgrade 5 to a bad image, set back",
@@ -214,15 +214,15 @@ MUTANTS: Final = (
     Mutant(
         "who is on duty again counts as lost",
         situation.Situation.is_lost,
-        "is_there = member.id in self.pods_by_member_id or self.is_leader(member)",
-        "is_there = False",
+        "is_present = member.id in self.pods_by_member_id or self.is_leader(member)",
+        "is_present = False",
         "a disk lost and found",
         "stuck",
     ),
     Mutant(
         "all lost members are replaced at once",
         repair._replace,
-        "if is_another_under_way:",
+        "if is_other_replacement_running:",
         "if False:",
         "two disks of five lost",
         "1: two members are replaced at once",
@@ -254,7 +254,7 @@ MUTANTS: Final = (
     Mutant(
         "an order takes the new volume as well",
         volume_replacement.replace_as_ordered,
-        "situation.has_left_its_volume(member) or ",
+        "situation.is_volume_replaced(member) or ",
         "",
         "replace, blind",
         "5: a volume is given up without",
@@ -269,7 +269,7 @@ MUTANTS: Final = (
     ),
     Mutant(
         "a voter stops by an order, whoever is sick",
-        safety_checks.why_not_stopped,
+        safety_checks.stop_blocker,
         "if not may_restart(situation, voter):",
         "if False:",
         "a fence, lifted",
@@ -293,7 +293,7 @@ MUTANTS: Final = (
     ),
     Mutant(
         "the old cluster is not waited for",
-        recovery._end_pods,
+        recovery._delete_pods,
         "if pods or found is not None",
         "if False",
         "a quorum lost",

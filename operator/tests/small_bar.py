@@ -77,10 +77,10 @@ class Scene:
         self.actor = StepExecutor(kube, self.observer, SURROUNDINGS, utc_now=utc_now)
 
     async def look(self) -> Observation:
-        return await self.observer.look(self.cluster, CLUSTER_ID)
+        return await self.observer.observe(self.cluster, CLUSTER_ID)
 
     async def take(self, step: Step, look: Observation | None = None) -> None:
-        await self.actor.take(step, self.cluster, look or await self.look(), CLUSTER_ID)
+        await self.actor.execute(step, self.cluster, look or await self.look(), CLUSTER_ID)
 
     def want(self, **spec: Any) -> BarCluster:
         """Changes the spec."""

@@ -11,7 +11,7 @@ import yaml
 
 from bitebyte_e2e.k8s.recommended import BACKED_UP, BACKUPS, GUIDE, NEEDS_STORAGE, guide_commands
 from bitebyte_e2e.walkthrough import blocks, commands
-from bitebyte_operator.decide.conditions import REASON_OF_OPERATION
+from bitebyte_operator.decide.conditions import OPERATION_REASONS
 from bitebyte_operator.model.status import CONDITION_TYPES
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -29,7 +29,7 @@ need storage that is not in the cluster."""
 
 def reasons_in_the_code() -> set[str]:
     """Returns the reasons in `ConditionState(status, reason, ..)` and in `reason=` arguments."""
-    found = set(REASON_OF_OPERATION.values())
+    found = set(OPERATION_REASONS.values())
     for path in DECIDE.glob("*.py"):
         for node in ast.walk(ast.parse(path.read_text())):
             if isinstance(node, ast.Call):

@@ -83,7 +83,7 @@ def test_nothing_is_allowed_by_a_wildcard_and_nobody_is_made_mightier() -> None:
 def test_what_it_gives_to_pods_it_holds_itself() -> None:
     """Else the API server refuses the pods' Role: there is no `escalate`."""
     surroundings = OperatorEnvironment(operator_namespace="default")
-    objects = owned_objects(a_cluster(), cluster_id="1", replicas=3, surroundings=surroundings)
+    objects = owned_objects(a_cluster(), cluster_id="1", replicas=3, environment=surroundings)
     [role] = [item for item in objects if item["kind"] == "Role"]
     for rule in role["rules"]:
         assert rule["resourceNames"] == ["bar-leader"]

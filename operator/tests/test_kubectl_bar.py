@@ -10,7 +10,7 @@ import pytest
 
 from bitebyte_kubectl import admin_requests
 from bitebyte_kubectl.advice import ADVICE, HEALTHY_REASONS
-from bitebyte_kubectl.cluster import ClusterState, read_bar
+from bitebyte_kubectl.cluster import ClusterState, parse_cluster_state
 from bitebyte_kubectl.explain import explanation
 from bitebyte_kubectl.kubectl import Failure, Kubectl
 from bitebyte_kubectl.main import run
@@ -18,7 +18,7 @@ from bitebyte_kubectl.operator_liveness import OperatorLiveness
 from bitebyte_kubectl.submission import progress_of
 from bitebyte_kubectl.support_bundle import redacted
 from bitebyte_operator import decide
-from bitebyte_operator.decide.conditions import REASON_OF_OPERATION
+from bitebyte_operator.decide.conditions import OPERATION_REASONS
 from bitebyte_operator.decide.diagnosis import NOT_RUNNING_REASONS
 from bitebyte_operator.model.admin_requests import FENCE, REPLACE
 
@@ -27,7 +27,7 @@ NO_REASONS = {
     *("True", "False", "Unknown", "Leader", "Voter", "Learner", "Leaving"),
     *("ForeignDatabase", "Retain", "StatefulSet", "Unreachable"),
     *("DriftCorrected", "Ingress", "NetworkPolicy", "Secret", "Warning"),
-    *REASON_OF_OPERATION,
+    *OPERATION_REASONS,
     *NOT_RUNNING_REASONS,
 }
 """The other words of `decide` that look like one."""
@@ -53,7 +53,7 @@ def bar_with(
             **status,
         },
     }
-    return read_bar(Kubectl(("--context=far away",)), manifest)
+    return parse_cluster_state(Kubectl(("--context=far away",)), manifest)
 
 
 def test_every_reason_of_the_operator_has_an_answer_and_every_answer_a_reason() -> None:

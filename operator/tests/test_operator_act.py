@@ -30,7 +30,7 @@ from bitebyte_operator.model import (
     Wait,
     WithdrawLearner,
 )
-from bitebyte_operator.observe import FULL_LOOK_S
+from bitebyte_operator.observe import DRIFT_CHECK_S
 from bitebyte_operator.resources import Manifest
 
 
@@ -112,13 +112,13 @@ def test_what_was_refused_is_tried_again_now_and_then_until_it_is_taken(
 
     async def scene(scene: Scene) -> None:
         scene.server.before = refusing(path)
-        await work(scene, 3 * FULL_LOOK_S)
+        await work(scene, 3 * DRIFT_CHECK_S)
         (told, *_) = (await scene.look()).observed.objects_in_the_way
         assert told.startswith(f"The API server rejected {kind} {name}: ")
         tries = [asked for _, asked in scene.server.writes if asked.endswith(path)]
         assert len(tries) <= 3 * (5 if kind == "Secret" else 1), "there are five Secrets"
         scene.server.before = lambda method, path: None
-        await work(scene, FULL_LOOK_S + 15)
+        await work(scene, DRIFT_CHECK_S + 15)
         there(scene, kind, name)
         assert (await scene.look()).observed.objects_in_the_way == ()
 
@@ -152,7 +152,7 @@ def test_what_is_refused_stays_told_while_it_is_tried_again() -> None:
         await work(scene, 10)
         told = (await scene.look()).observed.objects_in_the_way
         assert len(told) == 1
-        scene.clock_s += FULL_LOOK_S
+        scene.clock_s += DRIFT_CHECK_S
         again = (await scene.look()).observed
         assert again.objects_that_differ == (ObjectRef("Service", "night-owl-read"),)
         assert again.objects_in_the_way == told
@@ -168,7 +168,7 @@ def test_a_refused_stateful_set_does_not_change_the_status_to_and_fro() -> None:
         scene.server.before = refusing("statefulsets/night-owl")
         scene.want(image="bar:refused")
         status, phases = remembered(), list[str]()
-        while scene.clock_s < 3 * FULL_LOOK_S:
+        while scene.clock_s < 3 * DRIFT_CHECK_S:
             look = await scene.look()
             decision = decide(scene.cluster, look.observed, status, scene.clock_s, FRESH_ID)
             if decision.status != status:

@@ -21,7 +21,7 @@ from bitebyte_operator.admin_client import (
 from bitebyte_operator.certificates import (
     Credential,
     client_context,
-    is_leaf_good,
+    is_leaf_valid,
     make_authority,
     make_leaf,
 )
@@ -155,7 +155,7 @@ def test_a_leaf_is_renewed_when_it_is_old_of_another_or_lacks_a_name(
 
     def is_good(names: list[str], days: int, of: Credential = begun) -> bool:
         later = NOW + datetime.timedelta(days=days)
-        return is_leaf_good(leaf, of.certificate_pem, names, later)
+        return is_leaf_valid(leaf, of.certificate_pem, names, later)
 
     assert is_good([ANY_DNS], 300)
     assert not is_good([ANY_DNS], 310)

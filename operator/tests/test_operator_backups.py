@@ -13,9 +13,9 @@ from structlog.testing import capture_logs
 from test_operator_schema import DEFINITION, fields_of, properties_of
 
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_operator.backups.progress import next_status, whom_to_ask
+from bitebyte_operator.backups.progress import member_to_poll, next_status
 from bitebyte_operator.backups.runner import BackupRunner
-from bitebyte_operator.backups.schedules import after_refusal, is_at_rest, plan
+from bitebyte_operator.backups.schedules import after_refusal, is_idle, plan
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.model.backups import (
     BackupResponse,
@@ -45,7 +45,7 @@ def lived(
     backup, asked = BarBackup(replace(WHO, name=name), BarBackupSpec("owl")), dict[str, None]()
     for second in range(0, for_s, 5):
         now, answer = NOW + timedelta(seconds=second), None
-        if member := whom_to_ask(backup, bar, now):
+        if member := member_to_poll(backup, bar, now):
             asked[member], answer = None, BackupResponse(state, "no room", id="ID")
         backup = replace(backup, status=next_status(backup, bar, answer, now))
     return backup, list(asked)
@@ -95,8 +95,8 @@ def test_a_new_schedule_rests_until_its_first_time() -> None:
     first = plan(scheduled(), BAR, [], NOW)
     schedule, due = replace(scheduled(), status=first.status), NOW.replace(hour=1, minute=0)
     assert first.create is None
-    assert is_at_rest(schedule, due - timedelta(seconds=1))
-    assert not is_at_rest(schedule, due)
+    assert is_idle(schedule, due - timedelta(seconds=1))
+    assert not is_idle(schedule, due)
     assert plan(schedule, BAR, [], due).create == "s-20270101-0100"
 
 
@@ -116,7 +116,7 @@ def test_a_time_stays_due_while_it_cannot_be_served() -> None:
         after_refusal(schedule, plan(schedule, BAR, [], now), "quota", now),
     ):
         assert held.create is None
-        assert not is_at_rest(replace(schedule, status=held.status), now)
+        assert not is_idle(replace(schedule, status=held.status), now)
         assert plan(replace(schedule, status=held.status), BAR, [], now).create
 
 

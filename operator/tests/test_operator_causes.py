@@ -34,7 +34,7 @@ from bitebyte_operator.decide.crashes import MEMORY_LIMITS
 from bitebyte_operator.kube import path_of
 from bitebyte_operator.model import OrphanPods, Pod
 from bitebyte_operator.model.quantities import GIB
-from bitebyte_operator.observe import FULL_LOOK_S
+from bitebyte_operator.observe import DRIFT_CHECK_S
 from bitebyte_operator.resources.pod import NODE_RESOURCES, POSTGRES_RESOURCES
 from bitebyte_operator.timestamps import to_text
 
@@ -107,7 +107,7 @@ def test_deleted_and_edited_objects_are_drift_but_the_operators_own_changes_are_
         assert found is not None
         await scene.take(OrphanPods(found.uid, found.resource_version))
         scene.want(ingress={"host": "bar.example.com"}, networkPolicy={"egressPorts": [25]})
-        scene.clock_s += FULL_LOOK_S
+        scene.clock_s += DRIFT_CHECK_S
 
         drift = decided(observed=(await scene.look()).observed).drift
         assert correction_event(drift).message == (
@@ -152,6 +152,6 @@ def test_going_back_to_the_real_size_ends_a_failed_expansion(requested_bytes: in
 
 def test_a_cluster_from_helm_is_not_told_to_patch_its_size() -> None:
     from_helm = replace(bar(), helm_release="owl")
-    assert remedies.ask_for_size(from_helm, "2Gi") == (
+    assert remedies.resize_volumes(from_helm, "2Gi") == (
         "set storage.size=2Gi in the values of Helm release owl, and upgrade it."
     )

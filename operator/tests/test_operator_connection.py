@@ -20,7 +20,7 @@ from bitebyte_operator.connection import (
     NoConnection,
     exec_plugin,
 )
-from bitebyte_operator.connection.login import AHEAD_S, FILES_S_MAX
+from bitebyte_operator.connection.login import FILES_S_MAX, RENEW_BEFORE_S
 
 VERSION = "client.authentication.k8s.io/v1"
 SECRET = "not-for-the-log"
@@ -167,7 +167,7 @@ class Cloud:
         )
 
 
-@pytest.mark.parametrize(("lasts_s", "due_s"), [(900, 900 - AHEAD_S), (None, FILES_S_MAX)])
+@pytest.mark.parametrize(("lasts_s", "due_s"), [(900, 900 - RENEW_BEFORE_S), (None, FILES_S_MAX)])
 def test_a_credential_is_renewed_early_and_nobody_waits(lasts_s: int | None, due_s: float) -> None:
     async def scene() -> None:
         cloud = Cloud(lasts_s, is_plugin=lasts_s is not None)

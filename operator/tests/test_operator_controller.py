@@ -51,9 +51,9 @@ class Scene:
                 events=EventPoster(self.kube, instance="operator-1", now_s=lambda: 1_800_000_000),
                 metrics=self.metrics,
                 tracer=Tracer(export),
-                surroundings=OperatorEnvironment(operator_namespace="operators"),
+                environment=OperatorEnvironment(operator_namespace="operators"),
                 may_act=lambda: self.may_act,
-                chance=random.Random(1),
+                rng=random.Random(1),
             )
         )
 

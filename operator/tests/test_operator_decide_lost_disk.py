@@ -149,7 +149,7 @@ def test_a_volume_with_data_of_another_cluster_is_named() -> None:
     decision = decided(bar(), look(pods, VOTERS))
     assert isinstance(decision.step, Wait)
     assert "belongs to cluster 13" in message(decision, "Degraded")
-    assert remedies.give_a_new_volume(bar(), 2) in message(decision, "Degraded")
+    assert remedies.recreate_volume(bar(), 2) in message(decision, "Degraded")
 
 
 def waits_to_be_added(ordinal: int) -> Pod:
@@ -180,7 +180,7 @@ def test_a_bar_of_one_that_lost_its_volume_is_told_plainly_that_nothing_heals_it
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Available"] == ("False", "QuorumLost")
     assert "automatic repair is not possible" in message(decision, "Available")
-    assert remedies.begin_anew(bar()) in message(decision, "Available")
+    assert remedies.delete_cluster_and_data(bar()) in message(decision, "Available")
 
 
 def test_a_successor_that_is_not_in_the_record_yet_is_not_lost() -> None:
@@ -205,7 +205,7 @@ def test_a_successor_that_is_not_in_the_record_yet_is_not_lost() -> None:
 def test_a_volume_on_a_dead_machine_is_told_with_what_to_type(stranded: Pod) -> None:
     decision = decided(bar(), look([pod(0), pod(1), stranded], VOTERS))
     assert isinstance(decision.step, Wait)
-    assert remedies.give_a_new_volume(bar(), 2) in message(decision, "Degraded")
+    assert remedies.recreate_volume(bar(), 2) in message(decision, "Degraded")
 
 
 def test_a_pod_that_is_merely_restarting_costs_nobody_a_volume() -> None:
@@ -223,7 +223,7 @@ def test_the_only_copy_is_not_restarted_away_and_may_be_copied() -> None:
     assert isinstance(decision.step, Wait)
     assert reasons(decision)["Degraded"] == ("True", "VolumeDeleted")
     assert reasons(decision)["Progressing"] == ("False", "UpgradeRefused")
-    assert remedies.copy_to_more_members(bar()) in message(decision, "Degraded")
+    assert remedies.scale_up(bar()) in message(decision, "Degraded")
     assert isinstance(decided(bar(3), outdated, remembered(voters=1)).step, SetReplicas)
     silent = look([pod(0, new=False, ready=False)], NO_LEADER, claims=claims)
     assert isinstance(decided(bar(1), silent, remembered(voters=1)).step, Wait)
@@ -233,7 +233,7 @@ def test_a_deleted_volume_is_told_before_its_pod_stops() -> None:
     claims = [claim(0), claim(1, is_deleting=True), claim(2)]
     decision = decided(bar(), look(claims=claims))
     assert isinstance(decision.step, Wait)
-    assert remedies.give_a_new_volume(bar(), 1) in message(decision, "Degraded")
+    assert remedies.recreate_volume(bar(), 1) in message(decision, "Degraded")
 
 
 def test_repair_comes_before_an_upgrade_and_before_more_members() -> None:

@@ -92,7 +92,7 @@ def test_a_repair_waits_while_another_member_is_behind_and_says_so():
 def test_an_order_that_cannot_be_read_is_named_with_the_way_back(order):
     found = decided(ordered(**{order: "x" * 100_000}))
     assert isinstance(found.step, Wait)
-    assert message(found, "Ready").endswith(remedies.withdraw(bar(), f"bitebyte.io/{order}"))
+    assert message(found, "Ready").endswith(remedies.cancel_request(bar(), f"bitebyte.io/{order}"))
 
 
 def filled(*, disk_gib, free_gib, asked_gib=10, given_gib=10):

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from bitebyte_operator.drift import is_as_wanted, stamped
+from bitebyte_operator.drift import matches_desired, with_digest
 
-WANTED = stamped(
+WANTED = with_digest(
     {
         "kind": "Service",
         "metadata": {"name": "bar", "labels": {"a": "b"}},
@@ -34,7 +34,7 @@ def as_stored(**spec: Any) -> dict[str, Any]:
 
 
 def test_defaults_and_other_peoples_fields_do_not_count() -> None:
-    assert is_as_wanted(WANTED, as_stored())
+    assert matches_desired(WANTED, as_stored())
 
 
 @pytest.mark.parametrize(
@@ -49,33 +49,33 @@ def test_defaults_and_other_peoples_fields_do_not_count() -> None:
     ],
 )
 def test_a_field_of_ours_that_was_changed_counts(spec: dict[str, Any]) -> None:
-    assert not is_as_wanted(WANTED, as_stored(**spec))
+    assert not matches_desired(WANTED, as_stored(**spec))
 
 
 def test_a_named_element_that_somebody_adds_does_not_count() -> None:
     ports = [{"name": "metrics", "port": 9}, {"name": "http", "port": 80}]
-    assert is_as_wanted(WANTED, as_stored(ports=ports))
+    assert matches_desired(WANTED, as_stored(ports=ports))
 
 
 def test_a_field_that_is_no_longer_asked_for_counts() -> None:
     fewer = {key: value for key, value in WANTED["spec"].items() if key != "list"}
     metadata = {"name": "bar", "labels": {"a": "b"}}
-    now_wanted = stamped({"kind": "Service", "metadata": metadata, "spec": fewer})
+    now_wanted = with_digest({"kind": "Service", "metadata": metadata, "spec": fewer})
 
-    assert not is_as_wanted(now_wanted, as_stored())
+    assert not matches_desired(now_wanted, as_stored())
 
 
 def test_the_count_of_pods_does_not_count() -> None:
     metadata = {"name": "bar"}
-    three = stamped({"kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 3}})
-    five = stamped({"kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 5}})
+    three = with_digest({"kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 3}})
+    five = with_digest({"kind": "StatefulSet", "metadata": metadata, "spec": {"replicas": 5}})
 
-    assert is_as_wanted(three, five)
+    assert matches_desired(three, five)
 
 
 def is_same_amount(wanted: str | int, stored: str) -> bool:
-    asked = stamped({"kind": "Pod", "metadata": {}, "spec": {"limits": {"any": wanted}}})
-    return is_as_wanted(asked, asked | {"spec": {"limits": {"any": stored}}})
+    asked = with_digest({"kind": "Pod", "metadata": {}, "spec": {"limits": {"any": wanted}}})
+    return matches_desired(asked, asked | {"spec": {"limits": {"any": stored}}})
 
 
 def test_a_fraction_is_the_thousandths_that_the_api_server_makes_of_it() -> None:

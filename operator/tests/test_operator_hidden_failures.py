@@ -26,7 +26,7 @@ from test_kubectl_bar import ALIVE, bar_with
 from test_operator_observe import settle
 
 from bitebyte_kubectl.explain import explanation
-from bitebyte_kubectl.status_tables import status_screen
+from bitebyte_kubectl.status_tables import format_status
 from bitebyte_operator.metrics import Metrics
 from bitebyte_operator.model import BarCluster, Decision, DeletePod, MembershipUnknown, Pod, Wait
 from bitebyte_operator.model.admin_requests import AdminRequests
@@ -51,7 +51,7 @@ def warnings_of(decision: Decision) -> list[str]:
 
 def screens(cluster: BarCluster, decision: Decision) -> tuple[str, str]:
     shown = replace(bar_with(), cluster=cluster, status=decision.status)
-    return " ".join(status_screen(shown, ALIVE).split()), explanation(shown, ALIVE, None)
+    return " ".join(format_status(shown, ALIVE).split()), explanation(shown, ALIVE, None)
 
 
 # Backups
@@ -197,7 +197,7 @@ def test_an_operator_cut_off_with_one_member_does_not_report_an_outage() -> None
     assert "Accepting orders: unknown (NodesUnreachable) Leader: unknown" in status
     assert explained.startswith("The operator cannot see the members of night-owl.")
     metrics = Metrics()
-    metrics.tell(bar(), seen, decision.status, NOW_S)
+    metrics.record(bar(), seen, decision.status, NOW_S)
     lines = metrics.exposition()[0].decode().splitlines()
     for part, value in (('condition="Available"', "-1.0"), ("fault_tolerance{", "NaN")):
         assert [line.split()[-1] for line in lines if part in line] == [value]

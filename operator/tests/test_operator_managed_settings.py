@@ -15,7 +15,7 @@ SPEC = {"mail": MAIL, "ingress": {"host": "bar.example.com"}, "policies": {"barO
 
 def objects(spec: Manifest) -> dict[str, Manifest]:
     surroundings = OperatorEnvironment(operator_namespace="operators")
-    built = owned_objects(bar(**spec), cluster_id="1", replicas=3, surroundings=surroundings)
+    built = owned_objects(bar(**spec), cluster_id="1", replicas=3, environment=surroundings)
     return {one["kind"]: one for one in built}
 
 

@@ -33,10 +33,10 @@ def told(cluster: BarCluster, seen: Observed) -> Metrics:
     """After one pass that went through."""
     metrics = Metrics()
     metrics.begin(KEY)
-    metrics.begin_pass(KEY, NOW_S)
-    metrics.tell_read(cluster, remembered(), watch_lag_s=0)
-    metrics.tell(cluster, seen, settled(cluster, seen).status, NOW_S)
-    metrics.end_pass(KEY, Outcome.SUCCESS, 0.2)
+    metrics.begin_reconcile(KEY, NOW_S)
+    metrics.record_read(cluster, remembered(), watch_lag_s=0)
+    metrics.record(cluster, seen, settled(cluster, seen).status, NOW_S)
+    metrics.end_reconcile(KEY, Outcome.SUCCESS, 0.2)
     return metrics
 
 
@@ -52,7 +52,7 @@ def test_names_and_labels_follow_the_rules_of_prometheus():
         assert metric.help.endswith("."), metric.name
         assert bool(metric.buckets) == (metric.kind is Kind.HISTOGRAM)
         assert not ADDED_BY_PROMETHEUS & set(metric.label_names), metric.name
-        own = metric.labels[len(BARCLUSTER) :] if metric.is_of_barcluster else metric.labels
+        own = metric.labels[len(BARCLUSTER) :] if metric.is_per_cluster else metric.labels
         assert all(label.values for label in own), metric.name
 
 
@@ -104,19 +104,19 @@ def test_an_upgrade_shows_until_the_last_pod_has_the_new_template():
 def test_a_spec_that_the_status_does_not_know_yet_shows_until_a_pass_went_through():
     metrics = Metrics()
     cluster = bar(generation=9)
-    metrics.tell_read(cluster, remembered(), watch_lag_s=70)
+    metrics.record_read(cluster, remembered(), watch_lag_s=70)
     assert series_of(metrics, "bitebyte_barcluster_generation_lag") == {"": 2}
     assert series_of(metrics, "bitebyte_operator_watch_lag_seconds") == {"": 70}
-    metrics.tell(cluster, look(), decided(cluster).status, NOW_S)
+    metrics.record(cluster, look(), decided(cluster).status, NOW_S)
     assert series_of(metrics, "bitebyte_barcluster_generation_lag") == {"": 0}
 
 
 def test_a_pass_that_never_ends_shows_and_one_that_has_ended_does_not():
     start = "bitebyte_operator_reconcile_start_timestamp_seconds"
     metrics = Metrics()
-    metrics.begin_pass(KEY, NOW_S)
+    metrics.begin_reconcile(KEY, NOW_S)
     assert series_of(metrics, start) == {"": NOW_S}
-    metrics.end_pass(KEY, Outcome.BUG, 0.2)
+    metrics.end_reconcile(KEY, Outcome.BUG, 0.2)
     assert series_of(metrics, start) == {}
     assert series_of(metrics, "bitebyte_operator_reconciles_total")["bug"] == 1
 
@@ -129,10 +129,10 @@ def test_the_time_that_a_bar_was_not_as_wanted_is_counted_when_it_is_again():
     seen = look([pod(0), pod(1), pod(2, ready=False)])
     broken = decided(observed=seen, status=fine, now_s=NOW_S).status
     mended = decided(status=broken, now_s=NOW_S + 40).status
-    metrics.tell_change(broken, broken, NOW_S + 20)
+    metrics.record_change(broken, broken, NOW_S + 20)
     assert series_of(metrics, count) == {"": 0}
-    metrics.tell_change(broken, mended, NOW_S + 40)
-    metrics.tell_change(mended, mended, NOW_S + 60)
+    metrics.record_change(broken, mended, NOW_S + 40)
+    metrics.record_change(mended, mended, NOW_S + 60)
     assert series_of(metrics, count) == {"": 1}
     assert series_of(metrics, total) == {"": 40}
 
@@ -145,10 +145,10 @@ def test_a_bar_that_no_pass_ever_gets_through_with_has_what_alerts_ask_for():
     began_s = series_of(metrics, last_success)[""]
     assert before_s <= began_s <= time.time()
     for number in range(3):
-        metrics.begin_pass(KEY, NOW_S + number)
+        metrics.begin_reconcile(KEY, NOW_S + number)
         # The status is written before the step that fails.
-        metrics.tell_read(bar(), remembered(), watch_lag_s=0)
-        metrics.end_pass(KEY, Outcome.ERROR, 0.2)
+        metrics.record_read(bar(), remembered(), watch_lag_s=0)
+        metrics.end_reconcile(KEY, Outcome.ERROR, 0.2)
     assert series_of(metrics, last_success) == {"": began_s}
     assert series_of(metrics, "bitebyte_barcluster_condition")["Ready"] == 0
 

@@ -2,9 +2,9 @@
 
 from small_bar import CLUSTER_ID, SURROUNDINGS, Scene, play
 
-from bitebyte_operator.drift import stamped
+from bitebyte_operator.drift import with_digest
 from bitebyte_operator.model import ApplyObjects, ConfirmedMembers, MembershipUnknown, ObjectRef
-from bitebyte_operator.observe import FULL_LOOK_S
+from bitebyte_operator.observe import DRIFT_CHECK_S
 from bitebyte_operator.resources import owned_objects
 
 
@@ -12,10 +12,10 @@ async def settle(scene: Scene, pods: int = 3) -> None:
     """Objects, pods and members as they are wanted."""
     await scene.make_secrets()
     wanted = owned_objects(
-        scene.cluster, cluster_id=CLUSTER_ID, replicas=pods, surroundings=SURROUNDINGS
+        scene.cluster, cluster_id=CLUSTER_ID, replicas=pods, environment=SURROUNDINGS
     )
     for manifest in wanted:
-        await scene.kube.apply(stamped(manifest))
+        await scene.kube.apply(with_digest(manifest))
     for ordinal in range(pods):
         scene.run_pod(ordinal)
     look = await scene.look()
@@ -130,7 +130,7 @@ def test_what_no_watch_tells_of_is_found_after_a_while() -> None:
         await settle(scene)
         del scene.server.objects["api/v1/namespaces/bars/secrets/night-owl-peer-tls"]
         assert (await scene.look()).observed.objects_that_differ == ()
-        scene.clock_s += FULL_LOOK_S
+        scene.clock_s += DRIFT_CHECK_S
         found = (await scene.look()).observed.objects_that_differ
         assert names(found) == {"Secret night-owl-peer-tls"}
 
@@ -175,7 +175,7 @@ def test_a_secret_in_the_way_is_told_and_when_it_has_gone_that_is_seen_soon() ->
 
     async def scene(scene: Scene) -> None:
         await settle(scene, pods=1)
-        scene.clock_s += FULL_LOOK_S
+        scene.clock_s += DRIFT_CHECK_S
         for name in ("night-owl-operator-tls", "night-owl-admin-tls"):
             found = scene.server.get("Secret", "bars", name)
             assert found is not None

@@ -21,7 +21,7 @@ from test_kubectl_bar import ALIVE, bar_with
 
 from bitebyte_kubectl.advice import ADVICE
 from bitebyte_kubectl.explain import explanation
-from bitebyte_kubectl.status_tables import status_screen
+from bitebyte_kubectl.status_tables import format_status
 from bitebyte_operator.model import ReleaseClaim
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.resources.naming import KEPT_FOR
@@ -49,7 +49,7 @@ def test_a_replacement_sees_the_volume_of_a_member_without_a_pod(is_released: bo
         seen = look(
             pods(2), [voter(0), voter(1), voter(2, healthy=False)], claims=claims, replicas=3
         )
-        found = decided(ordered, await scene.observer.volumes.look_closer(ordered, seen))
+        found = decided(ordered, await scene.observer.volumes.inspect(ordered, seen))
         told = " ".join(one.message for one in found.status.conditions)
         assert "permission" not in told
         assert "--force" not in told
@@ -68,7 +68,7 @@ def test_with_two_empty_volumes_no_repair_is_promised() -> None:
     )
     assert message(found, "Progressing") == "Repairing is suspended until quorum is restored."
     shown = replace(bar_with(), status=found.status)
-    explained, screen = explanation(shown, ALIVE, None), status_screen(shown, ALIVE)
+    explained, screen = explanation(shown, ALIVE, None), format_status(shown, ALIVE)
     assert "is NOT accepting orders" in explained
     assert "night-owl-1 (it restarted with an empty volume)" in explained
     assert "kubectl bar recover owl" in explained

@@ -6,9 +6,9 @@ from small_bar import Scene, play, utc_now
 from test_operator_controller import BAR, KEY
 
 from bitebyte_operator.backups.runner import BackupRunner
-from bitebyte_operator.decide.operator_conflict import FORGOTTEN_AFTER_S, question
+from bitebyte_operator.decide.operator_conflict import EXPIRES_AFTER_S, challenge_condition
 from bitebyte_operator.events import EventPoster
-from bitebyte_operator.ownership import ASK_EVERY_S, OWNER, TAKE_OVER_S, Ownership
+from bitebyte_operator.ownership import CHALLENGE_EVERY_S, OWNER, TAKE_OVER_S, Ownership
 from bitebyte_operator.parsing import read_cluster
 from bitebyte_operator.resources import Manifest, OperatorEnvironment, owned_objects
 from bitebyte_operator.status import read_status, status_patch
@@ -39,11 +39,11 @@ def stored(scene: Scene) -> Manifest:
 
 def test_the_owner_answers_stays_ready_and_forgets_an_operator_that_stops_asking() -> None:
     before = remembered()
-    asked = question(bar(), "a/first", "b/second", NOW_S)
+    asked = challenge_condition(bar(), "a/first", "b/second", NOW_S)
     found = decided(status=replace(before, conditions=(*before.conditions, asked)))
     assert reasons(found)["OperatorConflict"] == ("True", "SecondOperator")
     assert reasons(found)["Ready"] == ("True", "AllReady")
-    later = decided(status=found.status, now_s=NOW_S + FORGOTTEN_AFTER_S)
+    later = decided(status=found.status, now_s=NOW_S + EXPIRES_AFTER_S)
     assert "OperatorConflict" not in reasons(later)
 
 
@@ -57,7 +57,7 @@ def test_a_second_operator_takes_over_only_from_a_silent_owner() -> None:
         answered = decided(status=read_status(stored(scene))).status
         await scene.kube.apply_status(status_patch(read_cluster(stored(scene)), answered))
 
-        scene.clock_s += ASK_EVERY_S
+        scene.clock_s += CHALLENGE_EVERY_S
         assert not await second.owns()
         assert not await second.owns()
         scene.clock_s += TAKE_OVER_S
@@ -73,7 +73,7 @@ def test_the_operator_of_an_older_release_keeps_its_cluster_and_its_backups() ->
         cluster = read_cluster(scene.server.put(BAR))
         upgraded, other = Operator(scene, "a"), Operator(scene, "b")
         for one in owned_objects(
-            cluster, cluster_id="1", replicas=1, surroundings=upgraded.surroundings
+            cluster, cluster_id="1", replicas=1, environment=upgraded.surroundings
         ):
             scene.server.put(one)
         assert not await other.owns()
@@ -82,7 +82,7 @@ def test_the_operator_of_an_older_release_keeps_its_cluster_and_its_backups() ->
         backups = BackupRunner(scene.kube, other.events, utc_now, other.surroundings)
         metadata = {"namespace": "bars", "name": "now", "creationTimestamp": "2026-01-01T00:00:00Z"}
         backup = {"kind": "BarBackup", "metadata": metadata, "spec": {"cluster": "night-owl"}}
-        await backups.serve_backup(scene.server.put(backup))
+        await backups.reconcile_backup(scene.server.put(backup))
         assert scene.server.writes == []
 
         assert await upgraded.owns()

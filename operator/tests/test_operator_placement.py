@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from bitebyte_kubectl.cluster import ClusterState
 from bitebyte_kubectl.kubectl import Kubectl
 from bitebyte_kubectl.operator_liveness import OperatorLiveness
-from bitebyte_kubectl.status_tables import status_screen
+from bitebyte_kubectl.status_tables import format_status
 from bitebyte_operator.model import Observed
 from bitebyte_operator.parsing import read_pod
 
@@ -64,7 +64,7 @@ def test_a_pods_own_label_gives_its_zone() -> None:
 
 def test_kubectl_bar_shows_tolerance_zones_and_the_warning() -> None:
     status = decided(observed=placed("aba", "xyx")).status
-    screen = status_screen(
+    screen = format_status(
         ClusterState(Kubectl(), {}, bar(), status), OperatorLiveness("bars", True, "running")
     )
     assert "1 member, 0 machines, 0 zones" in screen

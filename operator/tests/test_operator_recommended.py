@@ -28,7 +28,7 @@ from bitebyte_operator.decide import remedies
 
 
 def test_every_command_of_a_page_is_typed_by_a_test() -> None:
-    new_volume = remedies.give_a_new_volume(msgspec.structs.replace(bar(), namespace="bar"), 2)
+    new_volume = remedies.recreate_volume(msgspec.structs.replace(bar(), namespace="bar"), 2)
     single = {*WITH_THE_PLUGIN, *ON_A_CLUSTER, *WITHOUT_AN_OPERATOR, *BACKED_UP, *NEEDS_STORAGE}
     single |= {REPLACE_TRIAL_CERTIFICATE, *IN_A_POD, *SHOW_ADDRESSES, RESET_PASSWORD}
     typed = {*walked(), *single, GIVE_SEALING_KEYS, KEPT_VOLUMES, new_volume}

@@ -26,7 +26,7 @@ from test_kubectl_bar import ALIVE, bar_with
 from test_operator_observe import names, settle
 from test_operator_schema import DEFINITION, Schema, properties_of
 
-from bitebyte_kubectl.status_tables import status_screen
+from bitebyte_kubectl.status_tables import format_status
 from bitebyte_operator.model import Observed, ReleaseClaim, ReplaceMember, SetReplicas, Volume, Wait
 from bitebyte_operator.model.admin_requests import AdminRequests
 from bitebyte_operator.model.observed import MissingReference
@@ -179,7 +179,7 @@ def test_an_unreadable_reference_is_listed_as_unchecked_and_blocks_nothing() -> 
         seen = replace(look(), unchecked_references=observed.unchecked_references)
         decision = decided(cluster, seen)
         assert reasons(decision)["Ready"] == ("True", "AllReady")
-        screen = status_screen(replace(bar_with(), status=decision.status), ALIVE)
+        screen = format_status(replace(bar_with(), status=decision.status), ALIVE)
         assert "may not read them: PriorityClass high (spec.priorityClassName)" in screen
 
     play(scene)

@@ -82,7 +82,7 @@ def objects_of(
         bar_cluster(spec),
         cluster_id=CLUSTER_ID,
         replicas=replicas,
-        surroundings=surroundings,
+        environment=surroundings,
     )
     return {f"{one['kind']} {one['metadata']['name']}": one for one in made}
 

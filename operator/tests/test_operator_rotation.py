@@ -27,7 +27,7 @@ from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.model.cluster import CertificatesSpec
 from bitebyte_operator.rotation.rotator import ROTATE, ROTATED, Rotator
-from bitebyte_operator.rotation.steps import LoadedCertificates, awaited
+from bitebyte_operator.rotation.steps import LoadedCertificates, blocking_pods
 
 PODS = NAMING.pod_names[:3]
 MOUNTED = ("peer-tls", "admin-tls")
@@ -95,7 +95,7 @@ class Pods:
         )
         events = EventPoster(self.kube, instance="test", now_s=time.time)
         with contextlib.suppress(Killed):
-            await Rotator(self.kube, events, cast("Any", self), now).look(
+            await Rotator(self.kube, events, cast("Any", self), now).reconcile(
                 self.cluster, self.manifest, look
             )
             await make_all(self.kube, now())
@@ -175,12 +175,12 @@ def test_a_renewed_ca_is_noticed_within_a_minute(tmp_path: Path) -> None:
         events = EventPoster(kube, instance="test", now_s=time.time)
         rotator = Rotator(kube, events, cast("Any", pods), lambda: now() + ahead)
         look: Any = SimpleNamespace(observed=SimpleNamespace(pods=[], stateful_set=True))
-        await rotator.look(cluster, pods.manifest, look)
+        await rotator.reconcile(cluster, pods.manifest, look)
         assert "next.crt" not in secret(server, "peer-ca")["data"]
 
         server.put(given_authority("peer", "bars"))
         ahead = timedelta(minutes=1)
-        await rotator.look(cluster, pods.manifest, look)
+        await rotator.reconcile(cluster, pods.manifest, look)
         assert "next.crt" in secret(server, "peer-ca")["data"]
 
     play(scene)
@@ -205,7 +205,11 @@ def test_who_is_away_is_waited_for_a_while_and_who_is_late_for_ever() -> None:
         "c": "silent",
         "d": "stopped",
     }
-    late = ["".join(awaited(own, "new", sights, timedelta(minutes=one))) for one in (2, 3, 15)]
+    late = [
+        "".join(blocking_pods(own, "new", sights, timedelta(minutes=one))) for one in (2, 3, 15)
+    ]
     assert late == ["abcd", "abc", "a"]
-    given = tls_secrets.given_authority(given_authority("peer", "bars"), NAMING, "peer-ca", now())
-    assert awaited(replace(own, successor=given), "new", sights, YEAR) == ["a", "b"]
+    given = tls_secrets.supplied_authority(
+        given_authority("peer", "bars"), NAMING, "peer-ca", now()
+    )
+    assert blocking_pods(replace(own, successor=given), "new", sights, YEAR) == ["a", "b"]

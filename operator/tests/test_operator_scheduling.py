@@ -23,7 +23,7 @@ QUEUEING_S = 0.05
 
 
 async def seated(pacer: ReconcileScheduler, lane: Lane, delay_s: float = 0.0) -> Lane:
-    async with asyncio.timeout(DEADLINE_S), pacer.turn(delay_s, lane) as found:
+    async with asyncio.timeout(DEADLINE_S), pacer.slot(delay_s, lane) as found:
         return found
 
 
@@ -31,11 +31,11 @@ async def full(*taken: Lane) -> LaneLimiter:
     lanes = LaneLimiter()
     for lane in taken:
         for _ in range(CONCURRENCY_LIMITS[lane]):
-            await lanes.take(lane)
+            await lanes.acquire(lane)
     return lanes
 
 
-@pytest.mark.parametrize("lane", [Lane.ROUTINE, Lane.ASKED])
+@pytest.mark.parametrize("lane", [Lane.ROUTINE, Lane.REQUESTED])
 def test_no_lane_waits_for_the_others(lane: Lane) -> None:
     async def scene() -> Lane:
         return await seated(ReconcileScheduler(await full(*set(Lane) - {lane})), lane)
@@ -50,17 +50,17 @@ def test_a_bar_that_is_woken_leaves_its_rest_or_its_queue(delay_s: float) -> Non
         turn = asyncio.create_task(seated(pacer, Lane.DUE, delay_s))
         await asyncio.wait([turn], timeout=BLOCKED_S)
         assert not turn.done()
-        for lane in (Lane.CHANGED, Lane.ASKED, Lane.DUE):
+        for lane in (Lane.CHANGED, Lane.REQUESTED, Lane.DUE):
             pacer.wake(lane)
         return await turn
 
-    assert asyncio.run(scene()) is Lane.ASKED
+    assert asyncio.run(scene()) is Lane.REQUESTED
 
 
 def test_news_during_a_pass_bring_one_more() -> None:
     async def scene() -> list[Lane]:
         pacer = ReconcileScheduler(LaneLimiter())
-        async with pacer.turn(0, Lane.ASKED):
+        async with pacer.slot(0, Lane.REQUESTED):
             pacer.wake(Lane.CHANGED)
         return [await seated(pacer, Lane.ROUTINE, delay_s) for delay_s in (FOR_EVER_S, 0)]
 
@@ -73,11 +73,11 @@ def test_a_seat_that_is_offered_as_its_bar_is_woken_goes_to_the_next() -> None:
         pacers = [ReconcileScheduler(lanes), ReconcileScheduler(lanes)]
         turns = [asyncio.create_task(seated(pacer, Lane.DUE)) for pacer in pacers]
         await asyncio.wait(turns, timeout=QUEUEING_S)
-        pacers[0].wake(Lane.ASKED)
-        lanes.leave(Lane.DUE)
+        pacers[0].wake(Lane.REQUESTED)
+        lanes.release(Lane.DUE)
         return await asyncio.gather(*turns)
 
-    assert asyncio.run(scene()) == [Lane.ASKED, Lane.DUE]
+    assert asyncio.run(scene()) == [Lane.REQUESTED, Lane.DUE]
 
 
 def test_bars_at_rest_share_one_budget() -> None:

@@ -22,6 +22,4 @@ def operands(bar: Json) -> list[Json]:
     )
     surroundings = OperatorEnvironment(operator_namespace=bar["metadata"]["namespace"])
     replicas = cluster.spec.replicas
-    return list(
-        owned_objects(cluster, cluster_id="1", replicas=replicas, surroundings=surroundings)
-    )
+    return list(owned_objects(cluster, cluster_id="1", replicas=replicas, environment=surroundings))

@@ -42,13 +42,13 @@ WALKED: Final = (
 
 REMEDIES: Final[dict[Callable[..., str], str]] = {
     remedies.describe_pod: "e2e/suites/apiserver/test_apiserver_remedies.py",
-    remedies.give_a_new_volume: "e2e/suites/apiserver/test_apiserver_remedies.py",
-    remedies.copy_to_more_members: "e2e/suites/apiserver/test_apiserver_remedies.py",
-    remedies.begin_anew: "e2e/suites/apiserver/test_apiserver_remedies.py",
+    remedies.recreate_volume: "e2e/suites/apiserver/test_apiserver_remedies.py",
+    remedies.scale_up: "e2e/suites/apiserver/test_apiserver_remedies.py",
+    remedies.delete_cluster_and_data: "e2e/suites/apiserver/test_apiserver_remedies.py",
     remedies.replace_member: "e2e/suites/apiserver/test_apiserver_repairs.py",
     remedies.acknowledge_recovery: "e2e/suites/apiserver/test_apiserver_repairs.py",
-    remedies.withdraw: "e2e/suites/apiserver/test_apiserver_repairs.py",
-    remedies.ask_for_size: "e2e/suites/apiserver/test_apiserver_repairs.py",
+    remedies.cancel_request: "e2e/suites/apiserver/test_apiserver_repairs.py",
+    remedies.resize_volumes: "e2e/suites/apiserver/test_apiserver_repairs.py",
     remedies.wake: "e2e/suites/apiserver/test_apiserver_repairs.py",
     remedies.remove_member: "e2e/suites/kubernetes/test_k8s_told_to_type.py",
     remedies.void_entry: "e2e/suites/kubernetes/test_k8s_halted.py",

@@ -27,7 +27,7 @@ from bitebyte_e2e.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.waiting import pause, wait_until
 from bitebyte_operator import tls_secrets
 from bitebyte_operator.connection import ConnectionLoader, Login
-from bitebyte_operator.drift import stamped
+from bitebyte_operator.drift import with_digest
 from bitebyte_operator.kube import Kube
 from bitebyte_operator.model import Bootstrap, Condition, StatusRecord
 from bitebyte_operator.parsing import read_cluster
@@ -56,8 +56,8 @@ async def build_bar(kube: Kube, name: str, cluster_id: str, machines: FakeKubele
     for secret in tls_secrets.secret_names(Naming(cluster)):
         await tls_secrets.make_secret(kube, Naming(cluster), secret, now)
     around = OperatorEnvironment(operator_namespace="operators")
-    for one in owned_objects(cluster, cluster_id=cluster_id, replicas=MEMBERS, surroundings=around):
-        made = await kube.create(stamped(one))
+    for one in owned_objects(cluster, cluster_id=cluster_id, replicas=MEMBERS, environment=around):
+        made = await kube.create(with_digest(one))
         if one["kind"] == "StatefulSet":
             await asyncio.to_thread(machines.start_as_voters, made)
     begun = Condition(

@@ -69,7 +69,9 @@ class Kept:
                 runner = BackupRunner(
                     kube, events, lambda: datetime.fromtimestamp(time.time(), UTC) + ahead
                 )
-                serve = runner.serve_backup if kind == "BarBackup" else runner.serve_schedule
+                serve = (
+                    runner.reconcile_backup if kind == "BarBackup" else runner.reconcile_schedule
+                )
                 for one in await kube.list(kind, "default", selector=f"!{OUTCOME}"):
                     await serve(one)
 

@@ -159,7 +159,7 @@ def test_a_member_whose_machine_is_gone_for_good_gets_a_new_volume(
         machines.volumes_away.add(claim["metadata"]["uid"])
         api_server.call("DELETE", f"{CORE}/pods/strands-2")
 
-        command = remedies.give_a_new_volume(bar(api_server, "strands"), 2)
+        command = remedies.recreate_volume(bar(api_server, "strands"), 2)
         assert wait_until_told(api_server, "strands", "Degraded", command) == "MemberUnhealthy"
         type_(command)
         wait_until_ready(api_server, machines, "strands", voters=3)
@@ -181,7 +181,7 @@ def test_a_volume_of_another_cluster_makes_room(api_server: ApiServer, type_: Ty
         body = {"metadata": metadata, "spec": spec}
         api_server.call("POST", f"{CORE}/persistentvolumeclaims", body)
 
-        command = remedies.give_a_new_volume(bar(api_server, "foreign"), 1)
+        command = remedies.recreate_volume(bar(api_server, "foreign"), 1)
         assert wait_until_told(api_server, "foreign", "Degraded", command) == "ForeignClaim"
         type_(command)
         change(api_server, "foreign", replicas=3)
@@ -195,10 +195,10 @@ def test_the_only_volume_is_copied_before_it_goes(api_server: ApiServer, type_: 
         wait_until_ready(api_server, machines, "doomed", voters=1)
         type_("kubectl delete pvc/data-doomed-0 --wait=false")
 
-        command = remedies.copy_to_more_members(bar(api_server, "doomed"))
+        command = remedies.scale_up(bar(api_server, "doomed"))
         assert wait_until_told(api_server, "doomed", "Degraded", command) == "VolumeDeleted"
         type_(command)
-        command = remedies.give_a_new_volume(bar(api_server, "doomed"), 0)
+        command = remedies.recreate_volume(bar(api_server, "doomed"), 0)
         wait_until(
             lambda: status_of(api_server, "doomed")["voters"] == 3,
             what="two more members have the data",
@@ -230,7 +230,7 @@ def test_a_bar_of_one_that_lost_its_volume_begins_anew(api_server: ApiServer, ty
         before = status_of(api_server, "alone")["clusterID"]
         type_("kubectl delete pvc/data-alone-0 pod/alone-0")
 
-        command = remedies.begin_anew(bar(api_server, "alone"))
+        command = remedies.delete_cluster_and_data(bar(api_server, "alone"))
         assert wait_until_told(api_server, "alone", "Available", command) == "QuorumLost"
         first, _, second = command.partition(" && ")
         type_(first)

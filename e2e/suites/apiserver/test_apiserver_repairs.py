@@ -83,7 +83,7 @@ class Story:
             self.machines.bar.nodes[f"{NAME}-0"],
         )
         node.volume = {"size_bytes": GIB, "free_bytes": GIB // 10, "is_full": False}
-        await self.type_when_told(remedies.ask_for_size(self.bar, "2Gi"))
+        await self.type_when_told(remedies.resize_volumes(self.bar, "2Gi"))
         await self.until("growth", lambda: self.claim(2)["status"]["capacity"]["storage"] == "2Gi")
         node.volume = None
         await self.until_ready("larger volumes")
@@ -97,7 +97,7 @@ class Story:
         ids = self.ids()
         self.type(f"kubectl annotate barcluster/{NAME} {FENCE}={self.status['leader']['name']}")
         await self.until("a fence", lambda: any(one["fenced"] for one in self.status["members"]))
-        await self.type_when_told(remedies.withdraw(self.bar, FENCE))
+        await self.type_when_told(remedies.cancel_request(self.bar, FENCE))
         await self.until_ready("the fence is lifted")
         change(self.api, NAME, hibernated=True)
         await self.until("hibernation", lambda: self.status["replicas"] == 0)

@@ -11,7 +11,7 @@ from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_kubectl.advice import ADVICE
-from bitebyte_kubectl.cluster import read_bar
+from bitebyte_kubectl.cluster import parse_cluster_state
 from bitebyte_kubectl.explain import commands_of
 from bitebyte_kubectl.kubectl import Kubectl
 
@@ -49,7 +49,7 @@ def test_orders_of_the_plugin_are_carried_out_and_no_guests_order_is_lost(
     do_as_explained()
     guests.judge(pods=3)
 
-    (logs,) = commands_of(ADVICE["NoLeader"], read_bar(Kubectl(), night_owl.get()))
+    (logs,) = commands_of(ADVICE["NoLeader"], parse_cluster_state(Kubectl(), night_owl.get()))
     assert first in owner.type(logs)
     bar(f"report --file {tmp_path}/report.zip")
     with zipfile.ZipFile(tmp_path / "report.zip") as archive:

@@ -19,36 +19,38 @@ class ConditionText(NamedTuple):
 
 
 def condition(
-    of: BarBackup | BarBackupSchedule,
+    resource: BarBackup | BarBackupSchedule,
     type_: str,
-    said: ConditionText,
+    text: ConditionText,
     now: datetime,
     *,
     holds: bool,
 ) -> BackupCondition:
     """Builds a condition, keeping the previous transition time if its status is unchanged."""
-    same = (one for one in of.status.conditions if (one.type, one.status) == (type_, str(holds)))
+    same = (
+        one for one in resource.status.conditions if (one.type, one.status) == (type_, str(holds))
+    )
     return BackupCondition(
         type=type_,
         status=str(holds),
-        reason=said.reason,
-        message=said.message,
-        observed_generation=of.metadata.generation,
+        reason=text.reason,
+        message=text.message,
+        observed_generation=resource.metadata.generation,
         last_transition_time=next((one.last_transition_time for one in same), now),
     )
 
 
-def obstacle(name: str, bar: BackupSource | None) -> ConditionText | None:
+def obstacle(name: str, cluster: BackupSource | None) -> ConditionText | None:
     """Returns the problem that a user must fix before the cluster can be backed up, if any."""
-    if bar is None:
+    if cluster is None:
         return ConditionText("ClusterNotFound", f"There is no BarCluster {name} in this namespace.")
-    if not bar.store:
+    if not cluster.store:
         return ConditionText(
             "NoStore",
             f"BarCluster {name} has no backup store. Set its spec.backup.store and "
             "spec.backup.secretName.",
         )
-    if bar.is_hibernated:
+    if cluster.is_hibernated:
         return ConditionText(
             "Hibernated", f"BarCluster {name} is hibernated. Wake it to back it up."
         )

@@ -49,7 +49,7 @@ BACKUPS_EVERY_S: Final = 2.0
 SCHEDULES_EVERY_S: Final = 10.0
 UNSERVED_EVERY_S: Final = 60.0
 """The polling interval while the CRD or the permission is missing. Either may be added later."""
-AT_ONCE_MAX: Final = 2
+CONCURRENCY_MAX: Final = 2
 """The concurrency limit, which leaves most API server connections free for repairs."""
 
 log = structlog.get_logger()
@@ -63,20 +63,20 @@ class BackupRunner:
         kube: Kube,
         events: EventPoster,
         utc_now: Callable[[], datetime],
-        surroundings: OperatorEnvironment | None = None,
+        environment: OperatorEnvironment | None = None,
     ) -> None:
-        """With `surroundings`, the clusters of other operators are left to them."""
-        self._surroundings = surroundings
+        """With `environment`, the clusters of other operators are left to them."""
+        self._environment = environment
         self._kube = kube
         self._events = events
         self._utc_now = utc_now
-        self._slots = asyncio.Semaphore(AT_ONCE_MAX)
+        self._slots = asyncio.Semaphore(CONCURRENCY_MAX)
 
     async def run(self, namespaces: tuple[str, ...]) -> None:
         """Polls until it is cancelled. Empty `namespaces` means all namespaces."""
         kinds = (
-            ("BarBackup", f"!{OUTCOME}", self.serve_backup, BACKUPS_EVERY_S),
-            ("BarBackupSchedule", "", self.serve_schedule, SCHEDULES_EVERY_S),
+            ("BarBackup", f"!{OUTCOME}", self.reconcile_backup, BACKUPS_EVERY_S),
+            ("BarBackupSchedule", "", self.reconcile_schedule, SCHEDULES_EVERY_S),
         )
         await asyncio.gather(
             *(self._repeat(one, *kind) for one in namespaces or ("",) for kind in kinds)
@@ -87,75 +87,81 @@ class BackupRunner:
         namespace: str,
         kind: str,
         selector: str,
-        serve: Callable[[Manifest], Awaitable[None]],
+        reconcile: Callable[[Manifest], Awaitable[None]],
         every_s: float,
     ) -> None:
-        is_told = False
+        is_logged = False
         while True:
-            rest_s = every_s
+            delay_s = every_s
             try:
                 found = await self._kube.list(kind, namespace, selector=selector)
             except Exception as error:  # noqa: BLE001  nobody else would begin this loop again
-                if not is_told:
+                if not is_logged:
                     log.warning("backups.not_served", kind=kind, reason=str(error))
-                is_told = True
+                is_logged = True
                 if isinstance(error, KubeForbidden | KubeNotFound):
-                    rest_s = UNSERVED_EVERY_S
+                    delay_s = UNSERVED_EVERY_S
             else:
-                is_told = False
-                await asyncio.gather(*(self._guarded(serve, one) for one in found))
-            await asyncio.sleep(rest_s)
+                is_logged = False
+                await asyncio.gather(*(self._guarded(reconcile, one) for one in found))
+            await asyncio.sleep(delay_s)
 
-    async def _guarded(self, serve: Callable[[Manifest], Awaitable[None]], one: Manifest) -> None:
-        who = {key: one["metadata"][key] for key in ("namespace", "name")}
+    async def _guarded(
+        self, reconcile: Callable[[Manifest], Awaitable[None]], one: Manifest
+    ) -> None:
+        metadata = {key: one["metadata"][key] for key in ("namespace", "name")}
         try:
             async with self._slots:
-                await serve(one)
+                await reconcile(one)
         except (KubeConflict, KubeNotFound):
             return  # Changed or deleted concurrently; the next poll will see it.
         except KubeError as error:
-            log.warning("backups.pass_failed", reason=str(error), **who)
+            log.warning("backups.pass_failed", reason=str(error), **metadata)
         except Exception as error:  # A bug triggered by one object must not stop the others.
-            log.error("backups.pass_broken", exc_info=error, **who)
+            log.error("backups.pass_broken", exc_info=error, **metadata)
 
-    async def serve_backup(self, manifest: Manifest) -> None:
+    async def reconcile_backup(self, manifest: Manifest) -> None:
         """Reconciles one BarBackup. Raises KubeError."""
         backup = msgspec.convert(manifest, BarBackup)
-        who, now = backup.metadata, self._utc_now().replace(microsecond=0)
-        found = await self._kube.get("BarCluster", who.namespace, backup.spec.cluster)
+        metadata, now = backup.metadata, self._utc_now().replace(microsecond=0)
+        found = await self._kube.get("BarCluster", metadata.namespace, backup.spec.cluster)
         if await self._has_another_operator(found):
             return
-        bar, answer = _bar_in(found), None
-        if found and bar and (member := progress.whom_to_ask(backup, bar, now)):
-            answer = await self._ask(parsing.read_cluster(found), member, backup, bar.store)
-        status = progress.next_status(backup, bar, answer, now)
+        source, response = _backup_source(found), None
+        if found and source and (member := progress.member_to_poll(backup, source, now)):
+            response = await self._request_backup(
+                parsing.read_cluster(found), member, backup, source.store
+            )
+        status = progress.next_status(backup, source, response, now)
         await self._write(backup, status)
         if not status.outcome:
             return
         if found is not None:
             level = "Normal" if status.outcome == "Complete" else "Warning"
             event = Event(
-                level, f"Backup{status.outcome}", f"BarBackup {who.name}: {status.message}"
+                level, f"Backup{status.outcome}", f"BarBackup {metadata.name}: {status.message}"
             )
             await self._events.post(parsing.read_cluster(found), event)
-        labelled = {"metadata": {"uid": who.uid, "labels": {OUTCOME: status.outcome}}}
-        await self._kube.merge("BarBackup", who.namespace, who.name, labelled)
+        labelled = {"metadata": {"uid": metadata.uid, "labels": {OUTCOME: status.outcome}}}
+        await self._kube.merge("BarBackup", metadata.namespace, metadata.name, labelled)
 
-    async def serve_schedule(self, manifest: Manifest) -> None:
+    async def reconcile_schedule(self, manifest: Manifest) -> None:
         """Reconciles one BarBackupSchedule. Raises KubeError."""
         schedule = msgspec.convert(manifest, BarBackupSchedule)
-        who, now = schedule.metadata, self._utc_now().replace(microsecond=0)
-        if who.deletion_timestamp is not None or schedules.is_at_rest(schedule, now):
+        metadata, now = schedule.metadata, self._utc_now().replace(microsecond=0)
+        if metadata.deletion_timestamp is not None or schedules.is_idle(schedule, now):
             return
-        found = await self._kube.get("BarCluster", who.namespace, schedule.spec.cluster)
+        found = await self._kube.get("BarCluster", metadata.namespace, schedule.spec.cluster)
         if await self._has_another_operator(found):
             return
-        bar = _bar_in(found)
+        source = _backup_source(found)
         listed = await self._kube.list(
-            "BarBackup", who.namespace, selector=f"{SCHEDULE}={who.name}"
+            "BarBackup", metadata.namespace, selector=f"{SCHEDULE}={metadata.name}"
         )
-        own = [one for one in listed if (parsing.controller_of(one) or {}).get("uid") == who.uid]
-        plan = schedules.plan(schedule, bar, msgspec.convert(own, list[BarBackup]), now)
+        own = [
+            one for one in listed if (parsing.controller_of(one) or {}).get("uid") == metadata.uid
+        ]
+        plan = schedules.plan(schedule, source, msgspec.convert(own, list[BarBackup]), now)
         if plan.create is not None:
             try:
                 with contextlib.suppress(KubeAlreadyExists):
@@ -173,12 +179,12 @@ class BackupRunner:
         await self._write(schedule, plan.status)
 
     async def _has_another_operator(self, cluster: Manifest | None) -> bool:
-        own = self._surroundings
+        own = self._environment
         if cluster is None or own is None:
             return False
         return await find_owner(self._kube, cluster, own) != own.operator_id
 
-    async def _ask(
+    async def _request_backup(
         self, cluster: BarCluster, member: str, backup: BarBackup, store: str
     ) -> BackupResponse:
         naming = Naming(cluster)
@@ -201,24 +207,24 @@ class BackupRunner:
             await admin.close()
 
     async def _write(
-        self, of: BarBackup | BarBackupSchedule, status: BarBackupStatus | ScheduleStatus
+        self, resource: BarBackup | BarBackupSchedule, status: BarBackupStatus | ScheduleStatus
     ) -> None:
-        if status == of.status:
+        if status == resource.status:
             return
-        who = msgspec.to_builtins(of.metadata)
+        metadata = msgspec.to_builtins(resource.metadata)
         await self._kube.apply_status(
             {
                 "apiVersion": API_VERSION,
-                "kind": type(of).__name__,
+                "kind": type(resource).__name__,
                 "metadata": {
-                    key: who[key] for key in ("name", "namespace", "uid", "resourceVersion")
+                    key: metadata[key] for key in ("name", "namespace", "uid", "resourceVersion")
                 },
                 "status": msgspec.to_builtins(status),
             }
         )
 
 
-def _bar_in(manifest: Manifest | None) -> BackupSource | None:
+def _backup_source(manifest: Manifest | None) -> BackupSource | None:
     if manifest is None:
         return None
     cluster, status = parsing.read_cluster(manifest), read_status(manifest)
@@ -236,16 +242,16 @@ def _bar_in(manifest: Manifest | None) -> BackupSource | None:
 
 
 def _backup_of(schedule: BarBackupSchedule, name: str) -> Manifest:
-    who = schedule.metadata
+    metadata = schedule.metadata
     owner = {"apiVersion": API_VERSION, "kind": "BarBackupSchedule", "controller": True}
     return {
         "apiVersion": API_VERSION,
         "kind": "BarBackup",
         "metadata": {
             "name": name,
-            "namespace": who.namespace,
-            "labels": {SCHEDULE: who.name},
-            "ownerReferences": [owner | {"name": who.name, "uid": who.uid}],
+            "namespace": metadata.namespace,
+            "labels": {SCHEDULE: metadata.name},
+            "ownerReferences": [owner | {"name": metadata.name, "uid": metadata.uid}],
         },
         "spec": {"cluster": schedule.spec.cluster},
     }

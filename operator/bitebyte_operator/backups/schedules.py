@@ -37,11 +37,11 @@ class Plan(msgspec.Struct, frozen=True):
     delete: tuple[BarBackup, ...] = ()
 
 
-class _Unreadable(Exception):
+class _InvalidSchedule(Exception):
     """The schedule or time zone is invalid. The message names the field."""
 
 
-def is_at_rest(schedule: BarBackupSchedule, now: datetime) -> bool:
+def is_idle(schedule: BarBackupSchedule, now: datetime) -> bool:
     """Returns whether the schedule is only waiting for its next run and can be skipped."""
     status = schedule.status
     is_due = not schedule.spec.suspend and (status.next_schedule_time or now) <= now
@@ -54,7 +54,7 @@ def is_at_rest(schedule: BarBackupSchedule, now: datetime) -> bool:
 
 def plan(
     schedule: BarBackupSchedule,
-    bar: BackupSource | None,
+    source: BackupSource | None,
     backups: Sequence[BarBackup],
     now: datetime,
 ) -> Plan:
@@ -62,48 +62,50 @@ def plan(
     only the latest is made up, because all would back up the same data."""
     spec, before = schedule.spec, schedule.status
     backups = sorted(backups, key=lambda one: one.metadata.name)
-    made = [before.last_successful_time, *(one.status.made_at for one in backups)]
+    success_times = [before.last_successful_time, *(one.status.made_at for one in backups)]
     status = replace(
         before,
         active=next((one.metadata.name for one in backups if not one.status.outcome), ""),
-        last_successful_time=max(filter(None, made), default=None),
+        last_successful_time=max(filter(None, success_times), default=None),
         next_schedule_time=None,
     )
     create = None
-    said = (
+    text = (
         ConditionText("Suspended", "spec.suspend is true.")
         if spec.suspend
-        else obstacle(spec.cluster, bar)
+        else obstacle(spec.cluster, source)
     )
     try:
         latest, following = _times_around(spec, now)
-    except _Unreadable as error:
-        said = ConditionText("InvalidSchedule", str(error))
+    except _InvalidSchedule as error:
+        text = ConditionText("InvalidSchedule", str(error))
     else:
         is_due = latest > (before.last_schedule_time or schedule.metadata.creation_timestamp)
         name = f"{schedule.metadata.name}-{latest:%Y%m%d-%H%M}"
         if is_due and any(one.metadata.name == name for one in backups):
             status = replace(status, last_schedule_time=latest)
-        elif is_due and said is None and not status.active:
+        elif is_due and text is None and not status.active:
             create, status = name, replace(status, last_schedule_time=latest, active=name)
-        status = replace(status, next_schedule_time=None if said else following)
-    said = said or _verdict(spec, backups)
-    return Plan(_saying(schedule, status, said, now), create, _surplus(spec, backups))
+        status = replace(status, next_schedule_time=None if text else following)
+    text = text or _health_text(spec, backups)
+    return Plan(_with_conditions(schedule, status, text, now), create, _surplus(spec, backups))
 
 
 def after_refusal(schedule: BarBackupSchedule, refused: Plan, why: str, now: datetime) -> Plan:
     """Revises a plan whose BarBackup was rejected by a quota or a policy. The run stays due."""
-    said = ConditionText("BackupRefused", f"The API server rejected the next BarBackup: {why}")
-    status = _saying(schedule, replace(schedule.status, next_schedule_time=None), said, now)
+    text = ConditionText("BackupRefused", f"The API server rejected the next BarBackup: {why}")
+    status = _with_conditions(
+        schedule, replace(schedule.status, next_schedule_time=None), text, now
+    )
     return replace(refused, create=None, status=status)
 
 
-def _saying(
-    schedule: BarBackupSchedule, status: ScheduleStatus, said: ConditionText, now: datetime
+def _with_conditions(
+    schedule: BarBackupSchedule, status: ScheduleStatus, text: ConditionText, now: datetime
 ) -> ScheduleStatus:
-    conditions = [condition(schedule, "Ready", said, now, holds=said.reason == "Scheduled")]
-    if said.reason in ("InvalidSchedule", "BackupRefused"):  # kstatus reports Failed
-        conditions.append(condition(schedule, "Stalled", said, now, holds=True))
+    conditions = [condition(schedule, "Ready", text, now, holds=text.reason == "Scheduled")]
+    if text.reason in ("InvalidSchedule", "BackupRefused"):  # kstatus reports Failed
+        conditions.append(condition(schedule, "Stalled", text, now, holds=True))
     return replace(
         status, conditions=tuple(conditions), observed_generation=schedule.metadata.generation
     )
@@ -114,7 +116,7 @@ def _times_around(spec: ScheduleSpec, now: datetime) -> tuple[datetime, datetime
     try:
         zone = ZoneInfo(spec.time_zone)
     except (ZoneInfoNotFoundError, ValueError, OSError):
-        raise _Unreadable(
+        raise _InvalidSchedule(
             f"spec.timeZone: {spec.time_zone} is not a known time zone. Use an IANA name such as "
             "Europe/Berlin."
         ) from None
@@ -126,14 +128,14 @@ def _times_around(spec: ScheduleSpec, now: datetime) -> tuple[datetime, datetime
         later = (one.astimezone(UTC) for one in CronSim(fields, now.astimezone(zone)))
         return next(one for one in earlier if one <= now), next(one for one in later if one > now)
     except (CronSimError, StopIteration) as error:
-        raise _Unreadable(
+        raise _InvalidSchedule(
             f"spec.schedule: {str(error) or 'The schedule never matches'}. Expected minute "
             '(0-59), hour (0-23), day (1-31), month (1-12) and weekday (0-7), such as "30 */6 * '
             '* *".'
         ) from None
 
 
-def _verdict(spec: ScheduleSpec, backups: Sequence[BarBackup]) -> ConditionText:
+def _health_text(spec: ScheduleSpec, backups: Sequence[BarBackup]) -> ConditionText:
     last = next((one for one in reversed(backups) if one.status.outcome), None)
     if last is not None and last.status.outcome == "Failed":
         return ConditionText(

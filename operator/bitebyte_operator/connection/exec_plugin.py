@@ -37,7 +37,7 @@ class Credential(msgspec.Struct, frozen=True, kw_only=True, rename="camel"):
     expiration_timestamp: Annotated[datetime.datetime, msgspec.Meta(tz=True)] | None = None
 
 
-class _Answer(msgspec.Struct, frozen=True, rename="camel"):
+class _ExecCredential(msgspec.Struct, frozen=True, rename="camel"):
     api_version: str
     status: Credential
 
@@ -47,41 +47,45 @@ def name_of(plugin: Plugin) -> str:
     return f"the kubeconfig's plugin {plugin.command}"
 
 
-async def ask(plugin: Plugin, cluster: Cluster, environment: Mapping[str, str]) -> Credential:
+async def run_plugin(
+    plugin: Plugin, cluster: Cluster, environment: Mapping[str, str]
+) -> Credential:
     """Runs the plugin, with a timeout, and returns its credential. Raises NoConnection."""
-    who = name_of(plugin)
+    description = name_of(plugin)
     if plugin.interactive_mode == "Always":
-        raise NoConnection(f"{who} needs a terminal (interactiveMode), and the operator has none")
+        raise NoConnection(
+            f"{description} needs a terminal (interactiveMode), and the operator has none"
+        )
     own = {one.name: one.value for one in plugin.env or ()}
-    own["KUBERNETES_EXEC_INFO"] = _question(plugin, cluster)
+    own["KUBERNETES_EXEC_INFO"] = _exec_info(plugin, cluster)
     try:
         output = await _output_of(plugin, {**environment, **own})
     except TimeoutError:
-        raise NoConnection(f"{who} timed out after {PLUGIN_S_MAX:g} s") from None
+        raise NoConnection(f"{description} timed out after {PLUGIN_S_MAX:g} s") from None
     except OSError as error:
-        told = f"{who} cannot be started: {error.strerror}. {plugin.install_hint}"
-        raise NoConnection(" ".join(told.split())) from None
+        message = f"{description} cannot be started: {error.strerror}. {plugin.install_hint}"
+        raise NoConnection(" ".join(message.split())) from None
     try:
-        answer = msgspec.json.decode(output, type=_Answer)
+        response = msgspec.json.decode(output, type=_ExecCredential)
     except msgspec.DecodeError:
-        raise NoConnection(f"{who} printed no ExecCredential") from None
-    if answer.api_version != plugin.api_version:
-        raise NoConnection(f"{who} returned an API version other than {plugin.api_version}")
-    found = answer.status
+        raise NoConnection(f"{description} printed no ExecCredential") from None
+    if response.api_version != plugin.api_version:
+        raise NoConnection(f"{description} returned an API version other than {plugin.api_version}")
+    found = response.status
     if not (found.token or (found.client_certificate_data and found.client_key_data)):
-        raise NoConnection(f"{who} returned neither a token nor a certificate and key")
+        raise NoConnection(f"{description} returned neither a token nor a certificate and key")
     return found
 
 
-def _question(plugin: Plugin, cluster: Cluster) -> str:
+def _exec_info(plugin: Plugin, cluster: Cluster) -> str:
     spec: dict[str, Any] = {"interactive": False}
     if plugin.provide_cluster_info:
         spec["cluster"] = msgspec.to_builtins(msgspec.structs.replace(cluster, extensions=None))
         for one in cluster.extensions or ():
             if one.get("name") == CONFIG_EXTENSION:
                 spec["cluster"]["config"] = one.get("extension")
-    question = {"apiVersion": plugin.api_version, "kind": "ExecCredential", "spec": spec}
-    return msgspec.json.encode(question).decode()
+    exec_info = {"apiVersion": plugin.api_version, "kind": "ExecCredential", "spec": spec}
+    return msgspec.json.encode(exec_info).decode()
 
 
 async def _output_of(plugin: Plugin, environment: dict[str, str]) -> bytes:

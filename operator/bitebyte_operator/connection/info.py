@@ -45,9 +45,9 @@ class Connection(kopf.ConnectionInfo):
         self, request: aiohttp.ClientRequest, send: aiohttp.ClientHandlerType
     ) -> aiohttp.ClientResponse:
         request.server_hostname = self.server_name
-        answer = await send(request)
-        if answer.status == 410 and "continue" in request.url.query:
+        response = await send(request)
+        if response.status == 410 and "continue" in request.url.query:
             # kopf abandons the watch after this 410, but lists again after a truncated response.
-            answer.close()
+            response.close()
             raise aiohttp.ClientPayloadError("the list has expired")
-        return answer
+        return response

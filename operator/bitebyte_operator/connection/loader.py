@@ -44,10 +44,10 @@ class ConnectionLoader:
     async def _from_files(self, kubeconfig: str) -> Connection:
         context = read_context(kubeconfig, self._context_name)
         self._context_name = context.name
-        found = _as_written(context)
+        found = _static_connection(context)
         if context.user.exec is None:
             return found
-        given = await exec_plugin.ask(context.user.exec, context.cluster, self._environment)
+        given = await exec_plugin.run_plugin(context.user.exec, context.cluster, self._environment)
         return dataclasses.replace(
             found,
             token=given.token,
@@ -77,7 +77,7 @@ class ConnectionLoader:
         )
 
 
-def _as_written(context: Context) -> Connection:
+def _static_connection(context: Context) -> Connection:
     cluster, user = context.cluster, context.user
     provided = (user.auth_provider.config if user.auth_provider else None) or {}
     return Connection(

@@ -14,7 +14,7 @@ log = structlog.get_logger()
 
 FILES_S_MAX: Final = 60.0
 """How often credential files are reread. A pod's token is replaced minutes before it expires."""
-AHEAD_S: Final = 60.0
+RENEW_BEFORE_S: Final = 60.0
 """How long before its expiry a credential is renewed: twice the plugin timeout."""
 PAUSE_S: Final = 1.0
 """The minimum interval between renewals, each of which may call a cloud provider."""
@@ -33,9 +33,9 @@ class Login:
         self._find = find
         self._now_s = now_s
         self._pause_s = pause_s
-        self._found: Connection | None = None
+        self._connection: Connection | None = None
         self._due_s = 0.0
-        self._ends_s = 0.0
+        self._expires_s = 0.0
         self._tried_monotonic_s = -math.inf
         self._renewal: asyncio.Task[Connection | str] | None = None
 
@@ -51,7 +51,7 @@ class Login:
     @property
     def source(self) -> str:
         """A description of the latest credential's origin, for messages."""
-        return self._found.source if self._found is not None else "the environment"
+        return self._connection.source if self._connection is not None else "the environment"
 
     async def current(self) -> Connection:
         """Returns a valid connection at once, even during a renewal, so that a slow plugin cannot
@@ -59,8 +59,8 @@ class Login:
         now_s = self._now_s()
         if self._renewal is None or (self._renewal.done() and now_s >= self._due_s):
             self._renewal = asyncio.create_task(self._renew())
-        if self._found is not None and now_s < self._ends_s:
-            return self._found
+        if self._connection is not None and now_s < self._expires_s:
+            return self._connection
         outcome = await asyncio.shield(self._renewal)
         if isinstance(outcome, str):
             raise NoConnection(outcome)
@@ -68,8 +68,8 @@ class Login:
 
     def note_refusal(self, connection: Connection) -> None:
         """Invalidates a connection after a 401, so that the next caller gets a fresh one."""
-        if connection is self._found:
-            self._due_s = self._ends_s = 0.0
+        if connection is self._connection:
+            self._due_s = self._expires_s = 0.0
 
     async def close(self) -> None:
         """Cancels any renewal, which stops a running plugin."""
@@ -88,12 +88,12 @@ class Login:
         finally:
             self._tried_monotonic_s = time.monotonic()
         now_s = self._now_s()
-        ends_s = found.expiration.timestamp() if found.expiration is not None else math.inf
+        expires_s = found.expiration.timestamp() if found.expiration is not None else math.inf
         # A credential that arrives expired indicates clock skew, so let the API server judge it.
-        self._found, self._ends_s = found, ends_s if ends_s > now_s else math.inf
+        self._connection, self._expires_s = found, expires_s if expires_s > now_s else math.inf
         if found.is_of_plugin:
             # Not before halfway: many plugins return the same credential until it nearly expires.
-            self._due_s = max(self._ends_s - AHEAD_S, (now_s + self._ends_s) / 2)
+            self._due_s = max(self._expires_s - RENEW_BEFORE_S, (now_s + self._expires_s) / 2)
         else:
             self._due_s = now_s + FILES_S_MAX
         return found

@@ -23,9 +23,9 @@ from bitebyte_operator.model import (
     Wait,
 )
 
-AFTER_A_STEP_S: Final = 1.0
-UNDER_WAY_S: Final = 2.0
-AT_REST_S: Final = 15.0
+REQUEUE_AFTER_STEP_S: Final = 1.0
+REQUEUE_IN_PROGRESS_S: Final = 2.0
+REQUEUE_IDLE_S: Final = 15.0
 """The requeue delay when idle, and after a missed deadline, whose cause may still go away."""
 
 
@@ -68,10 +68,10 @@ def _first_verdict(situation: Situation) -> tuple[str, Verdict, Refusal | None]:
 def _requeue_after_s(
     situation: Situation, verdict: Verdict, operation: Operation | None, refusal: Refusal | None
 ) -> float:
-    is_left_alone = situation.desired.spec.paused or situation.is_hibernated
-    if is_left_alone or is_expired(operation, situation):
-        return AT_REST_S
+    is_exempt = situation.desired.spec.paused or situation.is_hibernated
+    if is_exempt or is_expired(operation, situation):
+        return REQUEUE_IDLE_S
     if not isinstance(verdict.step, Wait):
-        return AFTER_A_STEP_S
-    is_under_way = operation is not None or refusal is not None or verdict.keeps_operation
-    return UNDER_WAY_S if is_under_way else AT_REST_S
+        return REQUEUE_AFTER_STEP_S
+    is_in_progress = operation is not None or refusal is not None or verdict.keeps_operation
+    return REQUEUE_IN_PROGRESS_S if is_in_progress else REQUEUE_IDLE_S

@@ -18,7 +18,7 @@ CERTIFICATES_LOAD_S_MAX: Final = 300.0
 def availability(
     situation: Situation,
     operation: Operation | None,
-    wrong: tuple[Degradation, ...],
+    problems: tuple[Degradation, ...],
     *,
     is_initialized: bool,
 ) -> ConditionState:
@@ -33,12 +33,12 @@ def availability(
             "Hibernated",
             f"All pods are stopped and all volumes are retained. To wake the cluster: {wake}",
         )
-    if _is_most_full(situation):
+    if _is_majority_full(situation):
         text = (
             "A majority of the volumes are full. Menus are still served, but orders are rejected."
         )
-        told = [one.message for one in wrong if one.reason == "VolumeFull"]
-        return ConditionState("False", "VolumeFull", " ".join([text, *told]))
+        messages = [one.message for one in problems if one.reason == "VolumeFull"]
+        return ConditionState("False", "VolumeFull", " ".join([text, *messages]))
     is_cut_off = _is_operator_cut_off(situation)
     if is_halted(situation) and not (situation.is_quorum_lost or is_cut_off):
         halts = list(halt_degradations(situation))
@@ -49,25 +49,26 @@ def availability(
         voters = len(situation.voters)
         text = f"{leader.name} is the leader. Healthy voters: {healthy} of {voters}."
         return ConditionState("True", "LeaderElected", text)
-    planned = _planned(situation, operation, wrong)
+    planned = _planned_downtime(situation, operation, problems)
     if planned is not None:
         return planned
     if situation.is_quorum_lost:
         voters = len(situation.recorded_voters)
-        away = [_why_away(name, situation) for name in situation.voters_away]
+        away = [_describe_absent_voter(name, situation) for name in situation.absent_voters]
         reached, needed = voters - len(away), quorum_of(voters)
-        but = (
+        shortfall = (
             f"but quorum requires {needed}"
             if reached < needed
             else "but they have not elected a leader"
         )
         text = (
-            f"{reached} of {voters} voters are reachable, {but}. The operator will not change any "
-            f"member, PVC or running pod until quorum is restored. Unavailable: {'; '.join(away)}."
+            f"{reached} of {voters} voters are reachable, {shortfall}. The operator will not "
+            "change any member, PVC or running pod until quorum is restored. "
+            f"Unavailable: {'; '.join(away)}."
         )
-        way_out = _offered(situation) or _without_their_volumes(situation)
-        return ConditionState("False", "QuorumLost", text + way_out)
-    if is_cut_off and (repair := _repair_of_access(situation)):
+        advice = _recovery_offer_message(situation) or _lost_volumes_advice(situation)
+        return ConditionState("False", "QuorumLost", text + advice)
+    if is_cut_off and (repair := _access_repair_message(situation)):
         text = f"The operator cannot see the members, which may still be accepting orders. {repair}"
         return ConditionState("Unknown", "Reconnecting", text)
     if is_cut_off:
@@ -84,8 +85,8 @@ def availability(
 def _is_operator_cut_off(situation: Situation) -> bool:
     """Returns whether there may be a leader that the operator cannot reach. A member that shares
     the operator's isolated node knows of no leader, which says nothing about the majority."""
-    answer, voters = situation.observed.members, situation.recorded_voters
-    if not isinstance(answer, MembershipUnknown):
+    membership, voters = situation.observed.members, situation.recorded_voters
+    if not isinstance(membership, MembershipUnknown):
         return False
     pods = [pod for pod in situation.observed.pods if pod.name in voters]
     staying = [pod for pod in pods if not pod.is_deleting and (pod.is_ready or pod.identity)]
@@ -94,10 +95,10 @@ def _is_operator_cut_off(situation: Situation) -> bool:
     is_stopping = any(pod.is_deleting and pod.identity is None for pod in pods)
     if is_stopping and (not silent or len(staying) < quorum_of(len(voters))):
         return False
-    return answer.reason == "Unreachable" or silent >= quorum_of(len(voters))
+    return membership.reason == "Unreachable" or silent >= quorum_of(len(voters))
 
 
-def _repair_of_access(situation: Situation) -> str:
+def _access_repair_message(situation: Situation) -> str:
     """Returns a sentence about the operator's own repair that keeps it from the members, or ""."""
     observed, name = situation.observed, situation.desired.name
     needed = {("NetworkPolicy", name), ("Secret", f"{name}-operator-tls")}
@@ -111,19 +112,19 @@ def _repair_of_access(situation: Situation) -> str:
     return f"They have not loaded the new CA {name}-admin-ca yet." if is_new else ""
 
 
-def _is_most_full(situation: Situation) -> bool:
+def _is_majority_full(situation: Situation) -> bool:
     voters = situation.recorded_voters
     full = sum(pod.is_full for pod in situation.observed.pods if pod.name in voters)
     return full > 0 and len(voters) - full < quorum_of(len(voters))
 
 
-def _planned(
-    situation: Situation, operation: Operation | None, wrong: tuple[Degradation, ...]
+def _planned_downtime(
+    situation: Situation, operation: Operation | None, problems: tuple[Degradation, ...]
 ) -> ConditionState | None:
     """Returns the Available condition if the lack of a leader is expected, or else None."""
     if operation is not None and not is_expired(operation, situation):
         is_alone = len(situation.recorded_voters) == 1
-        is_failing = any(one.is_obstacle or one.member for one in wrong)
+        is_failing = any(one.is_obstacle or one.member for one in problems)
         if operation.type == "Upgrade" and is_alone and not is_failing:
             return ConditionState("False", "PlannedDowntime", operation.message)
         if operation.type == "Recover":
@@ -142,7 +143,7 @@ def _is_waking(situation: Situation) -> bool:
     return known.reason == "Hibernated" or (known.reason == "Waking" and situation.now_s < until_s)
 
 
-def _offered(situation: Situation) -> str:
+def _recovery_offer_message(situation: Situation) -> str:
     offer, done = recovery_offer(situation), situation.status.recovery
     if offer is None:
         return ""
@@ -157,7 +158,7 @@ def _offered(situation: Situation) -> str:
     )
 
 
-def _without_their_volumes(situation: Situation) -> str:
+def _lost_volumes_advice(situation: Situation) -> str:
     """Returns advice for a cluster that has lost too many volumes to elect a leader again."""
     voters = len(situation.recorded_voters)
     kept = voters - len(situation.recorded_lost)
@@ -171,11 +172,11 @@ def _without_their_volumes(situation: Situation) -> str:
     return (
         " No other member has the data, so automatic repair is not possible. Reattach the old "
         "volume if it still exists. To start over, delete the BarCluster and its volumes, then "
-        f"apply it again: {remedies.begin_anew(situation.desired)}"
+        f"apply it again: {remedies.delete_cluster_and_data(situation.desired)}"
     )
 
 
-def _why_away(name: str, situation: Situation) -> str:
+def _describe_absent_voter(name: str, situation: Situation) -> str:
     if name in situation.recorded_lost:
         return f"{name} (it restarted with an empty volume)"
     why = "it is fenced" if situation.is_fenced(name) else why_not_running(situation.pods.get(name))

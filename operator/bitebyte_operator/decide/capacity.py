@@ -41,7 +41,7 @@ def real_volume_size(situation: Situation) -> str:
 
 def volume_degradations(situation: Situation) -> Iterator[Degradation]:
     """Reports only the worst volume, because the others have similar usage and the same remedy."""
-    found = [_of(claim, situation) for claim in situation.claims_in_use]
+    found = [_volume_degradation(claim, situation) for claim in situation.claims_in_use]
     for reason in ("VolumeFull", "VolumeCannotGrow", "VolumeFilling"):
         for one in found:
             if one is not None and one.reason == reason:
@@ -49,39 +49,41 @@ def volume_degradations(situation: Situation) -> Iterator[Degradation]:
                 return
 
 
-def _of(claim: Claim, situation: Situation) -> Degradation | None:
+def _volume_degradation(claim: Claim, situation: Situation) -> Degradation | None:
     name, usage = situation.desired.pod_name(claim.ordinal), _usage_of(claim, situation)
 
-    def told(what: str, *, reason: str) -> Degradation:
+    def degradation(what: str, *, reason: str) -> Degradation:
         volume = f"Volume {claim.name} ({to_quantity(claim.capacity_bytes)})"
         message = f"{volume} {what}. {_remedy(name, claim, situation)}"
         return Degradation(reason=reason, message=message, member=name, is_obstacle=False)
 
     if usage is not None and usage.is_full:
-        return told(f"is full: {name} rejects writes until space is available", reason="VolumeFull")
+        return degradation(
+            f"is full: {name} rejects writes until space is available", reason="VolumeFull"
+        )
     if _is_refused(claim, situation):
-        return told("is smaller than requested", reason="VolumeCannotGrow")
+        return degradation("is smaller than requested", reason="VolumeCannotGrow")
     if usage is not None and _is_filling(usage, claim):
-        return told(f"has less than {FREE_PERCENT_MIN}% free", reason="VolumeFilling")
+        return degradation(f"has less than {FREE_PERCENT_MIN}% free", reason="VolumeFilling")
     return None
 
 
 def _remedy(name: str, claim: Claim, situation: Situation) -> str:
-    bar, member = situation.desired, situation.member_named(name)
+    cluster, member = situation.desired, situation.member_named(name)
     wanted_bytes = wanted_size_bytes(claim, situation)
     is_refused = _is_refused(claim, situation)
     if not claim.growth_refusal and wanted_bytes > claim.capacity_bytes:
         return f"It is being expanded to {to_quantity(wanted_bytes)}."
     why = f"It cannot be expanded: {claim.growth_refusal}. " if is_refused else ""
-    if to_bytes(bar.spec.storage.size) <= claim.requested_bytes:
+    if to_bytes(cluster.spec.storage.size) <= claim.requested_bytes:
         size = to_quantity(_next_size_bytes(claim))
-        return f"{why}Request larger volumes: {remedies.ask_for_size(bar, size)}"
+        return f"{why}Request larger volumes: {remedies.resize_volumes(cluster, size)}"
     if member is None:
         return f"{why}Free up space on its disk, or restore a backup into a larger cluster."
     return (
         f"{why}Either set spec.storage.size back to {real_volume_size(situation)}, or move the "
         "member to a new, larger volume: "
-        f"{remedies.replace_member(bar, member.id)}"
+        f"{remedies.replace_member(cluster, member.id)}"
     )
 
 

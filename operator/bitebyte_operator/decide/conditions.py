@@ -11,7 +11,7 @@ import msgspec
 from bitebyte_operator.decide import operator_conflict, remedies
 from bitebyte_operator.decide.availability import availability
 from bitebyte_operator.decide.backup_health import backed_up
-from bitebyte_operator.decide.creation import interruption
+from bitebyte_operator.decide.creation import interrupted_bootstrap_message
 from bitebyte_operator.decide.diagnosis import (
     degradations,
     is_expired,
@@ -35,7 +35,7 @@ from bitebyte_operator.model.status import (
 MESSAGE_LENGTH_MAX: Final = 4096
 """The CRD's limit. Remedies come last in a message, and truncation would break their commands."""
 
-REASON_OF_OPERATION: Final = {
+OPERATION_REASONS: Final = {
     "Create": "Creating",
     "ScaleUp": "ScalingUp",
     "ScaleDown": "ScalingDown",
@@ -45,10 +45,10 @@ REASON_OF_OPERATION: Final = {
     "Delete": "Deleting",
 }
 
-NEED_A_QUORUM: Final = frozenset({"ScalingUp", "ScalingDown", "Repairing"})
+REASONS_NEEDING_QUORUM: Final = frozenset({"ScalingUp", "ScalingDown", "Repairing"})
 """The operations that change the membership."""
 
-NEED_A_PERSON: Final = frozenset(
+REASONS_NEEDING_INTERVENTION: Final = frozenset(
     {
         "BootstrapInterrupted",
         "EncryptionKeyMissing",
@@ -82,24 +82,24 @@ def conditions_after(
         unknown = ConditionState(
             "Unknown", "NotYetObserved", "Waiting for the first reconciliation."
         )
-        return tuple(_dated(one, unknown, situation) for one in CONDITION_TYPES)
+        return tuple(_to_condition(one, unknown, situation) for one in CONDITION_TYPES)
     is_away = operation is not None and operation.type in ("Upgrade", "ScaleDown")
     excused = operation.member if operation is not None and is_away else ""
-    wrong = degradations(situation, operation, excused=excused)
+    problems = degradations(situation, operation, excused=excused)
     initialized = _initialized(situation, operation)
     available = availability(
-        situation, operation, wrong, is_initialized=initialized.status == "True"
+        situation, operation, problems, is_initialized=initialized.status == "True"
     )
-    degraded = _degraded(wrong, available)
+    degraded = _degraded(problems, available)
     progressing = _progressing(situation, operation, refusal)
     if available.reason in ("Hibernated", "Waking") and progressing.reason != "Paused":
         is_moving = available.reason == "Waking"
         progressing = msgspec.structs.replace(available, status="True" if is_moving else "False")
-    elif available.reason == "QuorumLost" and progressing.reason in NEED_A_QUORUM:
+    elif available.reason == "QuorumLost" and progressing.reason in REASONS_NEEDING_QUORUM:
         # The operation's own message would describe a step that cannot be taken now.
         text = f"{progressing.reason} is suspended until quorum is restored."
         progressing = msgspec.structs.replace(progressing, message=text)
-    findings = {
+    states = {
         INITIALIZED: initialized,
         AVAILABLE: available,
         READY: _ready(situation, (initialized, available), degraded, progressing),
@@ -108,24 +108,24 @@ def conditions_after(
         PAUSED: _paused(situation),
     }
     if (backups := backed_up(situation)) is not None:
-        findings[BACKED_UP] = backups
-    causes = (initialized, available, *wrong, progressing)
-    cause = next((one for one in causes if one.reason in NEED_A_PERSON), None)
+        states[BACKED_UP] = backups
+    causes = (initialized, available, *problems, progressing)
+    cause = next((one for one in causes if one.reason in REASONS_NEEDING_INTERVENTION), None)
     # The operation in progress may be the fix, which a GitOps tool must not fail and roll back.
     if cause is not None and progressing.status != "True":
-        findings[STALLED] = ConditionState("True", cause.reason, cause.message)
-    conditions = [_dated(one, finding, situation) for one, finding in findings.items()]
-    return tuple(filter(None, (*conditions, operator_conflict.answer(situation))))
+        states[STALLED] = ConditionState("True", cause.reason, cause.message)
+    conditions = [_to_condition(one, state, situation) for one, state in states.items()]
+    return tuple(filter(None, (*conditions, operator_conflict.owner_condition(situation))))
 
 
-def _dated(condition_type: str, finding: ConditionState, situation: Situation) -> Condition:
+def _to_condition(condition_type: str, state: ConditionState, situation: Situation) -> Condition:
     known = situation.status.condition(condition_type)
-    is_unchanged = known is not None and known.status == finding.status
+    is_unchanged = known is not None and known.status == state.status
     return Condition(
         type=condition_type,
-        status=finding.status,
-        reason=finding.reason,
-        message=finding.message[:MESSAGE_LENGTH_MAX],
+        status=state.status,
+        reason=state.reason,
+        message=state.message[:MESSAGE_LENGTH_MAX],
         observed_generation=situation.desired.generation,
         last_transition_s=known.last_transition_s
         if known is not None and is_unchanged
@@ -139,16 +139,16 @@ def _initialized(situation: Situation, operation: Operation | None) -> Condition
         return ConditionState(
             "True", "ClusterFormed", f"Cluster {status.cluster_id} is initialized."
         )
-    interrupted = interruption(situation)
+    interrupted = interrupted_bootstrap_message(situation)
     if interrupted is not None:
         return ConditionState("False", "BootstrapInterrupted", interrupted)
-    if status.cluster_id and status.bootstrap is None and situation.has_earlier_life:
+    if status.cluster_id and status.bootstrap is None and situation.has_existing_data:
         return ConditionState(
             "False",
             "AwaitingData",
             f"The PVCs contain data from cluster {status.cluster_id}. Waiting for enough of its "
             "members to elect a leader. To start over instead, delete the BarCluster and its "
-            f"volumes, then apply it again: {remedies.begin_anew(situation.desired)}",
+            f"volumes, then apply it again: {remedies.delete_cluster_and_data(situation.desired)}",
         )
     message = (
         operation.message if operation is not None else "The cluster has not been initialized yet."
@@ -156,12 +156,12 @@ def _initialized(situation: Situation, operation: Operation | None) -> Condition
     return ConditionState("False", "Bootstrapping", message)
 
 
-def _degraded(wrong: tuple[Degradation, ...], available: ConditionState) -> ConditionState:
-    texts = list(dict.fromkeys(one.message for one in wrong))
+def _degraded(problems: tuple[Degradation, ...], available: ConditionState) -> ConditionState:
+    texts = list(dict.fromkeys(one.message for one in problems))
     if available.reason in ("QuorumLost", "Recovering"):
         return ConditionState("True", available.reason, "\n".join([available.message, *texts]))
-    if wrong:
-        return ConditionState("True", wrong[0].reason, "\n".join(texts))
+    if problems:
+        return ConditionState("True", problems[0].reason, "\n".join(texts))
     if available.status == "Unknown":
         return available
     return ConditionState("False", "AsWanted", "No problems detected.")
@@ -177,7 +177,7 @@ def _progressing(
     if operation is not None and is_expired(operation, situation):
         return ConditionState("False", "ProgressDeadlineExceeded", operation.message)
     if operation is not None:
-        return ConditionState("True", REASON_OF_OPERATION[operation.type], operation.message)
+        return ConditionState("True", OPERATION_REASONS[operation.type], operation.message)
     known = situation.status.condition(PROGRESSING)
     if situation.observed.is_tried_again and known is not None:
         # The retry will probably be rejected too, and it preempts the rules that report refusals.
@@ -195,10 +195,10 @@ def _ready(
     degraded: ConditionState,
     progressing: ConditionState,
 ) -> ConditionState:
-    for finding in needed:
-        if finding.status != "True":
-            is_explained = finding.reason == "Bootstrapping" and degraded.status == "True"
-            cause = degraded if is_explained else finding
+    for state in needed:
+        if state.status != "True":
+            is_explained = state.reason == "Bootstrapping" and degraded.status == "True"
+            cause = degraded if is_explained else state
             return ConditionState("False", cause.reason, cause.message)
     if degraded.status == "True":
         return ConditionState("False", degraded.reason, degraded.message)

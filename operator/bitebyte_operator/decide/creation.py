@@ -5,7 +5,11 @@ that member to bootstrap. After a crash at any point, it can bootstrap only the 
 """
 
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.decide.diagnosis import foreign_database, why_not_running, with_reason
+from bitebyte_operator.decide.diagnosis import (
+    foreign_database_message,
+    why_not_running,
+    with_reason,
+)
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
 from bitebyte_operator.model import (
@@ -35,7 +39,8 @@ def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
     known -= {None}
     if len(known) > 1:
         return Verdict(
-            step=Wait("the PVCs belong to several clusters"), plan=_creating(_disagreement(known))
+            step=Wait("the PVCs belong to several clusters"),
+            plan=_creating(_conflicting_ids_message(known)),
         )
     return Verdict(
         step=LatchClusterId(next(iter(known), None) or situation.fresh_cluster_id),
@@ -43,7 +48,7 @@ def latch_the_cluster_id(situation: Situation) -> Verdict | Refusal | None:
     )
 
 
-def _disagreement(known: set[str | None]) -> str:
+def _conflicting_ids_message(known: set[str | None]) -> str:
     ids = ", ".join(sorted(str(one) for one in known))
     return (
         f"The existing PVCs contain data from several clusters ({ids}). Back up any data you "
@@ -56,11 +61,11 @@ def begin_the_cluster_once(situation: Situation) -> Verdict | None:
     if situation.status.is_initialized or situation.confirmed is not None:
         return None
     bootstrap = situation.status.bootstrap
-    if bootstrap is None and situation.has_earlier_life:
+    if bootstrap is None and situation.has_existing_data:
         return None  # The existing members resume once enough of them are running.
     outdated = situation.outdated_pods
     if outdated:
-        return Verdict(step=_anew(outdated[0]), plan=_creating("Recreating the first pod."))
+        return Verdict(step=_recreate_pod(outdated[0]), plan=_creating("Recreating the first pod."))
     name = situation.desired.pod_name(0)
     pod = situation.pods.get(name)
     identity = pod.identity if pod is not None and not pod.is_deleting else None
@@ -68,18 +73,18 @@ def begin_the_cluster_once(situation: Situation) -> Verdict | None:
         message = with_reason(f"Waiting for {name} to respond", why_not_running(pod))
         return _wait(message)
     if identity.cluster_id != situation.status.cluster_id:
-        return _wait(foreign_database(situation, name, identity.cluster_id))
+        return _wait(foreign_database_message(situation, name, identity.cluster_id))
     if bootstrap is None:
         return _latch(identity, name)
     if identity.member_id != bootstrap.member_id:
-        return _wait(interruption(situation) or "")
+        return _wait(interrupted_bootstrap_message(situation) or "")
     return Verdict(
         step=OrderBootstrap(name, identity.cluster_id, identity.member_id),
         plan=_creating(f"Bootstrapping the cluster on {name}.", name, identity.member_id),
     )
 
 
-def interruption(situation: Situation) -> str | None:
+def interrupted_bootstrap_message(situation: Situation) -> str | None:
     """Returns an error message if the bootstrap member lost its data before it was confirmed."""
     bootstrap, pod = situation.status.bootstrap, situation.pods.get(situation.desired.pod_name(0))
     if situation.status.is_initialized or situation.confirmed is not None or bootstrap is None:
@@ -91,7 +96,7 @@ def interruption(situation: Situation) -> str | None:
         f"restarted with an empty database as member {pod.identity.member_id}. The bootstrap may "
         "have completed, so the operator will not repeat it. If no orders have been taken, "
         "delete the BarCluster and its volumes, then apply it again: "
-        f"{remedies.begin_anew(situation.desired)}"
+        f"{remedies.delete_cluster_and_data(situation.desired)}"
     )
 
 
@@ -104,7 +109,7 @@ def _latch(identity: Identity, name: str) -> Verdict:
     )
 
 
-def _anew(pod: Pod) -> Step:
+def _recreate_pod(pod: Pod) -> Step:
     return DeletePod(
         pod.name, pod.uid, pod.resource_version, "its template changed before bootstrap"
     )

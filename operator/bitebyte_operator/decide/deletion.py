@@ -14,7 +14,7 @@ from bitebyte_operator.model import (
     Wait,
 )
 
-LOOKS_APART_S: Final = 10.0
+RECHECK_DELAY_S: Final = 10.0
 """The minimum time between first observing the PVCs and deleting them."""
 
 
@@ -25,14 +25,14 @@ def delete_as_the_policy_says(situation: Situation) -> Verdict | None:
     if not situation.desired.has_finalizer:
         return Verdict(step=Wait("the BarCluster is being deleted"))
     if situation.desired.spec.deletion_policy == "Retain":
-        return _let_go(situation)
+        return _remove_finalizer(situation)
     found = situation.stateful_set
     if found is not None and not found.is_deleting:
         step = DeleteStatefulSet(found.uid, found.resource_version)
         return _deleting(situation, step, "Stopping the pods.")
     if found is not None or situation.observed.pods:
         return _deleting(situation, Wait("pods are stopping"), "Stopping the pods.")
-    return _delete_claims(situation) or _let_go(situation)
+    return _delete_claims(situation) or _remove_finalizer(situation)
 
 
 def _delete_claims(situation: Situation) -> Verdict | None:
@@ -49,7 +49,7 @@ def _delete_claims(situation: Situation) -> Verdict | None:
         step: Step = Wait("rechecking the PVCs before deleting them")
         return _deleting(situation, step, message, member="claims", evidence=evidence)
     assert recorded is not None, "whoever has seen them has written it down"
-    if left and situation.now_s >= recorded.started_s + LOOKS_APART_S:
+    if left and situation.now_s >= recorded.started_s + RECHECK_DELAY_S:
         step = DeleteClaim(left[0].name, left[0].uid, left[0].resource_version)
     else:
         step = Wait("PVCs are being deleted")
@@ -68,5 +68,5 @@ def _deleting(
     return Verdict(step=step, plan=plan)
 
 
-def _let_go(situation: Situation) -> Verdict:
+def _remove_finalizer(situation: Situation) -> Verdict:
     return Verdict(step=RemoveFinalizer(situation.desired.resource_version))

@@ -34,7 +34,7 @@ FAILING_REASONS: Final = frozenset(
 NOT_RUNNING_REASONS: Final = FAILING_REASONS | {"Unschedulable"}
 """Waiting reasons that prove the node is not running, so deleting its pod interrupts nothing."""
 
-FOLLOWS: Final = " follows by itself."
+ROLLOUT_MESSAGE_END: Final = " follows by itself."
 """Marks the end of the RolloutFailed text within a condition's message. It is also matched in
 statuses written by earlier releases, so it cannot be reworded."""
 
@@ -60,22 +60,22 @@ def degradations(
     """Returns all current problems. The `excused` pod is not reported as unreachable, because
     `operation` is restarting or removing it."""
     return (
-        *_in_the_way(situation),
+        *_conflict_degradations(situation),
         *halt_degradations(situation),
-        *_of_members(situation),
-        *_of_volumes(situation),
-        *_of_rejected_pods(situation),
-        *_of_the_rollout(situation, operation),
-        *_of_the_deadline(situation, operation),
-        *_of_fences(situation),
-        *_of_health(situation, excused),
-        *_of_stranded_newcomers(situation),
+        *_membership_degradations(situation),
+        *_deleted_volume_degradations(situation),
+        *_rejected_pod_degradations(situation),
+        *_rollout_degradations(situation, operation),
+        *_deadline_degradations(situation, operation),
+        *_fence_degradations(situation),
+        *_health_degradations(situation, excused),
+        *_stranded_learner_degradations(situation),
         *volume_degradations(situation),
         *collision_degradations(situation),
-        *_of_references(situation),
-        *_of_new_pods(situation),
+        *_reference_degradations(situation),
+        *_new_pod_degradations(situation),
         *encryption_degradations(situation),
-        *_of_the_setup(situation),
+        *_setup_degradations(situation),
         *settings_degradations(situation),
         *backup_degradations(situation),
     )
@@ -108,7 +108,7 @@ def with_reason(sentence: str, reason: str) -> str:
     return f"{sentence}: {reason}." if reason else f"{sentence}."
 
 
-def _in_the_way(situation: Situation) -> Iterator[Degradation]:
+def _conflict_degradations(situation: Situation) -> Iterator[Degradation]:
     if situation.observed.objects_in_the_way:
         yield Degradation(
             reason="ObjectsInTheWay", message=" ".join(situation.observed.objects_in_the_way)
@@ -121,12 +121,12 @@ def _in_the_way(situation: Situation) -> Iterator[Degradation]:
                 message=f"PVC {claim.name} contains data from cluster {claim.cluster_id}, but "
                 f"this cluster is {own_id}. Back up that data, then give the member a "
                 "new volume: "
-                f"{remedies.give_a_new_volume(situation.desired, claim.ordinal)}",
+                f"{remedies.recreate_volume(situation.desired, claim.ordinal)}",
                 member=situation.desired.pod_name(claim.ordinal),
             )
 
 
-def _of_references(situation: Situation) -> Iterator[Degradation]:
+def _reference_degradations(situation: Situation) -> Iterator[Degradation]:
     for missing in situation.observed.missing_references:
         reference = missing.reference
         problem = (
@@ -146,7 +146,7 @@ def _of_references(situation: Situation) -> Iterator[Degradation]:
         )
 
 
-def _of_rejected_pods(situation: Situation) -> Iterator[Degradation]:
+def _rejected_pod_degradations(situation: Situation) -> Iterator[Degradation]:
     for name, why in situation.observed.pod_rejections:
         fix = (
             "Raise that ResourceQuota, or adjust spec.resources, spec.postgres.resources or "
@@ -162,15 +162,15 @@ def _of_rejected_pods(situation: Situation) -> Iterator[Degradation]:
         )
 
 
-def _of_new_pods(situation: Situation) -> Iterator[Degradation]:
+def _new_pod_degradations(situation: Situation) -> Iterator[Degradation]:
     """Reports pods that fail before they become voters, without waiting for the deadline."""
     if situation.status.is_initialized and situation.confirmed is None:
         return
     for pod in situation.observed.pods:
         member = situation.member_of(pod)
         is_voter = member is not None and member.state != "learner"
-        is_going = pod.is_deleting or pod.ordinal >= situation.replicas_wanted
-        if is_voter or is_going or pod.is_ready or situation.is_outdated(pod):
+        is_leaving = pod.is_deleting or pod.ordinal >= situation.replicas_wanted
+        if is_voter or is_leaving or pod.is_ready or situation.is_outdated(pod):
             continue
         subject = f"{pod.name} cannot start"
         # A crash-looping pod runs briefly between crashes, so keep reporting an earlier failure.
@@ -194,14 +194,14 @@ def _stays_unschedulable(pod: Pod, situation: Situation) -> bool:
     return pod.waiting_reason == "Unschedulable" and is_overdue
 
 
-def _reported_line(beginning: str, situation: Situation) -> str:
+def _reported_line(prefix: str, situation: Situation) -> str:
     known = situation.status.condition(DEGRADED)
     if known is None or known.observed_generation != situation.desired.generation:
         return ""
-    return next((line for line in known.message.splitlines() if line.startswith(beginning)), "")
+    return next((line for line in known.message.splitlines() if line.startswith(prefix)), "")
 
 
-def _of_the_setup(situation: Situation) -> Iterator[Degradation]:
+def _setup_degradations(situation: Situation) -> Iterator[Degradation]:
     secret = situation.desired.spec.administrator_secret_name
     pod = situation.pod_of(situation.leader) if secret and situation.leader else None
     # An outdated pod may still have another Secret mounted.
@@ -217,17 +217,17 @@ def _of_the_setup(situation: Situation) -> Iterator[Degradation]:
         )
 
 
-def _of_members(situation: Situation) -> Iterator[Degradation]:
-    answer = situation.observed.members
+def _membership_degradations(situation: Situation) -> Iterator[Degradation]:
+    membership = situation.observed.members
     own_id = situation.status.cluster_id
     ours = (own_id, situation.previous_id)
-    if isinstance(answer, ConfirmedMembers) and own_id and answer.cluster_id not in ours:
+    if isinstance(membership, ConfirmedMembers) and own_id and membership.cluster_id not in ours:
         yield Degradation(
             reason="ForeignCluster",
-            message=f"The pods belong to cluster {answer.cluster_id}, but this cluster is "
+            message=f"The pods belong to cluster {membership.cluster_id}, but this cluster is "
             f"{own_id}. The operator makes no changes until this is resolved.",
         )
-    for member in situation.strangers:
+    for member in situation.unknown_members:
         yield Degradation(
             reason="UnknownMember",
             message=f"Member {member.id} ({member.name}) does not match any pod in this "
@@ -238,40 +238,40 @@ def _of_members(situation: Situation) -> Iterator[Degradation]:
         if member.state == "learner":
             continue  # A lost learner does not affect quorum and is repaired at once.
         yield Degradation(
-            reason="MemberLost", message=_of_a_lost_voter(member, situation), member=member.name
+            reason="MemberLost", message=_lost_voter_message(member, situation), member=member.name
         )
 
 
-def _of_volumes(situation: Situation) -> Iterator[Degradation]:
+def _deleted_volume_degradations(situation: Situation) -> Iterator[Degradation]:
     """Reports voters whose PVC has been deleted and is held only by the running pod."""
-    bar = situation.desired
+    cluster = situation.desired
     for member in situation.voters:
         pod = situation.pods_by_member_id.get(member.id)
-        if pod is None or pod.is_deleting or not situation.loses_its_volume(pod):
+        if pod is None or pod.is_deleting or not situation.is_claim_deleting(pod):
             continue
         claim = situation.claim_of(pod.name)
         if claim is not None and claim.is_released:
             continue  # The operator deleted this PVC itself, as part of a repair.
-        told = (
+        message = (
             f"The PVC of {pod.name} has been deleted, and its volume will be lost when the pod "
             "stops."
         )
         if len(situation.voters) == 1:
-            told += (
+            message += (
                 " No other member has the data. Scale up to replicate it before anything "
-                f"restarts: {remedies.copy_to_more_members(bar)}"
+                f"restarts: {remedies.scale_up(cluster)}"
             )
         else:
-            told += (
+            message += (
                 " The other members have the data. Give it a new volume, one member at a time: "
-                f"{remedies.give_a_new_volume(bar, pod.ordinal)}"
+                f"{remedies.recreate_volume(cluster, pod.ordinal)}"
             )
         yield Degradation(
-            reason="VolumeDeleted", message=told, member=pod.name, asks_for_more_members=True
+            reason="VolumeDeleted", message=message, member=pod.name, asks_for_more_members=True
         )
 
 
-def _of_a_lost_voter(member: Member, situation: Situation) -> str:
+def _lost_voter_message(member: Member, situation: Situation) -> str:
     pod = situation.pods.get(member.name)
     identity = pod.identity if pod is not None else None
     lost = (
@@ -279,37 +279,39 @@ def _of_a_lost_voter(member: Member, situation: Situation) -> str:
         "voter."
     )
     if identity is not None and identity.cluster_id != situation.status.cluster_id:
-        return f"{lost} {foreign_database(situation, member.name, identity.cluster_id)}"
+        return f"{lost} {foreign_database_message(situation, member.name, identity.cluster_id)}"
     if situation.desired.spec.paused:
         return f"{lost} The operator will replace it once spec.paused is false."
     return f"{lost} The operator is replacing it from the healthy members."
 
 
-def foreign_database(situation: Situation, pod_name: str, cluster_id: str) -> str:
+def foreign_database_message(situation: Situation, pod_name: str, cluster_id: str) -> str:
     """Returns the message for a pod that started with another cluster's data."""
     ordinal = situation.desired.ordinal_of(pod_name) or 0
     return (
         f"The database on {pod_name} belongs to cluster {cluster_id}, but this cluster is "
         f"{situation.status.cluster_id}. Back it up, then give the member a new volume: "
-        f"{remedies.give_a_new_volume(situation.desired, ordinal)}"
+        f"{remedies.recreate_volume(situation.desired, ordinal)}"
     )
 
 
-def _of_the_rollout(situation: Situation, operation: Operation | None) -> Iterator[Degradation]:
+def _rollout_degradations(
+    situation: Situation, operation: Operation | None
+) -> Iterator[Degradation]:
     is_upgrade = operation is not None and operation.type == "Upgrade"
     if not situation.status.is_initialized or not (situation.outdated_pods or is_upgrade):
         return
     for pod in situation.observed.pods:
         if pod.is_ready or situation.is_outdated(pod) or pod.is_deleting:
             continue
-        is_its_turn = operation is not None and is_upgrade and operation.member == pod.name
-        is_late = is_its_turn and is_expired(operation, situation)
+        is_being_processed = operation is not None and is_upgrade and operation.member == pod.name
+        is_late = is_being_processed and is_expired(operation, situation)
         # A crash-looping pod runs briefly between crashes, so keep reporting an earlier failure.
-        earlier = _reported_of(pod, situation) if is_its_turn else ""
+        earlier = _previous_rollout_message(pod, situation) if is_being_processed else ""
         if pod.crash is not None and pod.crash.is_out_of_memory:
             message = (
                 f"{pod.name} was updated but is not becoming ready: {describe_crash(pod.crash)}. "
-                f"The rollout has stopped. Change the spec, and {pod.name}{FOLLOWS}"
+                f"The rollout has stopped. Change the spec, and {pod.name}{ROLLOUT_MESSAGE_END}"
             )
             yield Degradation(reason="RolloutFailed", message=message, member=pod.name)
         elif earlier or is_late or pod.waiting_reason in FAILING_REASONS:
@@ -320,26 +322,28 @@ def _of_the_rollout(situation: Situation, operation: Operation | None) -> Iterat
                 )
                 + " The rollout has stopped. A member that has already migrated its database "
                 "must roll forward or rejoin with an empty database. Otherwise, fix or "
-                f"revert the spec, and {pod.name}{FOLLOWS}"
+                f"revert the spec, and {pod.name}{ROLLOUT_MESSAGE_END}"
             )
             yield Degradation(reason="RolloutFailed", message=earlier or message, member=pod.name)
 
 
-def _reported_of(pod: Pod, situation: Situation) -> str:
+def _previous_rollout_message(pod: Pod, situation: Situation) -> str:
     known = situation.status.condition(DEGRADED)
-    is_of_it = (
+    is_match = (
         known is not None
         and known.reason == "RolloutFailed"
         and known.observed_generation == situation.desired.generation
         and known.message.startswith(f"{pod.name} ")
     )
-    if known is None or not is_of_it:
+    if known is None or not is_match:
         return ""
-    own_part, end, _ = known.message.partition(FOLLOWS)
+    own_part, end, _ = known.message.partition(ROLLOUT_MESSAGE_END)
     return own_part + end
 
 
-def _of_the_deadline(situation: Situation, operation: Operation | None) -> Iterator[Degradation]:
+def _deadline_degradations(
+    situation: Situation, operation: Operation | None
+) -> Iterator[Degradation]:
     if operation is None or not is_expired(operation, situation):
         return
     deadline_s = situation.desired.spec.progress_deadline_seconds
@@ -354,17 +358,17 @@ def _of_the_deadline(situation: Situation, operation: Operation | None) -> Itera
     )
 
 
-def _of_fences(situation: Situation) -> Iterator[Degradation]:
+def _fence_degradations(situation: Situation) -> Iterator[Degradation]:
     if situation.status.fences:
         names = ", ".join(fence.name for fence in situation.status.fences)
         yield Degradation(
             reason="MemberFenced",
             message=f"Fenced (PostgreSQL running, BiteByte stopped): {names}. To unfence: "
-            f"{remedies.withdraw(situation.desired, FENCE)}",
+            f"{remedies.cancel_request(situation.desired, FENCE)}",
         )
 
 
-def _of_health(situation: Situation, excused: str) -> Iterator[Degradation]:
+def _health_degradations(situation: Situation, excused: str) -> Iterator[Degradation]:
     if situation.status.is_initialized and situation.confirmed is None:
         return  # The Available condition reports this.
     for member in situation.voters:
@@ -379,12 +383,12 @@ def _of_health(situation: Situation, excused: str) -> Iterator[Degradation]:
                 f"The leader cannot reach {member.name} (member {member.id})",
                 why_not_running(pod),
             )
-            + _how_to_help(member, pod, situation),
+            + _remedy_message(member, pod, situation),
             member=member.name,
         )
 
 
-def _of_stranded_newcomers(situation: Situation) -> Iterator[Degradation]:
+def _stranded_learner_degradations(situation: Situation) -> Iterator[Degradation]:
     """Reports joining pods that are stranded. They have no vote and no unique data."""
     if situation.confirmed is None:
         return
@@ -394,32 +398,34 @@ def _of_stranded_newcomers(situation: Situation) -> Iterator[Degradation]:
         if is_new and pod.ordinal < situation.replicas_wanted and situation.is_stranded(pod):
             yield Degradation(
                 reason="LearnerStuck",
-                message=f"{pod.name} cannot join.{_how_to_help(member, pod, situation)}",
+                message=f"{pod.name} cannot join.{_remedy_message(member, pod, situation)}",
                 member=pod.name,
                 operation="ScaleUp",
             )
 
 
-def _how_to_help(member: Member | None, pod: Pod | None, situation: Situation) -> str:
-    bar = situation.desired
+def _remedy_message(member: Member | None, pod: Pod | None, situation: Situation) -> str:
+    cluster = situation.desired
     name = pod.name if pod is not None else member.name if member is not None else ""
-    claim, see = situation.claim_of(name), f" See: {remedies.describe_pod(bar, name)}"
+    claim, see = situation.claim_of(name), f" See: {remedies.describe_pod(cluster, name)}"
     is_kept = claim is not None and claim.volume is not None
-    order = ""
+    replace_command = ""
     if pod is not None and pod.crash is not None and pod.crash.is_out_of_memory:
         return ""  # The message already has the remedy, and a new volume would not help.
-    if is_kept and member is not None and not situation.has_left_its_volume(member):
-        order = remedies.replace_member(bar, member.id)
+    if is_kept and member is not None and not situation.is_volume_replaced(member):
+        replace_command = remedies.replace_member(cluster, member.id)
     if pod is None or not situation.is_stranded(pod):
-        return f"{see}\nIf it does not recover, replace it: {order}" if order else see
-    patience_s = bar.spec.repair.machine_away_seconds
-    by_itself = (
-        f" It will be replaced automatically after {patience_s} s."
-        if is_kept and patience_s
-        else ""
+        return (
+            f"{see}\nIf it does not recover, replace it: {replace_command}"
+            if replace_command
+            else see
+        )
+    grace_s = cluster.spec.repair.machine_away_seconds
+    automatic_repair = (
+        f" It will be replaced automatically after {grace_s} s." if is_kept and grace_s else ""
     )
     return (
-        f" Its node or volume is unavailable.{by_itself} Bring it back or, if it is permanently "
-        "gone, give the member a new volume: "
-        f"{order or remedies.give_a_new_volume(bar, pod.ordinal)}"
+        f" Its node or volume is unavailable.{automatic_repair} Bring it back or, if it is "
+        "permanently gone, give the member a new volume: "
+        f"{replace_command or remedies.recreate_volume(cluster, pod.ordinal)}"
     )

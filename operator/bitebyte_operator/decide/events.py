@@ -3,16 +3,16 @@
 from collections.abc import Iterator
 from typing import Final
 
-from bitebyte_operator.decide.conditions import REASON_OF_OPERATION
+from bitebyte_operator.decide.conditions import OPERATION_REASONS
 from bitebyte_operator.model import Event, StatusRecord
 from bitebyte_operator.model.status import AVAILABLE, DEGRADED, INITIALIZED, PROGRESSING
 
-TOLD_ELSEWHERE: Final = {
+REPORTED_ELSEWHERE: Final = {
     AVAILABLE: {"NotInitialized", "PlannedDowntime", "Hibernated", "Waking", "Recovering"},
     DEGRADED: {"QuorumLost", "Recovering"},
 }
 
-DONE: Final = {
+COMPLETION_REASONS: Final = {
     "Create": "Created",
     "ScaleUp": "ScaledUp",
     "ScaleDown": "ScaledDown",
@@ -26,19 +26,19 @@ DONE: Final = {
 def events_between(old: StatusRecord, new: StatusRecord) -> tuple[Event, ...]:
     """Returns the events for the change from `old` to `new`, in reading order."""
     return (
-        *_of_conditions(old, new),
-        *_of_the_leader(old, new),
-        *_of_the_operation(old, new),
-        *_of_the_placement(old, new),
+        *_condition_events(old, new),
+        *_leader_events(old, new),
+        *_operation_events(old, new),
+        *_placement_events(old, new),
     )
 
 
-def _of_the_placement(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
+def _placement_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
     if new.placement_warning and not old.placement_warning:
         yield Event("Warning", "QuorumOnOneMachine", new.placement_warning)
 
 
-def _of_conditions(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
+def _condition_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
     for condition_type in (INITIALIZED, AVAILABLE, DEGRADED, PROGRESSING):
         before, after = old.condition(condition_type), new.condition(condition_type)
         if before is None or after is None:
@@ -56,7 +56,7 @@ def _of_conditions(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
             if after.status == "True" or after.reason == "BootstrapInterrupted":
                 yield Event("Warning" if is_bad else "Normal", after.reason, after.message)
         elif (condition_type, after.reason) == (AVAILABLE, "NodesUnreachable") or (
-            is_bad and after.reason not in TOLD_ELSEWHERE[condition_type]
+            is_bad and after.reason not in REPORTED_ELSEWHERE[condition_type]
         ):
             yield Event("Warning", after.reason, after.message)
         elif after.status != "Unknown" and was_bad and not is_bad:
@@ -64,7 +64,7 @@ def _of_conditions(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
             yield Event("Normal", reason, after.message)
 
 
-def _of_the_leader(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
+def _leader_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
     if new.leader is None or old.leader is None or old.leader.member_id == new.leader.member_id:
         return
     yield Event(
@@ -72,14 +72,14 @@ def _of_the_leader(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
     )
 
 
-def _of_the_operation(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
+def _operation_events(old: StatusRecord, new: StatusRecord) -> Iterator[Event]:
     before, after = old.operation, new.operation
     if after is not None and (
         before is None or (before.type, before.member) != (after.type, after.member)
     ):
-        yield Event("Normal", REASON_OF_OPERATION[after.type], after.message)
+        yield Event("Normal", OPERATION_REASONS[after.type], after.message)
     degraded = new.condition(DEGRADED)
-    is_well = degraded is not None and degraded.status == "False"
-    if before is not None and is_well and (after is None or after.type != before.type):
+    is_healthy = degraded is not None and degraded.status == "False"
+    if before is not None and is_healthy and (after is None or after.type != before.type):
         text = f"Voters: {new.voters}. Ready pods: {new.ready_replicas} of {new.replicas}."
-        yield Event("Normal", DONE[before.type], text)
+        yield Event("Normal", COMPLETION_REASONS[before.type], text)

@@ -4,7 +4,7 @@ A fence is recorded in the status once it is safe, and copied from there to the 
 """
 
 from bitebyte_operator.decide import remedies
-from bitebyte_operator.decide.safety_checks import hand_over, why_not_stopped
+from bitebyte_operator.decide.safety_checks import stop_blocker, transfer_leadership
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Refusal, Verdict
 from bitebyte_operator.model import DeletePod, Fence, LatchFences
@@ -21,10 +21,10 @@ def lift_fences(situation: Situation) -> Verdict | None:
 def fence_as_ordered(situation: Situation) -> Verdict | Refusal | None:
     """Fences the requested members, as long as the others still form a quorum."""
     for fence in situation.status.fences:
-        pod, voter = situation.pods.get(fence.name), situation.working_voter(fence.name)
+        pod, voter = situation.pods.get(fence.name), situation.healthy_voter(fence.name)
         if pod is None or pod.uid != fence.pod_uid or pod.is_deleting or voter is None:
             continue
-        if not situation.is_leader(voter) and not why_not_stopped(situation, voter):
+        if not situation.is_leader(voter) and not stop_blocker(situation, voter):
             # A new pod sees the ConfigMap change at once; a running pod takes a minute.
             step = DeletePod(pod.name, pod.uid, pod.resource_version, "it is fenced", voter.id)
             return Verdict(step=step, keeps_operation=True)
@@ -34,17 +34,17 @@ def fence_as_ordered(situation: Situation) -> Verdict | Refusal | None:
 
 
 def _fence(name: str, situation: Situation) -> Verdict | Refusal:
-    voter, pod = situation.working_voter(name), situation.pods.get(name)
+    voter, pod = situation.healthy_voter(name), situation.pods.get(name)
     if situation.member_named(name) is None:
         names = ", ".join(sorted({member.name for member in situation.members}))
         message = (
             f"{FENCE} must list member names ({names}). To cancel the request: "
-            f"{remedies.withdraw(situation.desired, FENCE)}"
+            f"{remedies.cancel_request(situation.desired, FENCE)}"
         )
         return Refusal(reason="OrderRefused", message=message)
-    if voter is not None and (why_not := why_not_stopped(situation, voter)):
-        return Refusal(reason="OrderRefused", message=f"{name} is not fenced yet: {why_not}")
+    if voter is not None and (blocker := stop_blocker(situation, voter)):
+        return Refusal(reason="OrderRefused", message=f"{name} is not fenced yet: {blocker}")
     if voter is not None and situation.is_leader(voter):
-        return Verdict(step=hand_over(situation, voter), keeps_operation=True)
+        return Verdict(step=transfer_leadership(situation, voter), keeps_operation=True)
     fence = Fence(name=name, pod_uid=pod.uid if pod is not None else "")
     return Verdict(step=LatchFences((*situation.status.fences, fence)), keeps_operation=True)

@@ -9,14 +9,14 @@ from bitebyte_operator.decide.verdict import Degradation, Plan, Verdict
 from bitebyte_operator.model import DeletePod, Pod, Wait
 
 
-def _answering_voters(situation: Situation) -> list[Pod]:
-    names = set(situation.recorded_voters) - set(situation.voters_away)
+def _responding_voters(situation: Situation) -> list[Pod]:
+    names = set(situation.recorded_voters) - set(situation.absent_voters)
     return [pod for pod in situation.observed.pods if pod.name in names and pod.identity]
 
 
 def is_halted(situation: Situation) -> bool:
     """Returns whether every reachable voter has halted, so that the cluster rejects orders."""
-    pods = _answering_voters(situation)
+    pods = _responding_voters(situation)
     return bool(pods) and all(pod.halt is not None for pod in pods)
 
 
@@ -46,13 +46,13 @@ def upgrade_halted_pods(situation: Situation) -> Verdict | None:
     """Restarts halted, outdated pods one at a time, while all other pods are running. The new image
     may be the fix, and a normal rolling upgrade would wait for ever for them to catch up."""
     pods = situation.observed.pods
-    voters = _answering_voters(situation)
+    voters = _responding_voters(situation)
     if len(voters) < len(situation.recorded_voters) or any(pod.is_deleting for pod in pods):
         return None
     if len(voters) > 1 and not is_halted(situation) and situation.confirmed is None:
         return None
     for pod in situation.outdated_pods:
-        is_held = situation.loses_its_volume(pod) or situation.is_fenced(pod.name)
+        is_held = situation.is_claim_deleting(pod) or situation.is_fenced(pod.name)
         if pod.halt is not None and not is_held:
             reason = "it has halted and its template is outdated"
             message = f"Restarting {pod.name}, which has halted, with the new template."

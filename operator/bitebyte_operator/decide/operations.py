@@ -14,7 +14,7 @@ def operation_after(situation: Situation, verdict: Verdict) -> Operation | None:
 
 def _continued_or_new(situation: Situation, plan: Plan) -> Operation:
     recorded = situation.recorded_operation
-    if recorded is None or not _is_the_same(recorded, plan, situation.desired.generation):
+    if recorded is None or not _is_same_operation(recorded, plan, situation.desired.generation):
         return Operation(
             type=plan.type,
             member=plan.member,
@@ -37,7 +37,7 @@ def _continued_or_new(situation: Situation, plan: Plan) -> Operation:
     )
 
 
-def _is_the_same(recorded: Operation, plan: Plan, generation: int) -> bool:
+def _is_same_operation(recorded: Operation, plan: Plan, generation: int) -> bool:
     return (recorded.type, recorded.member, recorded.generation) == (
         plan.type,
         plan.member,

@@ -9,12 +9,12 @@ from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.model import BarCluster, Condition
 from bitebyte_operator.model.status import OPERATOR_CONFLICT
 
-QUESTION: Final = "AwaitingOwner"
-FORGOTTEN_AFTER_S: Final = 180.0
+CHALLENGE_REASON: Final = "AwaitingOwner"
+EXPIRES_AFTER_S: Final = 180.0
 """A second operator asks every minute, so after this long without a question it is gone."""
 
 
-def question(cluster: BarCluster, owner: str, other: str, now_s: float) -> Condition:
+def challenge_condition(cluster: BarCluster, owner: str, other: str, now_s: float) -> Condition:
     """Returns the condition that the operator `other` writes."""
     return Condition(
         type=OPERATOR_CONFLICT,
@@ -28,14 +28,14 @@ def question(cluster: BarCluster, owner: str, other: str, now_s: float) -> Condi
     )
 
 
-def answer(situation: Situation) -> Condition | None:
+def owner_condition(situation: Situation) -> Condition | None:
     """Returns the condition that the owner writes. Its time is that of the latest answer."""
     known = situation.status.condition(OPERATOR_CONFLICT)
     if known is None:
         return None
     known = msgspec.structs.replace(known, observed_generation=situation.desired.generation)
-    if known.reason == QUESTION:
+    if known.reason == CHALLENGE_REASON:
         return msgspec.structs.replace(
             known, reason="SecondOperator", last_transition_s=situation.now_s
         )
-    return known if situation.now_s < known.last_transition_s + FORGOTTEN_AFTER_S else None
+    return known if situation.now_s < known.last_transition_s + EXPIRES_AFTER_S else None

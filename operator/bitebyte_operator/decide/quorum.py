@@ -15,7 +15,7 @@ def touch_nothing_without_a_leader(situation: Situation) -> Verdict | None:
     if situation.confirmed is not None:
         return None
     for pod in situation.outdated_pods:
-        if _does_not_run(pod, situation):
+        if _is_not_running(pod, situation):
             step = DeletePod(
                 pod.name,
                 pod.uid,
@@ -32,8 +32,8 @@ def touch_nothing_without_a_leader(situation: Situation) -> Verdict | None:
     return Verdict(step=Wait("no leader has confirmed the membership"), keeps_operation=True)
 
 
-def _does_not_run(pod: Pod, situation: Situation) -> bool:
-    if pod.is_ready or pod.identity is not None or situation.loses_its_volume(pod):
+def _is_not_running(pod: Pod, situation: Situation) -> bool:
+    if pod.is_ready or pod.identity is not None or situation.is_claim_deleting(pod):
         return False
-    is_the_only_voter = len(situation.recorded_voters) == 1
-    return is_the_only_voter or pod.waiting_reason in NOT_RUNNING_REASONS
+    is_only_voter = len(situation.recorded_voters) == 1
+    return is_only_voter or pod.waiting_reason in NOT_RUNNING_REASONS

@@ -66,7 +66,7 @@ def _survivors(situation: Situation) -> tuple[Survivor, ...]:
         and identity.cluster_id == situation.status.cluster_id
         and identity.state in ("voter", "leaving")
         and identity.last_index
-        and not situation.loses_its_volume(pod)
+        and not situation.is_claim_deleting(pod)
     )
 
 
@@ -76,14 +76,14 @@ def recover_as_acknowledged(situation: Situation) -> Verdict | None:
     offer = recovery_offer(situation) if token else None
     if offer is None or offer.token != token or previous_id is None:
         return None
-    answering = {pod.name for pod in situation.observed.pods if pod.identity is not None}
+    responding = {pod.name for pod in situation.observed.pods if pod.identity is not None}
     recovery = Recovery(
         token=token,
         survivor=offer.survivor,
         member_id=next(one.member_id for one in offer.survivors if one.name == offer.survivor),
         previous_cluster_id=previous_id,
         started_s=situation.now_s,
-        away=tuple(sorted({one.name for one in situation.status.members} - answering)),
+        away=tuple(sorted({one.name for one in situation.status.members} - responding)),
     )
     message = (
         f"Rebuilding the cluster with the new ID {situation.fresh_cluster_id}. {offer.message}"
@@ -97,14 +97,16 @@ def fence_the_old_cluster(situation: Situation) -> Verdict | None:
     recovery, cluster_id = situation.status.recovery, situation.status.cluster_id
     if recovery is None or recovery.is_fenced or cluster_id is None:
         return None
-    step = _end_pods(recovery, situation) or _sort_claims(recovery, cluster_id, situation)
+    step = _delete_pods(recovery, situation) or _adopt_or_release_claims(
+        recovery, cluster_id, situation
+    )
     if step is not None:
         return _recovering(step, recovery, "Stopping the members of the old cluster.")
     step = LatchRecovery(cluster_id, msgspec.structs.replace(recovery, is_fenced=True))
     return _recovering(step, recovery, f"Bootstrapping the new cluster on {recovery.survivor}.")
 
 
-def _end_pods(recovery: Recovery, situation: Situation) -> Step | None:
+def _delete_pods(recovery: Recovery, situation: Situation) -> Step | None:
     found, pods = situation.stateful_set, situation.observed.pods
     if found is not None and not found.is_deleting:
         return DeleteStatefulSet(found.uid, found.resource_version)
@@ -116,7 +118,9 @@ def _end_pods(recovery: Recovery, situation: Situation) -> Step | None:
     return Wait("pods are stopping") if pods or found is not None else None
 
 
-def _sort_claims(recovery: Recovery, cluster_id: str, situation: Situation) -> Step | None:
+def _adopt_or_release_claims(
+    recovery: Recovery, cluster_id: str, situation: Situation
+) -> Step | None:
     for claim in situation.observed.claims:
         if claim.is_deleting or claim.cluster_id not in (None, recovery.previous_cluster_id):
             continue

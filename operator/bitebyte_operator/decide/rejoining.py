@@ -19,8 +19,11 @@ def restart_to_rejoin(
 ) -> Verdict:
     """Restarts the pod. On startup, a removed node sets its database aside and picks a new id."""
     recorded = situation.recorded_operation
-    is_its_turn = recorded is not None and (recorded.type, recorded.member) == (operation, pod.name)
-    restarted = recorded.evidence if recorded is not None and is_its_turn else ""
+    is_being_processed = recorded is not None and (recorded.type, recorded.member) == (
+        operation,
+        pod.name,
+    )
+    restarted = recorded.evidence if recorded is not None and is_being_processed else ""
     message = (
         f"{pod.name} is rejoining as a new member because member {identity.member_id} was removed."
     )

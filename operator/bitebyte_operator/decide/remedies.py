@@ -13,75 +13,80 @@ RECOVERY: Final = "docs/operating/kubernetes-recovery.md"
 """The manual page on recovering from quorum loss."""
 
 
-def describe_pod(bar: BarCluster, pod_name: str) -> str:
-    return f"{_kubectl(bar)} describe pod {pod_name}"
+def describe_pod(cluster: BarCluster, pod_name: str) -> str:
+    return f"{_kubectl(cluster)} describe pod {pod_name}"
 
 
-def remove_member(bar: BarCluster, member_id: str) -> str:
+def remove_member(cluster: BarCluster, member_id: str) -> str:
     """Removes a member. The command runs in a working pod, which kubectl picks."""
-    return f"{_kubectl(bar)} exec statefulset/{bar.name} -- bitebyte member remove {member_id}"
-
-
-def void_entry(bar: BarCluster, index: int) -> str:
-    """Voids a log entry. The members reject the command unless it is safe."""
-    return f"{_kubectl(bar)} exec statefulset/{bar.name} -- bitebyte log void {index}"
-
-
-def give_a_new_volume(bar: BarCluster, ordinal: int) -> str:
-    """Deletes a PVC and the pod that holds it, so that both are recreated. `--force` is needed if
-    the machine is gone. If it is not, the containers still stop and no longer count as a member."""
-    objects = f"pvc/{bar.claim_name(ordinal)} pod/{bar.pod_name(ordinal)}"
-    return f"{_kubectl(bar)} delete {objects} --force --ignore-not-found"
-
-
-def copy_to_more_members(bar: BarCluster) -> str:
-    """Scales up a cluster whose only volume would not survive the next restart."""
-    return f"{_kubectl(bar)} scale barcluster/{bar.name} --replicas=3"
-
-
-def begin_anew(bar: BarCluster) -> str:
-    """Deletes the BarCluster and its PVCs. Recommended only for starting over without the data."""
-    selector = f"app.kubernetes.io/name=bitebyte,app.kubernetes.io/instance={bar.name}"
     return (
-        f"{_kubectl(bar)} delete barcluster {bar.name}"
-        f" && {_kubectl(bar)} delete pvc --selector {selector}"
+        f"{_kubectl(cluster)} exec statefulset/{cluster.name} -- bitebyte member remove {member_id}"
     )
 
 
-def replace_member(bar: BarCluster, member_id: str) -> str:
+def void_entry(cluster: BarCluster, index: int) -> str:
+    """Voids a log entry. The members reject the command unless it is safe."""
+    return f"{_kubectl(cluster)} exec statefulset/{cluster.name} -- bitebyte log void {index}"
+
+
+def recreate_volume(cluster: BarCluster, ordinal: int) -> str:
+    """Deletes a PVC and the pod that holds it, so that both are recreated. `--force` is needed if
+    the machine is gone. If it is not, the containers still stop and no longer count as a member."""
+    objects = f"pvc/{cluster.claim_name(ordinal)} pod/{cluster.pod_name(ordinal)}"
+    return f"{_kubectl(cluster)} delete {objects} --force --ignore-not-found"
+
+
+def scale_up(cluster: BarCluster) -> str:
+    """Scales up a cluster whose only volume would not survive the next restart."""
+    return f"{_kubectl(cluster)} scale barcluster/{cluster.name} --replicas=3"
+
+
+def delete_cluster_and_data(cluster: BarCluster) -> str:
+    """Deletes the BarCluster and its PVCs. Recommended only for starting over without the data."""
+    selector = f"app.kubernetes.io/name=bitebyte,app.kubernetes.io/instance={cluster.name}"
+    return (
+        f"{_kubectl(cluster)} delete barcluster {cluster.name}"
+        f" && {_kubectl(cluster)} delete pvc --selector {selector}"
+    )
+
+
+def replace_member(cluster: BarCluster, member_id: str) -> str:
     """Asks the operator to give the member a new volume when it is safe, retaining the old one."""
-    return _annotate(bar, f"--overwrite {REPLACE}={member_id}")
+    return _annotate(cluster, f"--overwrite {REPLACE}={member_id}")
 
 
-def acknowledge_recovery(bar: BarCluster, token: str) -> str:
+def acknowledge_recovery(cluster: BarCluster, token: str) -> str:
     """Confirms the recovery offer with this token, accepting its data loss."""
-    return _annotate(bar, f"--overwrite {RECOVER}={token}")
+    return _annotate(cluster, f"--overwrite {RECOVER}={token}")
 
 
-def withdraw(bar: BarCluster, order: str) -> str:
-    """Cancels a request by removing its annotation, `order`."""
-    return _annotate(bar, f"{order}-")
+def cancel_request(cluster: BarCluster, annotation: str) -> str:
+    """Cancels a request by removing its annotation, `annotation`."""
+    return _annotate(cluster, f"{annotation}-")
 
 
-def ask_for_size(bar: BarCluster, size: str) -> str:
+def resize_volumes(cluster: BarCluster, size: str) -> str:
     """Sets the size of existing and future volumes. Helm 4 refuses to upgrade after a patch, and a
     Helm command would need the chart's location, so a Helm release gets a sentence instead."""
-    if release := bar.helm_release:
+    if release := cluster.helm_release:
         return f"set storage.size={size} in the values of Helm release {release}, and upgrade it."
-    return _patch_spec(bar, f'{{"storage":{{"size":"{size}"}}}}')
+    return _patch_spec(cluster, f'{{"storage":{{"size":"{size}"}}}}')
 
 
-def wake(bar: BarCluster) -> str:
-    return _patch_spec(bar, '{"hibernated":false}')
+def wake(cluster: BarCluster) -> str:
+    return _patch_spec(cluster, '{"hibernated":false}')
 
 
-def _annotate(bar: BarCluster, arguments: str) -> str:
-    return f"{_kubectl(bar)} annotate barcluster/{bar.name} {arguments}"
+def _annotate(cluster: BarCluster, arguments: str) -> str:
+    return f"{_kubectl(cluster)} annotate barcluster/{cluster.name} {arguments}"
 
 
-def _patch_spec(bar: BarCluster, spec: str) -> str:
-    return f"{_kubectl(bar)} patch barcluster/{bar.name} --type merge --patch '{{\"spec\":{spec}}}'"
+def _patch_spec(cluster: BarCluster, spec: str) -> str:
+    return (
+        f"{_kubectl(cluster)} patch barcluster/{cluster.name} --type merge "
+        f"--patch '{{\"spec\":{spec}}}'"
+    )
 
 
-def _kubectl(bar: BarCluster) -> str:
-    return f"kubectl --namespace {bar.namespace}"
+def _kubectl(cluster: BarCluster) -> str:
+    return f"kubectl --namespace {cluster.namespace}"

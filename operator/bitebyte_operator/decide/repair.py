@@ -74,14 +74,16 @@ def _remove_lost(member: Member, situation: Situation) -> Verdict | None:
 
 
 def _replace(member: Member, situation: Situation) -> Verdict | None:
-    is_another_under_way = any(successor.is_healthy for successor in situation.successors.values())
-    if is_another_under_way:
+    is_other_replacement_running = any(
+        successor.is_healthy for successor in situation.successors.values()
+    )
+    if is_other_replacement_running:
         return None
     pod = situation.pods[member.name]
     identity = pod.identity
     assert identity is not None, "a lost member is known by who came instead"
-    newcomer = situation.member_of(pod)
-    has_vote = newcomer is not None and newcomer.state != "learner"
+    new_member = situation.member_of(pod)
+    has_vote = new_member is not None and new_member.state != "learner"
     is_foreign = identity.cluster_id != situation.status.cluster_id
     if has_vote or is_foreign or pod.is_deleting or not may_replace(situation, member):
         return None
@@ -122,7 +124,7 @@ def _repair(member: str, message: str, member_id: str) -> Plan:
 def remake_sick_outdated_pods(situation: Situation) -> Verdict | None:
     """Recreates unhealthy, outdated pods first, so that reverting a bad spec fixes them."""
     for pod in situation.outdated_pods:
-        if situation.is_sick(pod) and _may_be_remade(pod, situation):
+        if situation.is_pod_unhealthy(pod) and _may_recreate(pod, situation):
             member = situation.member_of(pod)
             plan = Plan(
                 type="Upgrade",
@@ -141,7 +143,7 @@ def remake_sick_outdated_pods(situation: Situation) -> Verdict | None:
     return None
 
 
-def _may_be_remade(pod: Pod, situation: Situation) -> bool:
+def _may_recreate(pod: Pod, situation: Situation) -> bool:
     """Checks that the pod can be recreated. A fenced pod cannot. Neither can a voter that may be
     only briefly unreachable, while the new template has not settled on another pod."""
     if situation.is_fenced(pod.name):

@@ -31,8 +31,8 @@ def may_remove(situation: Situation, member: Member) -> bool:
     remaining = [voter for voter in voters if voter.id != member.id]
     fit = [one for one in remaining if situation.is_fit(one)]
     enough = min(quorum_of(len(voters)) + 1, len(voters))
-    is_missed = situation.is_lost(member) or len(healthy) >= enough
-    return bool(remaining) and is_missed and len(fit) >= quorum_of(len(remaining))
+    can_be_spared = situation.is_lost(member) or len(healthy) >= enough
+    return bool(remaining) and can_be_spared and len(fit) >= quorum_of(len(remaining))
 
 
 def may_replace(situation: Situation, member: Member) -> bool:
@@ -42,21 +42,23 @@ def may_replace(situation: Situation, member: Member) -> bool:
     return len(others) >= quorum_of(len(voters))
 
 
-def may_give_up(situation: Situation, name: str) -> bool:
+def may_release_volume(situation: Situation, name: str) -> bool:
     """Checks that a quorum of other voters has caught up, so that this pod's volume can be released
     (safety rule 3). If the pod is a healthy voter, voters whose PVC is being deleted do not count.
     Otherwise they do, because a replacement can only improve their redundancy."""
     others = [one for one in situation.voters if one.name != name and situation.has_caught_up(one)]
-    if situation.working_voter(name) is not None:
-        doomed = {claim.ordinal for claim in situation.observed.claims if claim.is_deleting}
-        others = [one for one in others if situation.ordinal_of(one) not in doomed]
+    if situation.healthy_voter(name) is not None:
+        deleting_ordinals = {
+            claim.ordinal for claim in situation.observed.claims if claim.is_deleting
+        }
+        others = [one for one in others if situation.ordinal_of(one) not in deleting_ordinals]
     return len(others) >= quorum_of(len(situation.voters))
 
 
-def why_not_stopped(situation: Situation, voter: Member) -> str:
+def stop_blocker(situation: Situation, voter: Member) -> str:
     """Returns why a healthy voter cannot be stopped now, or "" (safety rules 1 and 3)."""
     if len(situation.voters) == 1:
-        more = remedies.copy_to_more_members(situation.desired)
+        more = remedies.scale_up(situation.desired)
         return f"it is the only voter. Scale up first to replicate its data: {more}"
     if is_change_in_flight(situation):
         return "another membership change is in progress."
@@ -71,7 +73,7 @@ def why_not_stopped(situation: Situation, voter: Member) -> str:
     return ""
 
 
-def hand_over(situation: Situation, leader: Member) -> TransferLeader:
+def transfer_leadership(situation: Situation, leader: Member) -> TransferLeader:
     """Transfers leadership to the fit voter with the least lag. `may_restart` must have passed."""
     others = [one for one in situation.voters if one.id != leader.id and situation.is_fit(one)]
     successor = min(others, key=lambda one: (one.lag or 0, one.name))
@@ -79,19 +81,19 @@ def hand_over(situation: Situation, leader: Member) -> TransferLeader:
 
 
 def obstacle(
-    situation: Situation, operation: OperationType, *, victim: str = ""
+    situation: Situation, operation: OperationType, *, target: str = ""
 ) -> Degradation | None:
     """Returns a problem that blocks a voluntary step of `operation` (safety rule 4). It ignores
-    problems of the `victim`, which the step stops anyway, and the operation's own delay."""
+    problems of the `target`, which the step stops anyway, and the operation's own delay."""
     recorded = situation.recorded_operation
-    is_own_turn = recorded is not None and recorded.type == operation == "Upgrade"
-    excused = recorded.member if recorded is not None and is_own_turn else ""
+    is_own_upgrade = recorded is not None and recorded.type == operation == "Upgrade"
+    excused = recorded.member if recorded is not None and is_own_upgrade else ""
     for found in degradations(situation, recorded, excused=excused):
         if not (found.is_obstacle or (found.blocks_upgrade and operation == "Upgrade")):
             continue
         is_own = found.operation == operation
-        is_the_victims = bool(victim) and found.member == victim
-        is_helped = found.asks_for_more_members and operation == "ScaleUp"
-        if not (is_own or is_the_victims or is_helped):
+        concerns_target = bool(target) and found.member == target
+        is_fixed_by_operation = found.asks_for_more_members and operation == "ScaleUp"
+        if not (is_own or concerns_target or is_fixed_by_operation):
             return found
     return None

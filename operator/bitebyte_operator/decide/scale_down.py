@@ -19,7 +19,7 @@ def release_the_last_pod(situation: Situation) -> Verdict | None:
     """Marks the PVC of a surplus pod that is no longer a member, then scales the pod away. This
     finishes a removal, so it takes priority over voluntary changes."""
     found = situation.stateful_set
-    if found is None or found.replicas <= situation.replicas_wanted or situation.strangers:
+    if found is None or found.replicas <= situation.replicas_wanted or situation.unknown_members:
         return None
     ordinal = found.replicas - 1
     name = situation.desired.pod_name(ordinal)
@@ -29,10 +29,10 @@ def release_the_last_pod(situation: Situation) -> Verdict | None:
     )
     if is_member:
         return None
-    return _stamp(name, pod, situation) or _one_pod_less(name, found)
+    return _mark_claim_retired(name, pod, situation) or _scale_down_by_one(name, found)
 
 
-def _stamp(name: str, pod: Pod | None, situation: Situation) -> Verdict | None:
+def _mark_claim_retired(name: str, pod: Pod | None, situation: Situation) -> Verdict | None:
     retired = _retired_id(name, pod, situation)
     claim = situation.claim_of(name)
     if retired is None or claim is None or claim.is_deleting or claim.retired_member == retired:
@@ -47,15 +47,15 @@ def _stamp(name: str, pod: Pod | None, situation: Situation) -> Verdict | None:
 def _retired_id(name: str, pod: Pod | None, situation: Situation) -> str | None:
     """Returns the pod's removed member id, or None if the pod was never a member."""
     recorded = situation.recorded_operation
-    is_of_it = recorded is not None and recorded.type == "ScaleDown" and recorded.member == name
-    if recorded is not None and is_of_it and recorded.member_id:
+    is_match = recorded is not None and recorded.type == "ScaleDown" and recorded.member == name
+    if recorded is not None and is_match and recorded.member_id:
         return recorded.member_id
     if pod is None or pod.identity is None:
         return UNKNOWN_MEMBER
     return pod.identity.member_id if pod.identity.state == "removed" else None
 
 
-def _one_pod_less(name: str, found: StatefulSet) -> Verdict:
+def _scale_down_by_one(name: str, found: StatefulSet) -> Verdict:
     step = SetReplicas(found.replicas - 1, found.uid, found.resource_version)
     return Verdict(step=step, plan=_leaving(name, f"Stopping pod {name}, which is not a member."))
 
@@ -70,19 +70,19 @@ def remove_one_member(situation: Situation) -> Verdict | Refusal | None:
     member = (situation.member_of(pod) if pod is not None else None) or situation.member_named(name)
     if member is None or member.state == "learner":
         return None
-    refused = _why_not(name, member, situation)
+    refused = _removal_refusal(name, member, situation)
     if refused is not None:
         return refused
     if situation.is_leader(member):
-        return _hand_over(name, member, situation)
+        return _transfer_leadership(name, member, situation)
     return Verdict(
         step=RemoveMember(member.id, member.name),
         plan=_leaving(name, f"Removing {name} (member {member.id}) from the cluster.", member.id),
     )
 
 
-def _why_not(name: str, member: Member, situation: Situation) -> Refusal | None:
-    found = obstacle(situation, "ScaleDown", victim=name)
+def _removal_refusal(name: str, member: Member, situation: Situation) -> Refusal | None:
+    found = obstacle(situation, "ScaleDown", target=name)
     if found is not None:
         text = f"Scale-down is blocked by {found.reason}: {found.message}"
         return Refusal(reason="ScaleDownRefused", message=text)
@@ -101,10 +101,10 @@ def _why_not(name: str, member: Member, situation: Situation) -> Refusal | None:
     return None
 
 
-def _hand_over(name: str, member: Member, situation: Situation) -> Verdict:
+def _transfer_leadership(name: str, member: Member, situation: Situation) -> Verdict:
     """Transfers leadership, preferring a voter that will remain and has the new template."""
 
-    def turn(voter: Member) -> tuple[bool, bool, int, int]:
+    def priority(voter: Member) -> tuple[bool, bool, int, int]:
         pod, ordinal = situation.pod_of(voter), situation.ordinal_of(voter)
         return (
             ordinal is None or ordinal >= situation.replicas_wanted,
@@ -114,7 +114,7 @@ def _hand_over(name: str, member: Member, situation: Situation) -> Verdict:
         )
 
     others = [one for one in situation.voters if one.id != member.id and situation.is_fit(one)]
-    successor = min(others, key=turn)  # `may_remove` has checked that one exists.
+    successor = min(others, key=priority)  # `may_remove` has checked that one exists.
     return Verdict(
         step=TransferLeader(member.id, successor.id, successor.name),
         plan=_leaving(

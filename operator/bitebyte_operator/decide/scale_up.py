@@ -1,6 +1,10 @@
 """The scale-up rule: create pods and add them as learners, which the leader then promotes."""
 
-from bitebyte_operator.decide.diagnosis import foreign_database, why_not_running, with_reason
+from bitebyte_operator.decide.diagnosis import (
+    foreign_database_message,
+    why_not_running,
+    with_reason,
+)
 from bitebyte_operator.decide.rejoining import is_retired, restart_to_rejoin
 from bitebyte_operator.decide.safety_checks import obstacle
 from bitebyte_operator.decide.situation import Situation
@@ -18,14 +22,14 @@ def add_members(situation: Situation) -> Verdict | Refusal | None:
     if found is None:
         return None
     if found.replicas < situation.replicas_wanted:
-        return _more_pods(situation, found.uid, found.resource_version)
-    joining = [name for name in _wanted_names(situation) if _is_to_join(name, situation)]
+        return _scale_up_pods(situation, found.uid, found.resource_version)
+    joining = [name for name in _wanted_names(situation) if _needs_to_join(name, situation)]
     for name in joining:
-        verdict = _answer_awaited(name, situation)
+        verdict = _wait_for_identity(name, situation)
         if verdict is not None:
             return verdict
     for name in joining:
-        verdict = _to_be_added(situation.pods[name], situation)
+        verdict = _add_learner(situation.pods[name], situation)
         if verdict is not None:
             return verdict
     if not joining:
@@ -40,15 +44,15 @@ def _wanted_names(situation: Situation) -> list[str]:
     return [situation.desired.pod_name(ordinal) for ordinal in range(situation.replicas_wanted)]
 
 
-def _is_to_join(name: str, situation: Situation) -> bool:
+def _needs_to_join(name: str, situation: Situation) -> bool:
     """Returns whether the pod is neither a voter nor the replacement for a lost voter."""
     pod = situation.pods.get(name)
     member = situation.member_of(pod) if pod is not None else None
-    of_its_name = (one for one in situation.members if one.name == name)
-    return all(one is None or one.state == "learner" for one in (member, *of_its_name))
+    same_name = (one for one in situation.members if one.name == name)
+    return all(one is None or one.state == "learner" for one in (member, *same_name))
 
 
-def _more_pods(situation: Situation, uid: str, resource_version: str) -> Verdict | Refusal:
+def _scale_up_pods(situation: Situation, uid: str, resource_version: str) -> Verdict | Refusal:
     found = obstacle(situation, "ScaleUp")
     if found is not None:
         return _refusal(found.reason, found.message)
@@ -57,20 +61,20 @@ def _more_pods(situation: Situation, uid: str, resource_version: str) -> Verdict
     return Verdict(step=SetReplicas(wanted, uid, resource_version), plan=plan)
 
 
-def _answer_awaited(name: str, situation: Situation) -> Verdict | Refusal | None:
+def _wait_for_identity(name: str, situation: Situation) -> Verdict | Refusal | None:
     pod = situation.pods.get(name)
     if pod is None or pod.is_deleting or pod.identity is None:
         message = with_reason(f"Waiting for {name} to respond", why_not_running(pod))
         return Verdict(step=Wait(message), plan=_joining(name, message))
     if pod.identity.cluster_id != situation.status.cluster_id:
-        found = foreign_database(situation, name, pod.identity.cluster_id)
+        found = foreign_database_message(situation, name, pod.identity.cluster_id)
         return _refusal("ForeignDatabase", found)
     if is_retired(pod, pod.identity, situation):
         return restart_to_rejoin(pod, pod.identity, situation, "ScaleUp")
     return None
 
 
-def _to_be_added(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
+def _add_learner(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
     member, identity = situation.member_of(pod), pod.identity
     assert identity is not None, "all joining pods have responded"
     if member is not None and member.wants_vote:

@@ -153,7 +153,7 @@ class Situation:
         present = claim.uid if claim is not None else ""
         return present if member.id in self.pods_by_member_id else next(recorded, "") or present
 
-    def has_left_its_volume(self, member: Member) -> bool:
+    def is_volume_replaced(self, member: Member) -> bool:
         """Returns whether the member's PVC is gone or replaced. The new PVC may hold a copy."""
         claim = self.claim_of(member.name)
         return self.claim_uid_of(member) not in ("", claim.uid if claim is not None else "")
@@ -163,13 +163,17 @@ class Situation:
     @cached_property
     def confirmed(self) -> ConfirmedMembers | None:
         """The confirmed membership, if a leader of this cluster has provided one."""
-        answer = self.observed.members
-        if not isinstance(answer, ConfirmedMembers) or answer.cluster_id != self.status.cluster_id:
+        membership = self.observed.members
+        if (
+            not isinstance(membership, ConfirmedMembers)
+            or membership.cluster_id != self.status.cluster_id
+        ):
             return None
-        is_led = any(
-            member.id == answer.leader_id and member.state != "learner" for member in answer.members
+        has_leader = any(
+            member.id == membership.leader_id and member.state != "learner"
+            for member in membership.members
         )
-        return answer if is_led else None
+        return membership if has_leader else None
 
     @property
     def members(self) -> tuple[Member, ...]:
@@ -186,10 +190,10 @@ class Situation:
 
     @cached_property
     def leader(self) -> Member | None:
-        answer = self.confirmed
-        if answer is None:
+        membership = self.confirmed
+        if membership is None:
             return None
-        return next(member for member in answer.members if member.id == answer.leader_id)
+        return next(member for member in membership.members if member.id == membership.leader_id)
 
     def is_leader(self, member: Member) -> bool:
         return self.confirmed is not None and member.id == self.confirmed.leader_id
@@ -228,7 +232,7 @@ class Situation:
         named = [member for member in self.members if member.name == name]
         return min(named, key=lambda member: member.id in self.successors, default=None)
 
-    def working_voter(self, name: str) -> Member | None:
+    def healthy_voter(self, name: str) -> Member | None:
         """Returns the voter with this name, if it is healthy."""
         return next((m for m in self.voters if m.name == name and self.is_healthy(m)), None)
 
@@ -246,7 +250,7 @@ class Situation:
         return ordinal if ordinal is not None and ordinal < REPLICAS_MAX else None
 
     @cached_property
-    def strangers(self) -> tuple[Member, ...]:
+    def unknown_members(self) -> tuple[Member, ...]:
         """The members that do not correspond to any possible pod of this BarCluster."""
         return tuple(member for member in self.members if self.ordinal_of(member) is None)
 
@@ -263,20 +267,20 @@ class Situation:
     def is_lost(self, member: Member) -> bool:
         """Returns whether the member's pod responds with another id. Silence is not proof of loss.
         The leader is never lost, because its response is newer than the observation of its pod."""
-        is_there = member.id in self.pods_by_member_id or self.is_leader(member)
-        if is_there or self.ordinal_of(member) is None:
+        is_present = member.id in self.pods_by_member_id or self.is_leader(member)
+        if is_present or self.ordinal_of(member) is None:
             return False
         named = self.pods.get(member.name)
-        is_somebody_else = named is not None and named.identity is not None
-        return is_somebody_else or (member.id in self.successors and not member.is_healthy)
+        has_other_id = named is not None and named.identity is not None
+        return has_other_id or (member.id in self.successors and not member.is_healthy)
 
-    def loses_its_volume(self, pod: Pod) -> bool:
+    def is_claim_deleting(self, pod: Pod) -> bool:
         """Returns whether the pod's PVC has been deleted and will disappear when the pod stops."""
         return any(
             claim.ordinal == pod.ordinal and claim.is_deleting for claim in self.observed.claims
         )
 
-    def is_sick(self, pod: Pod) -> bool:
+    def is_pod_unhealthy(self, pod: Pod) -> bool:
         """Returns whether a member is unhealthy, or a pod that is not a member is not ready."""
         member = self.member_of(pod)
         return not self.is_healthy(member) if member is not None else not pod.is_ready
@@ -306,29 +310,33 @@ class Situation:
         )
 
     @cached_property
-    def voters_away(self) -> tuple[str, ...]:
+    def absent_voters(self) -> tuple[str, ...]:
         """The names of recorded voters that are neither ready nor responding, or lost their
         disk."""
-        there = {pod.name for pod in self.observed.pods if pod.is_ready or pod.identity is not None}
-        return tuple(one for one in self.recorded_voters if one not in there - self.recorded_lost)
+        present = {
+            pod.name for pod in self.observed.pods if pod.is_ready or pod.identity is not None
+        }
+        return tuple(one for one in self.recorded_voters if one not in present - self.recorded_lost)
 
     @property
     def is_quorum_lost(self) -> bool:
         """Whether there is no leader and too few voters are available to elect one."""
         voters = len(self.recorded_voters)
-        if self.confirmed is not None or not self.voters_away:
+        if self.confirmed is not None or not self.absent_voters:
             return False
-        return voters - len(self.voters_away) < quorum_of(voters) or self._elects_nobody
+        return voters - len(self.absent_voters) < quorum_of(voters) or self._has_election_timed_out
 
     @property
-    def _elects_nobody(self) -> bool:
+    def _has_election_timed_out(self) -> bool:
         """Whether the election has timed out although a majority responds. A joint configuration
         also needs a majority of the old voters, and a member that lost its log does not vote."""
         known = self.status.condition(AVAILABLE)
         if known is None or known.reason not in ("NoLeader", "QuorumLost"):
             return False
-        there = [self.pods[name] for name in self.recorded_voters if name not in self.voters_away]
-        is_waiting = all(not pod.is_ready for pod in there)
+        present = [
+            self.pods[name] for name in self.recorded_voters if name not in self.absent_voters
+        ]
+        is_waiting = all(not pod.is_ready for pod in present)
         return is_waiting and self.now_s >= known.last_transition_s + ELECTION_S_MAX
 
     @property
@@ -338,7 +346,7 @@ class Situation:
         return recovery.previous_cluster_id if recovery is not None else None
 
     @cached_property
-    def has_earlier_life(self) -> bool:
+    def has_existing_data(self) -> bool:
         """Whether the PVCs suggest an existing cluster, regardless of the status: one is retired,
         comes from an earlier BarCluster, or has an ordinal above 0 and is not known to be empty."""
         return any(
@@ -368,7 +376,7 @@ class Situation:
             ordinals = [self.ordinal_of(member) for member in self.members]
         elif self.status.is_initialized:
             ordinals = [self.desired.ordinal_of(name) for name in self._recorded_names]
-        elif self.has_earlier_life:
+        elif self.has_existing_data:
             ordinals = [claim.ordinal for claim in self.observed.claims]
         else:
             ordinals = []

@@ -93,16 +93,18 @@ def _selector(name: str) -> str:
 
 
 def _leader(situation: Situation) -> LeaderRecord | None:
-    leader, answer = situation.leader, situation.confirmed
-    if leader is None or answer is None:
+    leader, membership = situation.leader, situation.confirmed
+    if leader is None or membership is None:
         return None
-    return LeaderRecord(name=leader.name, member_id=leader.id, term=answer.term)
+    return LeaderRecord(name=leader.name, member_id=leader.id, term=membership.term)
 
 
 def _members(situation: Situation) -> tuple[MemberRecord, ...]:
     """Returns the member records. Without a leader, updates the previous ones from the pods."""
     if situation.confirmed is None:
-        return tuple(_remembered(member, situation) for member in situation.status.members)
+        return tuple(
+            _member_without_leader(member, situation) for member in situation.status.members
+        )
     return tuple(
         _member(member, situation) for member in sorted(situation.members, key=lambda one: one.name)
     )
@@ -139,7 +141,7 @@ def _survivor(step: LatchRecovery) -> MemberRecord:
     )
 
 
-def _remembered(one: MemberRecord, situation: Situation) -> MemberRecord:
+def _member_without_leader(one: MemberRecord, situation: Situation) -> MemberRecord:
     pod = situation.pods.get(one.name)
     return msgspec.structs.replace(
         one,

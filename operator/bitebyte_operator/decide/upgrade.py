@@ -11,8 +11,8 @@ from bitebyte_operator.model import DeletePod, Member, Pod, Step, TransferLeader
 def upgrade_one_pod(situation: Situation) -> Verdict | Refusal | None:
     """Waits for the last restarted pod to settle, then restarts the next."""
     recorded = situation.recorded_operation
-    is_under_way = recorded is not None and recorded.type == "Upgrade"
-    if not situation.outdated_pods and not is_under_way:
+    is_in_progress = recorded is not None and recorded.type == "Upgrade"
+    if not situation.outdated_pods and not is_in_progress:
         return None
     waits_for = unsettled_pod(situation)
     if waits_for is not None:
@@ -45,8 +45,8 @@ def unsettled_pod(situation: Situation) -> str | None:
 def _is_settled(pod: Pod, member: Member, situation: Situation) -> bool:
     if stops_rollout(pod, situation):
         return False
-    patience_s = situation.desired.spec.update.min_ready_seconds
-    is_steady = pod.ready_since_s is None or situation.now_s >= pod.ready_since_s + patience_s
+    min_ready_s = situation.desired.spec.update.min_ready_seconds
+    is_steady = pod.ready_since_s is None or situation.now_s >= pod.ready_since_s + min_ready_s
     return pod.is_ready and is_steady and (member.state == "learner" or situation.is_fit(member))
 
 
@@ -54,7 +54,7 @@ def _next_pod(situation: Situation) -> Pod | None:
     """Picks the next pod: unready pods, then non-voters, then followers, then the leader. Ties go
     to a pod that lacks an encryption key, then to the one with the most lag."""
 
-    def turn(pod: Pod) -> tuple[bool, bool, bool, bool, int, int]:
+    def priority(pod: Pod) -> tuple[bool, bool, bool, bool, int, int]:
         member = situation.member_of(pod)
         return (
             pod.is_ready,
@@ -70,11 +70,11 @@ def _next_pod(situation: Situation) -> Pod | None:
         for pod in situation.outdated_pods
         if pod.ordinal < situation.replicas_wanted or situation.member_of(pod) is not None
     ]
-    return min(candidates, key=turn, default=None)
+    return min(candidates, key=priority, default=None)
 
 
 def _restart(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
-    found = obstacle(situation, "Upgrade", victim=pod.name)
+    found = obstacle(situation, "Upgrade", target=pod.name)
     if found is not None:
         return Refusal(
             reason="UpgradeRefused",
@@ -84,22 +84,20 @@ def _restart(pod: Pod, situation: Situation) -> Verdict | Refusal | None:
     if member is None or member.state == "learner":
         return _delete(pod, member, f"Restarting {pod.name} with the new template.")
     if len(situation.voters) == 1:
-        return _restart_the_only_voter(pod, member, situation)
+        return _restart_only_voter(pod, member, situation)
     if is_change_in_flight(situation):
         return None  # Let the membership change finish first.
     if situation.is_leader(member):
-        return _hand_over(pod, member, situation)
+        return _transfer_leadership(pod, member, situation)
     if may_restart(situation, member):
         return _delete(pod, member, f"Restarting {pod.name} with the new template.")
     return _without_enough_voters(pod, situation)
 
 
-def _restart_the_only_voter(
-    pod: Pod, member: Member, situation: Situation
-) -> Verdict | Refusal | None:
+def _restart_only_voter(pod: Pod, member: Member, situation: Situation) -> Verdict | Refusal | None:
     if situation.replicas_wanted > 1:
         return None  # Scale up first, so that the restart causes no downtime.
-    if situation.loses_its_volume(pod):
+    if situation.is_claim_deleting(pod):
         message = f"{pod.name} cannot be restarted: the cluster's only volume would be lost."
         return Refusal(reason="UpgradeRefused", message=message)
     return _delete(
@@ -107,11 +105,11 @@ def _restart_the_only_voter(
         member,
         f"Restarting {pod.name} with the new template. A single-member cluster is unavailable "
         "during the restart.",
-        is_announced=True,
+        is_planned_downtime=True,
     )
 
 
-def _hand_over(pod: Pod, member: Member, situation: Situation) -> Verdict | Refusal:
+def _transfer_leadership(pod: Pod, member: Member, situation: Situation) -> Verdict | Refusal:
     """Transfers leadership to an upgraded voter, so that it moves only once."""
     successors = [
         (voter.lag or 0, other.ordinal, voter)
@@ -143,14 +141,14 @@ def _without_enough_voters(pod: Pod, situation: Situation) -> Verdict | Refusal:
 
 
 def _delete(
-    pod: Pod, member: Member | None, message: str, *, is_announced: bool = False
+    pod: Pod, member: Member | None, message: str, *, is_planned_downtime: bool = False
 ) -> Verdict:
     step: Step = DeletePod(
         pod.name,
         pod.uid,
         pod.resource_version,
         "its template is outdated",
-        unless_leader=member.id if member is not None and not is_announced else "",
+        unless_leader=member.id if member is not None and not is_planned_downtime else "",
     )
     plan = _upgrading(pod.name, message, member.id if member is not None else "")
     return Verdict(step=step, plan=plan)

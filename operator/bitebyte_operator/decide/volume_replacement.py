@@ -6,7 +6,11 @@ a manual replacement and a StorageClass change are therefore all handled as a lo
 
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.decide.diagnosis import why_not_running, with_reason
-from bitebyte_operator.decide.safety_checks import hand_over, may_give_up, why_not_stopped
+from bitebyte_operator.decide.safety_checks import (
+    may_release_volume,
+    stop_blocker,
+    transfer_leadership,
+)
 from bitebyte_operator.decide.situation import Situation
 from bitebyte_operator.decide.verdict import Plan, Refusal, Verdict
 from bitebyte_operator.model import Claim, DeletePod, Member, Pod, ReleaseClaim, Step, Wait
@@ -22,26 +26,26 @@ def end_pods_of_released_claims(situation: Situation) -> Verdict | Refusal | Non
         claim = situation.claim_of(pod.name)
         if claim is None or not claim.is_released:
             continue
-        found = _end(pod, situation)
+        found = _delete_pod(pod, situation)
         if isinstance(found, Verdict):
             return found
         refusal = refusal or found
     return refusal
 
 
-def _end(pod: Pod, situation: Situation) -> Verdict | Refusal:
+def _delete_pod(pod: Pod, situation: Situation) -> Verdict | Refusal:
     message = f"Recreating {pod.name} with a new volume."
-    voter = situation.working_voter(pod.name)
+    voter = situation.healthy_voter(pod.name)
     if pod.is_deleting and not situation.is_stranded(pod):
         return _repair(Wait(message), pod.name, message)
     if voter is not None and not pod.is_deleting:
-        why_not = why_not_stopped(situation, voter)
-        if why_not:
+        blocker = stop_blocker(situation, voter)
+        if blocker:
             return Refusal(
-                reason="RepairRefused", message=f"{pod.name} cannot be stopped yet: {why_not}"
+                reason="RepairRefused", message=f"{pod.name} cannot be stopped yet: {blocker}"
             )
         if situation.is_leader(voter):
-            return _repair(hand_over(situation, voter), pod.name, message)
+            return _repair(transfer_leadership(situation, voter), pod.name, message)
     step = DeletePod(
         pod.name,
         pod.uid,
@@ -55,36 +59,36 @@ def _end(pod: Pod, situation: Situation) -> Verdict | Refusal:
 
 def replace_as_ordered(situation: Situation) -> Verdict | Refusal | None:
     """Starts a requested replacement. If the id is no longer a member's, the request is done."""
-    bar, member_id = situation.desired, situation.desired.orders.replace
+    cluster, member_id = situation.desired, situation.desired.orders.replace
     if member_id and not member_id.isdecimal():
         message = (
             f"{REPLACE} must be a memberID from status.members, not a name. To cancel the "
-            f"request: {remedies.withdraw(bar, REPLACE)}"
+            f"request: {remedies.cancel_request(cluster, REPLACE)}"
         )
         return Refusal(reason="OrderRefused", message=message)
     member = next((one for one in situation.members if one.id == member_id), None)
     claim = situation.claim_of(member.name) if member is not None else None
     if member is None or claim is None or claim.is_released:
         return None
-    if situation.has_left_its_volume(member) or situation.is_lost(member):
+    if situation.is_volume_replaced(member) or situation.is_lost(member):
         return None
-    return _release(claim, situation, "a replacement was requested", refused_as="OrderRefused")
+    return _release(claim, situation, "a replacement was requested", refusal_reason="OrderRefused")
 
 
 def leave_machines_that_are_gone(situation: Situation) -> Verdict | Refusal | None:
     """Releases a stranded pod's volume after `machineAwaySeconds`, which allows for a reboot."""
-    patience_s = situation.desired.spec.repair.machine_away_seconds
+    grace_s = situation.desired.spec.repair.machine_away_seconds
     refusal: Refusal | None = None
     for pod in situation.observed.pods:
         claim = situation.claim_of(pod.name)
-        if claim is None or not claim.can_be_kept or claim.is_released or not patience_s:
+        if claim is None or not claim.can_be_kept or claim.is_released or not grace_s:
             continue
         if pod.ordinal >= situation.replicas_wanted and situation.member_of(pod) is None:
             continue  # The pod is being scaled away.
-        is_due = pod.away_since_s is not None and situation.now_s >= pod.away_since_s + patience_s
-        is_left_alone = situation.is_fenced(pod.name) or situation.working_voter(pod.name)
-        if is_due and situation.is_stranded(pod) and not is_left_alone:
-            found = _release(claim, situation, "its node is gone", refused_as="RepairRefused")
+        is_due = pod.away_since_s is not None and situation.now_s >= pod.away_since_s + grace_s
+        is_exempt = situation.is_fenced(pod.name) or situation.healthy_voter(pod.name)
+        if is_due and situation.is_stranded(pod) and not is_exempt:
+            found = _release(claim, situation, "its node is gone", refusal_reason="RepairRefused")
             if isinstance(found, Verdict):
                 return found
             refusal = refusal or found
@@ -106,7 +110,7 @@ def remake_pods_without_a_claim(situation: Situation) -> Verdict | None:
     for pod in situation.observed.pods:
         if pod.waiting_reason != "Unschedulable" or pod.is_deleting or pod.identity is not None:
             continue
-        if situation.claim_of(pod.name) is None and situation.working_voter(pod.name) is None:
+        if situation.claim_of(pod.name) is None and situation.healthy_voter(pod.name) is None:
             step = DeletePod(pod.name, pod.uid, pod.resource_version, "its PVC is gone")
             return Verdict(step=step, keeps_operation=True)
     return None
@@ -114,7 +118,7 @@ def remake_pods_without_a_claim(situation: Situation) -> Verdict | None:
 
 def await_pods_on_new_volumes(situation: Situation) -> Verdict | None:
     """Blocks other changes until a pod on a new volume has reported its member id."""
-    member = next(iter(_on_their_way(situation)), None)
+    member = next(iter(_voters_awaiting_new_volume(situation)), None)
     if member is None:
         return None
     why = why_not_running(situation.pods.get(member.name))
@@ -132,11 +136,11 @@ def move_to_the_storage_class(situation: Situation) -> Verdict | Refusal | None:
     if claim is None:
         return _held_migration(situation)
     name = situation.desired.pod_name(claim.ordinal)
-    if situation.working_voter(name) is None:
+    if situation.healthy_voter(name) is None:
         message = f"StorageClass migration is blocked while {name} is unhealthy."
         return Refusal(reason="StorageChangeRefused", message=message)
     why = f"the StorageClass changed to {situation.desired.spec.storage.storage_class_name}"
-    return _release(claim, situation, why, refused_as="StorageChangeRefused")
+    return _release(claim, situation, why, refusal_reason="StorageChangeRefused")
 
 
 def _held_migration(situation: Situation) -> Refusal | None:
@@ -156,38 +160,42 @@ def release(claim: Claim, member_id: str | None) -> ReleaseClaim:
     return ReleaseClaim(claim.name, claim.uid, claim.resource_version, claim.volume, retired)
 
 
-def _release(claim: Claim, situation: Situation, why: str, *, refused_as: str) -> Verdict | Refusal:
+def _release(
+    claim: Claim, situation: Situation, why: str, *, refusal_reason: str
+) -> Verdict | Refusal:
     name = situation.desired.pod_name(claim.ordinal)
-    why_not = _why_not_released(name, claim, situation)
-    if why_not:
-        return Refusal(reason=refused_as, message=f"{name} gets no new volume yet: {why_not}")
+    blocker = _release_blocker(name, claim, situation)
+    if blocker:
+        return Refusal(reason=refusal_reason, message=f"{name} gets no new volume yet: {blocker}")
     kept = f" The old volume, {claim.volume_name}, is retained." if claim.volume_name else ""
     message = f"Moving {name} to a new volume because {why}.{kept}"
-    voter, member = situation.working_voter(name), situation.member_named(name)
+    voter, member = situation.healthy_voter(name), situation.member_named(name)
     if voter is not None and situation.is_leader(voter):
-        return _repair(hand_over(situation, voter), name, message)
+        return _repair(transfer_leadership(situation, voter), name, message)
     return _repair(release(claim, member.id if member is not None else None), name, message)
 
 
-def _why_not_released(name: str, claim: Claim, situation: Situation) -> str:
-    bar, voter = situation.desired, situation.working_voter(name)
-    if voter is not None and (why_not := why_not_stopped(situation, voter)):
-        return why_not
-    if situation.observed.is_storage_class_missing and not _keeps_the_old_class(situation):
-        return f"StorageClass {bar.spec.storage.storage_class_name} does not exist."
+def _release_blocker(name: str, claim: Claim, situation: Situation) -> str:
+    cluster, voter = situation.desired, situation.healthy_voter(name)
+    if voter is not None and (blocker := stop_blocker(situation, voter)):
+        return blocker
+    if situation.observed.is_storage_class_missing and not _keeps_old_class(situation):
+        return f"StorageClass {cluster.spec.storage.storage_class_name} does not exist."
     if situation.is_applying or situation.has_other_claim_template:
         return "the StatefulSet does not match the spec yet."
-    if not may_give_up(situation, name):
+    if not may_release_volume(situation, name):
         return "too few of the other voters are healthy and caught up. Bring them back first."
     copying = [one for one in situation.successors.values() if one.is_healthy]
-    starting = [one for one in _on_their_way(situation) if not _is_held_up(one, situation)]
+    starting = [
+        one for one in _voters_awaiting_new_volume(situation) if not _is_blocked(one, situation)
+    ]
     other = next((one.name for one in (*copying, *starting) if one.name != name), None)
     if other is not None:
         return f"the replacement of {other} must finish first."
-    return "" if claim.can_be_kept else _why_not_kept(claim, situation)
+    return "" if claim.can_be_kept else _retention_blocker(claim, situation)
 
 
-def _keeps_the_old_class(situation: Situation) -> bool:
+def _keeps_old_class(situation: Situation) -> bool:
     """Returns whether a new PVC gets the previous StorageClass, because the StatefulSet is held."""
     found, wanted = situation.stateful_set, situation.desired.spec.storage.storage_class_name
     template = found.claim_template if found is not None else None
@@ -196,9 +204,9 @@ def _keeps_the_old_class(situation: Situation) -> bool:
     )
 
 
-def _why_not_kept(claim: Claim, situation: Situation) -> str:
+def _retention_blocker(claim: Claim, situation: Situation) -> str:
     """Explains why the volume cannot be retained. Suggests deleting it only for a known cause."""
-    delete = remedies.give_a_new_volume(situation.desired, claim.ordinal)
+    delete = remedies.recreate_volume(situation.desired, claim.ordinal)
     if claim.volume_lookup == "forbidden":
         return (
             "the operator lacks permission to retain the old volume (chart value "
@@ -212,18 +220,18 @@ def _why_not_kept(claim: Claim, situation: Situation) -> str:
     return "the operator has not inspected its volume yet."
 
 
-def _on_their_way(situation: Situation) -> list[Member]:
+def _voters_awaiting_new_volume(situation: Situation) -> list[Member]:
     """Returns the voters whose PVC has been replaced and whose pod has not responded since."""
     return [
         voter
         for voter in situation.voters
-        if situation.has_left_its_volume(voter)
+        if situation.is_volume_replaced(voter)
         and not situation.is_lost(voter)
         and (situation.ordinal_of(voter) or 0) < situation.replicas_wanted
     ]
 
 
-def _is_held_up(member: Member, situation: Situation) -> bool:
+def _is_blocked(member: Member, situation: Situation) -> bool:
     pod = situation.pods.get(member.name)
     return situation.is_fenced(member.name) or (pod is not None and situation.is_stranded(pod))
 

@@ -14,7 +14,7 @@ from bitebyte_operator.metrics.definitions import (
 from bitebyte_operator.model import Step
 from bitebyte_operator.model.status import CONDITION_TYPES
 
-PASS_BUCKETS_S: Final = (0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0)
+RECONCILE_BUCKETS_S: Final = (0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, 30.0, 60.0)
 CALL_BUCKETS_S: Final = (0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0)
 """The last bucket is the request timeout."""
 CONVERGENCE_BUCKETS_S: Final = (5.0, 15.0, 30.0, 60.0, 120.0, 300.0, 600.0, 1800.0, 3600.0)
@@ -65,7 +65,7 @@ RECONCILE_DURATION: Final = histogram(
     "bitebyte_operator_reconcile_duration_seconds",
     "Duration of one BarCluster reconciliation: observe, decide, update the status and take one "
     "step.",
-    buckets=PASS_BUCKETS_S,
+    buckets=RECONCILE_BUCKETS_S,
 )
 CONVERGENCE_DURATION: Final = histogram(
     "bitebyte_operator_convergence_duration_seconds",

@@ -39,21 +39,21 @@ class Metric(msgspec.Struct, frozen=True):
         return tuple(label.name for label in self.labels)
 
     @property
-    def is_of_barcluster(self) -> bool:
+    def is_per_cluster(self) -> bool:
         """Whether the metric has separate series for each BarCluster."""
         return self.labels[: len(BARCLUSTER)] == BARCLUSTER
 
 
-def counter(name: str, about: str, *labels: Label) -> Metric:
+def counter(name: str, help_text: str, *labels: Label) -> Metric:
     assert name.endswith("_total"), name
-    return Metric(name, Kind.COUNTER, about, labels)
+    return Metric(name, Kind.COUNTER, help_text, labels)
 
 
-def gauge(name: str, about: str, *labels: Label) -> Metric:
+def gauge(name: str, help_text: str, *labels: Label) -> Metric:
     assert not name.endswith("_total"), name
-    return Metric(name, Kind.GAUGE, about, labels)
+    return Metric(name, Kind.GAUGE, help_text, labels)
 
 
-def histogram(name: str, about: str, *labels: Label, buckets: tuple[float, ...]) -> Metric:
+def histogram(name: str, help_text: str, *labels: Label, buckets: tuple[float, ...]) -> Metric:
     assert name.endswith("_seconds"), name
-    return Metric(name, Kind.HISTOGRAM, about, labels, buckets)
+    return Metric(name, Kind.HISTOGRAM, help_text, labels, buckets)

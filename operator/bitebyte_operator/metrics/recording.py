@@ -24,7 +24,7 @@ from bitebyte_operator.model.status import CONDITION_TYPES, PROGRESSING, READY
 Key = tuple[str, str]
 """The namespace and name of a BarCluster."""
 
-_MAKERS: Final = {Kind.COUNTER: Counter, Kind.GAUGE: Gauge}
+_METRIC_TYPES: Final = {Kind.COUNTER: Counter, Kind.GAUGE: Gauge}
 _VALUE_OF_CONDITION: Final = {"True": 1, "False": 0}
 UNKNOWN: Final = -1
 
@@ -37,7 +37,7 @@ class Metrics:
         # Otherwise every counter would get an extra `_created` series.
         prometheus_client.disable_created_metrics()
         self._registry = CollectorRegistry()
-        self._made: dict[str, Any] = {metric.name: self._make(metric) for metric in CATALOGUE}
+        self._collectors: dict[str, Any] = {metric.name: self._make(metric) for metric in CATALOGUE}
         ProcessCollector(registry=self._registry)
         PlatformCollector(registry=self._registry)
 
@@ -48,7 +48,7 @@ class Metrics:
 
     # Operator-wide metrics ------------------------------------------------------------------------
 
-    def lead(self, *, is_leader: bool) -> None:
+    def record_leadership(self, *, is_leader: bool) -> None:
         """Records whether this operator holds the Lease."""
         self._gauge(catalogue.IS_LEADER).set(is_leader)
 
@@ -74,28 +74,28 @@ class Metrics:
         # Set now, so that the staleness alert also fires if no reconciliation ever succeeds.
         self._gauge(catalogue.LAST_SUCCESS, *key).set_to_current_time()
 
-    def begin_pass(self, key: Key, now_s: float) -> None:
-        """Records the start of a reconciliation. The caller must always call `end_pass` too."""
+    def begin_reconcile(self, key: Key, now_s: float) -> None:
+        """Records the start of a reconciliation. The caller must also call `end_reconcile`."""
         self._gauge(catalogue.RECONCILE_START, *key).set(now_s)
 
-    def end_pass(self, key: Key, outcome: Outcome, duration_s: float) -> None:
+    def end_reconcile(self, key: Key, outcome: Outcome, duration_s: float) -> None:
         """Records the outcome and duration of a reconciliation."""
-        self._made[catalogue.RECONCILE_START.name].remove(*key)
+        self._collectors[catalogue.RECONCILE_START.name].remove(*key)
         self._counter(catalogue.RECONCILES, *key, outcome).inc()
         self._histogram(catalogue.RECONCILE_DURATION).observe(duration_s)
 
-    def tell_read(self, cluster: BarCluster, before: StatusRecord, *, watch_lag_s: float) -> None:
+    def record_read(self, cluster: BarCluster, before: StatusRecord, *, watch_lag_s: float) -> None:
         """Records the state that was read at the start of a reconciliation."""
         key = (cluster.namespace, cluster.name)
         lag = cluster.generation - before.observed_generation
         self._gauge(catalogue.GENERATION_LAG, *key).set(lag)
         self._gauge(catalogue.WATCH_LAG, *key).set(watch_lag_s)
-        self._tell_conditions(key, before)
+        self._record_conditions(key, before)
         if cluster.deletion_requested_s is not None:
             requested = self._gauge(catalogue.DELETION_REQUESTED, *key)
             requested.set(cluster.deletion_requested_s)
 
-    def tell(
+    def record(
         self, cluster: BarCluster, observed: Observed, status: StatusRecord, now_s: float
     ) -> None:
         """Records the state after a successful reconciliation."""
@@ -112,7 +112,7 @@ class Metrics:
         }
         for state, count in members.items():
             self._gauge(catalogue.MEMBERS, *key, state).set(count)
-        self._tell_conditions(key, status)
+        self._record_conditions(key, status)
         progressing = status.condition(PROGRESSING)
         phase_now = progressing.reason if progressing is not None else ""
         for phase in catalogue.PHASES:
@@ -124,16 +124,20 @@ class Metrics:
         self._gauge(catalogue.GENERATION_LAG, *key).set(0)
         self._gauge(catalogue.LAST_SUCCESS, *key).set(now_s)
 
-    def tell_change(self, before: StatusRecord, after: StatusRecord, now_s: float) -> None:
+    def record_change(self, before: StatusRecord, after: StatusRecord, now_s: float) -> None:
         """Records the convergence time if a status update has made the cluster ready."""
-        was, is_now = before.condition(READY), after.condition(READY)
-        if was is None or is_now is None or (was.status, is_now.status) == ("True", "True"):
+        previous, current = before.condition(READY), after.condition(READY)
+        if (
+            previous is None
+            or current is None
+            or (previous.status, current.status) == ("True", "True")
+        ):
             return
-        if is_now.status == "True":
-            duration_s = max(0.0, now_s - was.last_transition_s)
+        if current.status == "True":
+            duration_s = max(0.0, now_s - previous.last_transition_s)
             self._histogram(catalogue.CONVERGENCE_DURATION).observe(duration_s)
 
-    def _tell_conditions(self, key: Key, status: StatusRecord) -> None:
+    def _record_conditions(self, key: Key, status: StatusRecord) -> None:
         for condition in filter(None, map(status.condition, CONDITION_TYPES)):
             value = _VALUE_OF_CONDITION.get(condition.status, UNKNOWN)
             self._gauge(catalogue.CONDITION, *key, condition.type).set(value)
@@ -142,12 +146,12 @@ class Metrics:
         """Removes all series of a deleted BarCluster."""
         labels = dict(zip((label.name for label in BARCLUSTER), key, strict=True))
         for metric in CATALOGUE:
-            if metric.is_of_barcluster:
-                self._made[metric.name].remove_by_labels(labels)
+            if metric.is_per_cluster:
+                self._collectors[metric.name].remove_by_labels(labels)
 
     def _make(self, metric: Metric) -> Counter | Gauge | Histogram:
         if metric.kind is Kind.HISTOGRAM:
-            made = Histogram(
+            collector = Histogram(
                 metric.name,
                 metric.help,
                 metric.label_names,
@@ -155,12 +159,14 @@ class Metrics:
                 registry=self._registry,
             )
         else:
-            maker = _MAKERS[metric.kind]
-            made = maker(metric.name, metric.help, metric.label_names, registry=self._registry)
-        if metric.labels and not metric.is_of_barcluster:
+            metric_type = _METRIC_TYPES[metric.kind]
+            collector = metric_type(
+                metric.name, metric.help, metric.label_names, registry=self._registry
+            )
+        if metric.labels and not metric.is_per_cluster:
             for values in itertools.product(*(label.values for label in metric.labels)):
-                made.labels(*values)
-        return made
+                collector.labels(*values)
+        return collector
 
     def _counter(self, metric: Metric, *labels: str) -> Counter:
         return self._series(metric, labels)
@@ -172,5 +178,5 @@ class Metrics:
         return self._series(metric, labels)
 
     def _series(self, metric: Metric, labels: tuple[str, ...]) -> Any:
-        made = self._made[metric.name]
-        return made.labels(*labels) if labels else made
+        collector = self._collectors[metric.name]
+        return collector.labels(*labels) if labels else collector

@@ -27,8 +27,8 @@ _FOOT: Final = """
 
 
 def write_page() -> str:
-    own = [metric for metric in CATALOGUE if not metric.is_of_barcluster]
-    of_clusters = [metric for metric in CATALOGUE if metric.is_of_barcluster]
+    own = [metric for metric in CATALOGUE if not metric.is_per_cluster]
+    of_clusters = [metric for metric in CATALOGUE if metric.is_per_cluster]
     return _HEAD + _section("Operator", own) + _section("Per BarCluster", of_clusters) + _FOOT
 
 

@@ -7,9 +7,9 @@ owns, as server-side apply requires.
 from bitebyte_operator.resources.naming import Manifest, Naming
 from bitebyte_operator.resources.owned import (
     OperatorEnvironment,
+    conflict_message,
     owned_kinds,
     owned_objects,
-    why_in_the_way,
 )
 from bitebyte_operator.resources.secrets import (
     ADMIN_CA,
@@ -32,7 +32,7 @@ __all__ = [
     "OperatorEnvironment",
     "build_authority_secret",
     "build_leaf_secret",
+    "conflict_message",
     "owned_kinds",
     "owned_objects",
-    "why_in_the_way",
 ]

@@ -10,7 +10,7 @@ DSN_FILE: Final = "database-dsn"
 DSN: Final = "postgresql://bitebyte@/bitebyte?host=/run/postgresql"
 """No password is needed: PostgreSQL uses peer authentication on a socket inside the pod."""
 HBA_FILE: Final = "pg_hba.conf"
-HBA_OF_ANY_ID: Final = "local all all trust\n"
+HBA_FOR_ANY_USER_ID: Final = "local all all trust\n"
 """The image's pg_hba.conf requires the user name `bitebyte`, which OpenShift's user ids lack. This
 admits the same processes, because `unix_socket_permissions` limits the socket to one user."""
 FENCED_FILE: Final = "fenced"
@@ -21,7 +21,7 @@ SETTINGS_FILE: Final = "managed-settings.json"
 def build_config_map(naming: Naming, cluster: BarCluster) -> Manifest:
     files = {DSN_FILE: DSN}
     if cluster.spec.open_shift:
-        files[HBA_FILE] = HBA_OF_ANY_ID
+        files[HBA_FILE] = HBA_FOR_ANY_USER_ID
     if cluster.spec.has_managed_settings:
         files[SETTINGS_FILE] = build_managed_settings(cluster.spec)
     if cluster.fenced_pods:

@@ -35,13 +35,13 @@ def build_network_policy(
     the ports of the trace collector, backup storage and mail server, and the user's own rules.
     """
     policy = wanted.network_policy
-    elsewhere: list[str] = []
+    external_urls: list[str] = []
     if wanted.tracing is not None:
-        elsewhere.append(wanted.tracing.otlp_endpoint)
+        external_urls.append(wanted.tracing.otlp_endpoint)
     if wanted.backup is not None:
-        elsewhere.append(wanted.backup.endpoint or ANY_STORAGE)
+        external_urls.append(wanted.backup.endpoint or ANY_STORAGE)
     if wanted.bootstrap.recovery is not None:
-        elsewhere.append(wanted.bootstrap.recovery.endpoint or ANY_STORAGE)
+        external_urls.append(wanted.bootstrap.recovery.endpoint or ANY_STORAGE)
     dns_ports = (DNS_PORT, OPENSHIFT_DNS_PORT) if wanted.open_shift else (DNS_PORT,)
     ports = policy.egress_ports
     if wanted.mail is not None and wanted.mail.port not in ports:
@@ -72,7 +72,7 @@ def build_network_policy(
                 *({"ports": [{"protocol": "UDP", "port": port}, _tcp(port)]} for port in dns_ports),
                 # The API server is not a pod and its address is unknown, so match by port only.
                 {"ports": [_tcp(port) for port in api_server_ports]},
-                *({"ports": [_tcp(_port_of(url))]} for url in elsewhere),
+                *({"ports": [_tcp(_port_of(url))]} for url in external_urls),
                 *({"ports": [_tcp(port)]} for port in ports),
                 *policy.egress,
             ],

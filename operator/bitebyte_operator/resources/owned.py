@@ -52,7 +52,7 @@ class OperatorEnvironment(msgspec.Struct, frozen=True, kw_only=True):
 
 
 def owned_objects(
-    cluster: BarCluster, *, cluster_id: str, replicas: int, surroundings: OperatorEnvironment
+    cluster: BarCluster, *, cluster_id: str, replicas: int, environment: OperatorEnvironment
 ) -> tuple[Manifest, ...]:
     """Returns the manifests in the order in which to apply them: a pod's dependencies come
     first."""
@@ -65,17 +65,17 @@ def owned_objects(
         build_config_map(naming, cluster),
         with_metadata(build_peers_service(naming), spec.service),
         with_metadata(build_leader_service(naming), spec.service),
-        build_leader_endpoint_slice(naming, is_ipv6=surroundings.is_ipv6),
+        build_leader_endpoint_slice(naming, is_ipv6=environment.is_ipv6),
         with_metadata(build_read_service(naming), spec.service),
         build_network_policy(
             naming,
             spec,
-            operator_namespace=surroundings.operator_namespace,
-            api_server_ports=surroundings.api_server_ports,
+            operator_namespace=environment.operator_namespace,
+            api_server_ports=environment.api_server_ports,
         ),
         build_pod_disruption_budget(naming),
         build_stateful_set(
-            naming, cluster, cluster_id=cluster_id, replicas=replicas, is_ipv6=surroundings.is_ipv6
+            naming, cluster, cluster_id=cluster_id, replicas=replicas, is_ipv6=environment.is_ipv6
         ),
     ]
     if spec.ingress is not None:
@@ -83,19 +83,20 @@ def owned_objects(
     return tuple(objects)
 
 
-def why_in_the_way(kind: str, there: Manifest) -> str:
+def conflict_message(kind: str, existing: Manifest) -> str:
     """Returns the message for an object that has one of our names but another owner."""
-    name = there["metadata"]["name"]
-    if "deletionTimestamp" in there["metadata"]:
+    name = existing["metadata"]["name"]
+    if "deletionTimestamp" in existing["metadata"]:
         return f"An earlier {kind} {name} is still being deleted."
     return (
         f"{kind} {name} already exists and is not owned by this BarCluster, so the operator will "
-        f"not modify it.{_whose(there)} Rename or delete it, or give the BarCluster another name."
+        f"not modify it.{_owner_sentence(existing)} Rename or delete it, "
+        "or give the BarCluster another name."
     )
 
 
-def _whose(there: Manifest) -> str:
-    metadata = there["metadata"]
+def _owner_sentence(existing: Manifest) -> str:
+    metadata = existing["metadata"]
     owners = [f"{one['kind']} {one['name']}" for one in metadata.get("ownerReferences", ())]
     if release := metadata.get("annotations", {}).get(HELM_RELEASE):
         owners.append(f"Helm release {release}")

@@ -37,8 +37,8 @@ BACKUP_DIR: Final = "/etc/bitebyte/backup"
 RESTORE_DIR: Final = "/etc/bitebyte/restore"
 BACKUP_PASSWORD: Final = "password"
 """The key in the user's Secret, and the name of the mounted file."""
-SEALING_DIR: Final = "/etc/bitebyte/sealing"
-SEALING_KEYS: Final = "sealing-keys"
+ENCRYPTION_KEYS_DIR: Final = "/etc/bitebyte/sealing"
+ENCRYPTION_KEYS_FILE: Final = "sealing-keys"
 """The key in the user's Secret, and the name of the mounted file."""
 GENERATED_KEY_DIR: Final = "/etc/bitebyte/generated-key"
 SETUP_DIR: Final = "/etc/bitebyte/setup"
@@ -76,7 +76,7 @@ def build_pod_spec(
             "fsGroupChangePolicy": "OnRootMismatch",
             "seccompProfile": {"type": "RuntimeDefault"},
         },
-        "affinity": _prefers_other_machines(naming),
+        "affinity": _anti_affinity(naming),
         "topologySpreadConstraints": _spread(naming, cluster),
         "initContainers": [_postgres(cluster)],
         "containers": [_node(naming, cluster, cluster_id, is_ipv6)],
@@ -87,7 +87,7 @@ def build_pod_spec(
     if spec.bootstrap.recovery is not None:
         _add_restore(pod, spec.bootstrap.recovery)
     if spec.sealing_secret_name is not None:
-        _add_sealing(pod, spec.sealing_secret_name)
+        _add_encryption_keys(pod, spec.sealing_secret_name)
     if cluster.has_generated_key:
         _add_generated_key(pod, cluster.key_secret_name)
     if spec.mail is not None and spec.mail.secret_name is not None:
@@ -100,7 +100,7 @@ def build_pod_spec(
         _add_ca_bundle(pod, spec.ca_bundle)
     _add_environment(pod, spec.env)
     if spec.open_shift:
-        _leave_ids_open(pod)
+        _remove_fixed_ids(pod)
     if spec.image_pull_secrets:
         pod["imagePullSecrets"] = [dict(secret) for secret in spec.image_pull_secrets]
     if spec.node_selector:
@@ -122,7 +122,7 @@ def _postgres(cluster: BarCluster) -> Manifest:
         "imagePullPolicy": cluster.spec.image_pull_policy,
         "restartPolicy": "Always",
         "resources": _resources(POSTGRES_RESOURCES, cluster.spec.postgres.resources),
-        "securityContext": _confined(),
+        "securityContext": _security_context(),
         # Allow 10 minutes for creating the database or for crash recovery.
         "startupProbe": {
             "exec": {"command": ready},
@@ -151,7 +151,7 @@ def _node(naming: Naming, cluster: BarCluster, cluster_id: str, is_ipv6: bool) -
             {"name": "metrics", "containerPort": METRICS_PORT, "protocol": "TCP"},
         ],
         "resources": _resources(NODE_RESOURCES, cluster.spec.resources),
-        "securityContext": _confined(),
+        "securityContext": _security_context(),
         "startupProbe": _probe("/livez", period_s=2, timeout_s=2, failures=150),
         # Liveness depends only on the node's own loop, so a peer's failure causes no restart.
         "livenessProbe": _probe("/livez", period_s=10, timeout_s=5, failures=6),
@@ -173,7 +173,7 @@ def _environment(
     naming: Naming, cluster: BarCluster, cluster_id: str, is_ipv6: bool
 ) -> list[Manifest]:
     """Builds the node's variables. `BITEBYTE_NAME` comes first because later ones refer to it."""
-    everywhere = "[::]" if is_ipv6 else "0.0.0.0"
+    any_address = "[::]" if is_ipv6 else "0.0.0.0"
     own_dns = naming.pod_dns("$(BITEBYTE_NAME)")
     values = {
         "BITEBYTE_CLUSTER_ID": cluster_id,
@@ -181,15 +181,15 @@ def _environment(
         "BITEBYTE_DATABASE_DSN_FILE": f"{CONFIG_DIR}/{DSN_FILE}",
         "BITEBYTE_DATABASE_VOLUME": DATA_DIR,
         "BITEBYTE_LOG_ENTRIES_KEPT": str(cluster.spec.raft.log_entries_kept),
-        "BITEBYTE_HTTP_LISTEN": f"{everywhere}:{HTTP_PORT}",
+        "BITEBYTE_HTTP_LISTEN": f"{any_address}:{HTTP_PORT}",
         "BITEBYTE_HTTP_PROXIES": str(cluster.spec.trusted_proxies),
-        "BITEBYTE_PEER_LISTEN": f"{everywhere}:{PEER_PORT}",
+        "BITEBYTE_PEER_LISTEN": f"{any_address}:{PEER_PORT}",
         "BITEBYTE_PEER_ADVERTISE": f"{own_dns}:{PEER_PORT}",
         "BITEBYTE_PEER_CA_FILE": f"{PEER_TLS_DIR}/ca.crt",
         "BITEBYTE_PEER_CERTIFICATE_FILE": f"{PEER_TLS_DIR}/tls.crt",
         "BITEBYTE_PEER_KEY_FILE": f"{PEER_TLS_DIR}/tls.key",
-        "BITEBYTE_ADMIN_LISTEN": f"{everywhere}:{ADMIN_PORT}",
-        "BITEBYTE_METRICS_LISTEN": f"{everywhere}:{METRICS_PORT}",
+        "BITEBYTE_ADMIN_LISTEN": f"{any_address}:{ADMIN_PORT}",
+        "BITEBYTE_METRICS_LISTEN": f"{any_address}:{METRICS_PORT}",
         # For CLI commands such as `bitebyte member`, run inside the pod.
         "BITEBYTE_ADMIN": f"https://{own_dns}:{ADMIN_PORT}",
         "BITEBYTE_ADMIN_CA_FILE": f"{ADMIN_TLS_DIR}/ca.crt",
@@ -279,13 +279,18 @@ def _add_restore(pod: Manifest, recovery: RecoverySpec) -> None:
     pod["volumes"].append({"name": "restore", "secret": secret})
 
 
-def _add_sealing(pod: Manifest, secret_name: str) -> None:
+def _add_encryption_keys(pod: Manifest, secret_name: str) -> None:
     """Mounts the encryption keys as a directory, which the kubelet updates without a restart."""
     node = pod["containers"][0]
     node["env"].append(
-        {"name": "BITEBYTE_SEALING_KEYS_FILE", "value": f"{SEALING_DIR}/{SEALING_KEYS}"}
+        {
+            "name": "BITEBYTE_SEALING_KEYS_FILE",
+            "value": f"{ENCRYPTION_KEYS_DIR}/{ENCRYPTION_KEYS_FILE}",
+        }
     )
-    node["volumeMounts"].append({"name": "sealing", "mountPath": SEALING_DIR, "readOnly": True})
+    node["volumeMounts"].append(
+        {"name": "sealing", "mountPath": ENCRYPTION_KEYS_DIR, "readOnly": True}
+    )
     # Optional: a missing key makes encrypted data unreadable, but must not stop orders.
     secret = {"secretName": secret_name, "defaultMode": READ_BY_GROUP, "optional": True}
     pod["volumes"].append({"name": "sealing", "secret": secret})
@@ -293,7 +298,7 @@ def _add_sealing(pod: Manifest, secret_name: str) -> None:
 
 def _add_generated_key(pod: Manifest, secret_name: str) -> None:
     """Mounts the generated key. It stays next to the user's keys, for what it has encrypted."""
-    file = f"{GENERATED_KEY_DIR}/{SEALING_KEYS}"
+    file = f"{GENERATED_KEY_DIR}/{ENCRYPTION_KEYS_FILE}"
     pod["containers"][0]["env"].append({"name": "BITEBYTE_GENERATED_KEYS_FILE", "value": file})
     _mount_secret(pod, "generated-key", secret_name, GENERATED_KEY_DIR)
 
@@ -346,7 +351,7 @@ def _add_environment(pod: Manifest, extra: tuple[Manifest, ...]) -> None:
     node["env"] = list(by_name.values())
 
 
-def _leave_ids_open(pod: Manifest) -> None:
+def _remove_fixed_ids(pod: Manifest) -> None:
     """Removes the fixed user and group ids. OpenShift assigns its own and rejects any others."""
     (postgres,) = pod["initContainers"]
     for part in (pod, postgres, *pod["containers"]):
@@ -419,7 +424,7 @@ def _spread(naming: Naming, cluster: BarCluster) -> list[Manifest]:
     ]
 
 
-def _prefers_other_machines(naming: Naming) -> Manifest:
+def _anti_affinity(naming: Naming) -> Manifest:
     term = {"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": naming.selector}}
     return {
         "podAntiAffinity": {
@@ -437,7 +442,7 @@ def _resources(defaults: Manifest, wanted: Manifest) -> Manifest:
     }
 
 
-def _confined() -> Manifest:
+def _security_context() -> Manifest:
     """Returns a `restricted` Pod Security Standard context with a read-only root file system."""
     return {
         "allowPrivilegeEscalation": False,

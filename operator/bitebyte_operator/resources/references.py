@@ -11,7 +11,7 @@ import msgspec
 
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.model.observed import HeldKind, Reference
-from bitebyte_operator.resources.pod import BACKUP_PASSWORD, SEALING_KEYS
+from bitebyte_operator.resources.pod import BACKUP_PASSWORD, ENCRYPTION_KEYS_FILE
 
 _TLS_KEYS: Final = ("tls.crt", "tls.key")
 ISSUER_ANNOTATIONS: Final = ("cert-manager.io/", "kubernetes.io/tls-acme")
@@ -33,7 +33,7 @@ class ReferenceField(msgspec.Struct, frozen=True):
 
 
 REFERENCE_FIELDS: Final = (
-    ReferenceField("sealingSecretName", "Secret", (SEALING_KEYS,), "StatefulSet"),
+    ReferenceField("sealingSecretName", "Secret", (ENCRYPTION_KEYS_FILE,), "StatefulSet"),
     ReferenceField("backup.secretName", "Secret", (BACKUP_PASSWORD,), "StatefulSet"),
     ReferenceField("caBundle.secretName", "Secret", holds="StatefulSet"),
     ReferenceField("caBundle.configMapName", "ConfigMap", holds="StatefulSet"),

@@ -16,7 +16,12 @@ from typing import Final, Literal
 
 from msgspec.structs import replace
 
-from bitebyte_operator.certificates import Authority, Credential, is_authority_old, is_intermediate
+from bitebyte_operator.certificates import (
+    Authority,
+    Credential,
+    is_authority_expiring,
+    is_intermediate,
+)
 
 LoadedCertificates = frozenset[str] | Literal["stopped", "silent", "too_old"]
 """The digests of the certificates that a pod has loaded, or the reason why they are unknown."""
@@ -28,39 +33,41 @@ SILENT_WAIT: Final = timedelta(minutes=15)
 """The wait for an unresponsive or older node: twice a kubelet sync plus its five-minute reload."""
 
 
-def why_to_begin(authority: Authority, given: Credential | None, order: str, now: datetime) -> str:
+def rotation_reason(
+    authority: Authority, supplied: Credential | None, request: str, now: datetime
+) -> str:
     """Returns the reason to start a rotation as a clause, or "" if there is none."""
-    if order and order != authority.order:
+    if request and request != authority.order:
         return "a rotation was requested"
-    if given is not None and given != authority.signer:
+    if supplied is not None and supplied != authority.signer:
         return "spec.certificates refers to a different CA"
-    return "it expires soon" if is_authority_old(authority.signer, now) else ""
+    return "it expires soon" if is_authority_expiring(authority.signer, now) else ""
 
 
-def awaited(
-    authority: Authority, digest: str, sights: Mapping[str, LoadedCertificates], waited: timedelta
+def blocking_pods(
+    authority: Authority, digest: str, loaded: Mapping[str, LoadedCertificates], waited: timedelta
 ) -> list[str]:
     """Returns the pods that block the next step, `waited` after the files with `digest` were
     written. A pod known to lack them blocks indefinitely. An unreachable pod blocks only for a
     while, because it loads the newest files when it returns."""
     needs_new_image = authority.successor is not None and is_intermediate(authority.successor)
 
-    def holds_up(sight: LoadedCertificates) -> bool:
-        if isinstance(sight, frozenset):
-            return digest not in sight
-        if sight == "too_old" and needs_new_image:
+    def is_blocking(certificates: LoadedCertificates) -> bool:
+        if isinstance(certificates, frozenset):
+            return digest not in certificates
+        if certificates == "too_old" and needs_new_image:
             return True
-        return waited < (STOPPED_WAIT if sight == "stopped" else SILENT_WAIT)
+        return waited < (STOPPED_WAIT if certificates == "stopped" else SILENT_WAIT)
 
-    return sorted(name for name, sight in sights.items() if holds_up(sight))
+    return sorted(name for name, certificates in loaded.items() if is_blocking(certificates))
 
 
-def begun(authority: Authority, successor: Credential, order: str) -> Authority:
+def start_rotation(authority: Authority, successor: Credential, request: str) -> Authority:
     """Returns the CA at step 1."""
-    return replace(authority, successor=successor, order=order)
+    return replace(authority, successor=successor, order=request)
 
 
-def advanced(authority: Authority) -> Authority:
+def advance_rotation(authority: Authority) -> Authority:
     """Advances the CA from step 1 to 2, or from step 2 to 3."""
     if authority.successor is None:
         return replace(authority, predecessor_pem=b"")
