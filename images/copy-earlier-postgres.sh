@@ -1,11 +1,11 @@
 #!/bin/sh
-# Copies what pg_upgrade runs of an installed PostgreSQL into a folder, with the libraries that it asks
-# for and that are not in the list of those that the system has.
+# Copies the parts of an installed PostgreSQL that pg_upgrade runs into a folder, with the shared
+# libraries that they need and the base image lacks.
 set -eu
 version=$1 system_libraries=$2 target=$3
 programs=/usr/lib/postgresql/$version/bin
 
-# The notice that a file's package asks for, and its version where scanners look for it.
+# Copies the copyright file of the package that owns $1, and records its version for image scanners.
 note_package_of() {
     package=$(dpkg-query --search "$1" | cut -d : -f 1)
     mkdir -p "$target/usr/share/doc/$package" "$target/var/lib/dpkg/status.d"
@@ -13,7 +13,7 @@ note_package_of() {
     dpkg-query --status "$package" > "$target/var/lib/dpkg/status.d/$package"
 }
 
-# An empty folder of modules: there is none that the upgrade would load, but the server looks for it.
+# The lib folder stays empty: the upgrade loads no modules, but the server requires the folder.
 mkdir -p "$target$programs" "$target/usr/lib/postgresql/$version/lib" "$target/usr/share/postgresql/$version"
 for program in postgres pg_controldata pg_ctl pg_resetwal; do
     cp -a "$programs/$program" "$target$programs/"

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Leaves out tests and debug symbols of the installed Python packages, and what Pillow has for fonts,
-# colour profiles, windows and AVIF: pictures of drinks need none of it. Compiles what stays: nothing
-# can be written when it runs.
+# Removes tests and debug symbols from the installed Python packages, and Pillow's support for
+# fonts, colour profiles, Tk and AVIF, which drink photos do not need. Then compiles the rest,
+# because the image is read-only at run time.
 set -eu
 packages=$1
 

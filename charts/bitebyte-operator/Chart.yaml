@@ -5,6 +5,6 @@ type: application
 # Placeholders: `make charts` packages the chart with the version of the commit.
 version: 0.2.0+unknown
 appVersion: "0.2.0+unknown"
-# Native sidecars, which hold each member's PostgreSQL, are stable from 1.33 on.
+# Each member's PostgreSQL runs as a native sidecar, which is stable since Kubernetes 1.33.
 kubeVersion: ">=1.33.0-0"
 keywords: [bitebyte, raft, postgresql, operator]

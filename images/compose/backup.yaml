@@ -1,16 +1,17 @@
-# Beside compose.yaml: the bar is backed up to a folder of this machine, that of another disk. See
-# docs/installing/containers.md.
+# Use this with compose.yaml to back up the bar to a local folder, which should be on another disk.
+# See docs/installing/containers.md.
 services:
   node:
     environment:
       BITEBYTE_BACKUP_STORE: /backups
       BITEBYTE_BACKUP_PASSWORD_FILE: /var/tmp/backup-password
-      # Given with `up` on an empty machine: what the bar begins with. Later it has no effect.
+      # Set these for the first `up` on a new machine to restore a backup. They are ignored
+      # afterwards.
       BITEBYTE_RESTORE_BACKUP:
       BITEBYTE_RESTORE_UNTIL:
     volumes: ["${BACKUP_FOLDER:?set it in .env to the backup directory, such as /media/backups/bar}:/backups"]
 
-  # Asks for the password of the backups, and keeps it in the bar's volume.
+  # Prompts for the backup password and stores it in the bar's volume.
   backup-password:
     profiles: [by-hand]
     image: localhost/bitebyte-app:${IMAGE_TAG:-dev}

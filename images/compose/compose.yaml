@@ -1,5 +1,5 @@
-# A bar on one machine that runs containers: docs/installing/containers.md says how it is opened, backed up and
-# upgraded. Nothing here runs as root, and nothing can be written but the bar's volume.
+# Runs a single-node bar in containers. See docs/installing/containers.md for setup, backups and
+# upgrades. No container runs as root, and only the bar's volume and /tmp are writable.
 name: bitebyte
 
 x-confined: &confined
@@ -8,7 +8,7 @@ x-confined: &confined
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  pull_policy: never # it is built here
+  pull_policy: never # the images are built locally
 
 services:
   database:
@@ -20,8 +20,8 @@ services:
       args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
     environment:
       BITEBYTE_VOLUME: /var/tmp
-    # A new volume takes over the rights of the folder that it is mounted on. This is one that
-    # everybody may write to, so nobody has to be root first. In the other one is the socket.
+    # A new volume inherits the permissions of its mount point. /var/tmp is world-writable, so no
+    # root step is needed. The second mount puts PostgreSQL's socket in the same volume.
     volumes: ["bar:/var/tmp", "bar:/run/postgresql"]
     healthcheck:
       test: [CMD, pg_isready, --host=/run/postgresql, --dbname=bitebyte, --username=bitebyte]
@@ -39,8 +39,8 @@ services:
       target: app
       args: [BASE_IMAGE, BITEBYTE_BUILD_VERSION]
     depends_on: [database]
-    # The first start draws the number that tells this bar from all others, and has the node begin
-    # it. Both are noted beside the database: one that is lost does not begin anew by itself.
+    # The first start generates the cluster ID and bootstraps the cluster. The volume records both,
+    # so that a node that has lost its database does not silently start an empty bar.
     entrypoint: [/bin/sh, -euc]
     command:
       - |
@@ -58,17 +58,18 @@ services:
         BITEBYTE_CLUSTER_ID=$$(cat cluster-id) exec python -m bitebyte node
     environment:
       BITEBYTE_NAME: node-1
-      BITEBYTE_JOIN: "true" # and wait to be told to begin
+      BITEBYTE_JOIN: "true" # wait for the bootstrap command above
       BITEBYTE_DATABASE_DSN_FILE: /var/tmp/database-dsn
       BITEBYTE_HTTP_LISTEN: 0.0.0.0:8080
-      BITEBYTE_INSECURE_COOKIE: "true" # phones come by plain HTTP
+      BITEBYTE_INSECURE_COOKIE: "true" # phones connect over plain HTTP
       BITEBYTE_ADMIN_LISTEN: 127.0.0.1:9080
-      BITEBYTE_ADMIN: http://127.0.0.1:9080 # of `bitebyte status` and its like, typed in here
+      BITEBYTE_ADMIN: http://127.0.0.1:9080 # for `bitebyte status` and other commands in this container
       BITEBYTE_LOG_FORMAT: console
     volumes: ["bar:/var/tmp"]
     ports: ["${BITEBYTE_PORT:-8080}:8080"]
     healthcheck:
-      # Without a space: some versions of Podman would take it for several arguments.
+      # The script has no spaces, because some Podman versions would split it into several
+      # arguments.
       test:
         - CMD
         - python

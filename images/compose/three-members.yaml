@@ -1,6 +1,6 @@
-# A bar of three members on one machine, to see one of them die: docs/installing/containers.md. They share a
-# disk, so what kills that kills all three. They share a network, too, in which only they are, and
-# speak to one another without certificates.
+# Runs three members on one machine, to try out failover: see docs/installing/containers.md. They
+# share a disk, so this does not protect against its failure. They also share a private network, on
+# which they communicate without TLS.
 name: bitebyte-three
 
 x-confined: &confined
@@ -9,7 +9,7 @@ x-confined: &confined
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  pull_policy: never # it is built here
+  pull_policy: never # the images are built locally
   restart: unless-stopped
 
 x-database: &database
@@ -38,7 +38,7 @@ x-node: &node
       echo 'postgresql://bitebyte@/bitebyte?host=/var/tmp' > /var/tmp/database-dsn
       BITEBYTE_CLUSTER_ID=$$(cat /house/cluster-id) exec python -m bitebyte node
   healthcheck:
-    # Without a space: some versions of Podman would take it for several arguments.
+    # The script has no spaces, because some Podman versions would split it into several arguments.
     test:
       - CMD
       - python
@@ -51,14 +51,14 @@ x-node: &node
   stop_grace_period: 60s
 
 x-settings: &settings
-  BITEBYTE_JOIN: "true" # `house` tells one to begin, and adds the others
+  BITEBYTE_JOIN: "true" # the `house` service bootstraps one node and adds the others
   BITEBYTE_DATABASE_DSN_FILE: /var/tmp/database-dsn
   BITEBYTE_INSECURE_COOKIE: "true" # there is no HTTPS
   BITEBYTE_LOG_FORMAT: console
 
 services:
-  # Has the network, and makes the cluster: once, because a member that lost its database must not
-  # begin a second one.
+  # This service owns the shared network and bootstraps the cluster. It does that only once, because
+  # a member that has lost its database must not start a second cluster.
   house:
     <<: *app
     # One service builds each image for all. Parallel builds of one tag collide.
@@ -85,7 +85,7 @@ services:
       BITEBYTE_ADMIN: http://127.0.0.1:9081 http://127.0.0.1:9082 http://127.0.0.1:9083
     volumes: ["house:/var/tmp"]
     ports: ["127.0.0.1:8080:8080", "127.0.0.1:8081:8081", "127.0.0.1:8082:8082"]
-    stop_signal: SIGKILL # nothing is lost with it
+    stop_signal: SIGKILL # this service has no state to save
 
   database-1:
     <<: *database

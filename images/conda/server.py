@@ -17,16 +17,16 @@ from typing import Any, Final
 import rattler
 
 VERSION: Final = "18.6"
-"""The same as the embedded server's; a test compares them."""
+"""This must equal the embedded server's version. A test compares them."""
 GLIBC_VERSION: Final = "2.41"
-"""Of the base image."""
+"""The base image's glibc version."""
 CHANNEL: Final = rattler.Channel("conda-forge")
 LOCKED_FIELDS: Final = (
     *("name", "version", "build", "build_number"),
     *("subdir", "fn", "sha256", "license"),
 )
 RUNTIME_PACKAGES: Final = ("postgresql", "libpq", "tzdata")
-"""Of any other package, only the libraries that these link to are kept."""
+"""These packages are kept. Other packages keep only the libraries that these link to."""
 DEVELOPMENT_FILES: Final = re.compile(
     r"include/|share/doc/|bin/ecpg|lib/(pgxs/|pkgconfig/|lib(?!pqwal))"
 )
@@ -44,7 +44,7 @@ def locked_fields(entry: Entry) -> Entry:
 
 
 def resolve(platform: str) -> list[Entry]:
-    """The newest builds of PostgreSQL `VERSION` and its dependencies."""
+    """Resolves the newest builds of PostgreSQL `VERSION` and its dependencies."""
     system = [
         rattler.GenericVirtualPackage(
             rattler.PackageName(name), rattler.Version(version), rattler.BuildString("0")
@@ -67,7 +67,7 @@ def lock(platform: str) -> None:
 
 
 def install(prefix: Path) -> None:
-    """Fails if a download differs from its hash. No script of a package is run."""
+    """Installs the packages without running their scripts. Fails on a hash mismatch."""
     platform = str(rattler.Subdir.current())
     if lock_file(platform).exists():
         entries = json.loads(lock_file(platform).read_text())
@@ -102,7 +102,7 @@ def record_of(entry: Entry) -> rattler.RepoDataRecord:
 
 
 def prune(prefix: Path) -> None:
-    """Keeps what runs, and the record and licence texts of each package that it comes from."""
+    """Keeps only the files needed at run time, and their packages' records and licences."""
     installed = {file: json.loads(file.read_text()) for file in prefix.glob("conda-meta/*.json")}
     needed = {
         prefix / name
@@ -126,7 +126,7 @@ def prune(prefix: Path) -> None:
 
 
 def linked_libraries(binaries: list[Path]) -> set[Path]:
-    """With the symbolic links that lead to them."""
+    """Returns the libraries that the binaries load, and the symbolic links to them."""
     output = subprocess.run(["ldd", *binaries], check=True, capture_output=True, text=True).stdout
     found: set[Path] = set()
     for name in set(re.findall(r"=> (/.+) \(0x", output)):
@@ -138,7 +138,7 @@ def linked_libraries(binaries: list[Path]) -> set[Path]:
 
 def copy_licences(entry: Entry, prefix: Path) -> set[Path]:
     target = prefix / "licenses" / entry["name"]
-    # GCC's packages have theirs in share/.
+    # GCC's packages keep their licences in share/.
     for folder in Path(entry["extracted_package_dir"]).glob("*/licenses"):
         shutil.copytree(folder, target, dirs_exist_ok=True)
     return set(target.rglob("*"))

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Makes the database where there is none yet, brings one of an earlier PostgreSQL to this one, refuses
-# what is not ours, sets aside what is damaged, and becomes PostgreSQL.
+# Prepares the data directory, then runs PostgreSQL. It creates a missing database, upgrades an
+# older one, quarantines a damaged one, and refuses a directory that it cannot use.
 set -eu
 
 volume=${BITEBYTE_VOLUME:-/var/lib/bitebyte}
@@ -10,17 +10,16 @@ major=$(postgres --version | sed 's/.* \([0-9]*\)\..*/\1/')
 
 refuse() {
     echo "BiteByte: $*" >&2
-    exit 78 # EX_CONFIG: starting again does not help
+    exit 78 # EX_CONFIG: a restart will not help
 }
 
 . "$settings/upgrade.sh"
 . "$settings/volume.sh"
-trap "exit 130" INT # the first process of a container gets no signal that it has not asked for
+trap "exit 130" INT # PID 1 ignores signals for which it has no handler
 
-# The pod that was here before may still be running, if it was deleted by force: two servers would
-# write to one database, and each would take the other's process number for its own, since both are 1
-# of their container. A lock of the kernel's is seen across containers. PostgreSQL inherits it, with
-# every process that it starts.
+# A force-deleted pod may still be running, and two servers must not write to one database.
+# PostgreSQL's own PID file cannot prevent that, because each server is PID 1 in its container. A
+# kernel lock works across containers, and PostgreSQL and its child processes inherit it.
 exec 9> "$volume/postgres.lock"
 if ! flock --nonblock 9; then
     echo "BiteByte: another PostgreSQL is still using $data; waiting for it to exit" >&2
@@ -30,15 +29,16 @@ fi
 spend_reserve
 finish_upgrade
 obey_node
-[ ! -O "$data" ] || rmdir "$data" 2> /dev/null || true # if somebody has emptied it
+[ ! -O "$data" ] || rmdir "$data" 2> /dev/null || true # an emptied directory counts as missing
 if [ ! -e "$data" ]; then
-    # Beside its place, then one rename: a start that was interrupted leaves no half of a database.
+    # Create the database under another name and rename it, so that an interrupted start leaves no
+    # partial database.
     rm -rf "$volume"/postgres.new-*
     fresh=$volume/postgres.new-$$
     echo "BiteByte: creating a new database in $data" >&2
     initdb --pgdata="$fresh" --username=bitebyte --auth-local=peer --auth-host=reject \
         --data-checksums --wal-segsize=4 --encoding=UTF8 --locale=C --no-instructions > /dev/null
-    # Unless it is told so, this server ends with 0 after an error too, such as a full disk.
+    # Without exit_on_error, single-user mode exits with 0 even after an error such as a full disk.
     echo 'CREATE DATABASE bitebyte' |
         postgres --single -D "$fresh" -c log_min_messages=error -c exit_on_error=on postgres > /dev/null
     sync "$fresh"/* "$fresh"
@@ -46,7 +46,7 @@ if [ ! -e "$data" ]; then
     sync "$volume"
 fi
 
-# First of all: of another user's folder nobody can see what is in it.
+# Check the owner first, because another user's directory cannot be inspected.
 [ -O "$data" ] ||
     refuse "$data is not owned by user $(id -u). The volume's fsGroup must be $(id -g)."
 set_aside_for "$(damaged files)"

@@ -1,18 +1,19 @@
-# Brings the database of an earlier PostgreSQL to that of this image. Read by start.sh, which holds the
-# volume's lock all the while. The embedded server does the same in postgres_upgrade.py.
+# Upgrades an older database to this image's PostgreSQL version. start.sh sources this file and
+# holds the volume's lock throughout. The embedded server uses repository/postgres/upgrade.py.
 #
 #     postgres              the database in use
-#     postgres.upgrading/   where the new one is made, as `to`
-#     postgres.earlier      what was in use before, once the new one is complete
+#     postgres.upgrading/   the work directory; the new database is built in its `to` folder
+#     postgres.earlier      the old database, once the new one is complete
 #
-# The database in use is only read, and moves aside when the new one is complete and on disk. A start that
-# was interrupted before that moment begins again; after it, the next one puts the new one in its place.
+# The database in use is only read. It is moved aside once the new one is complete and synced to
+# disk. An upgrade that is interrupted before then starts over; after that, the next start finishes
+# it.
 
 making=$volume/postgres.upgrading
 earlier=$volume/postgres.earlier
-room_to_work_mib=${BITEBYTE_UPGRADE_ROOM_MIB:-256} # an empty database, and the log of filling it
+room_to_work_mib=${BITEBYTE_UPGRADE_ROOM_MIB:-256} # for an empty database and the upgrade's WAL
 
-# Where the programs of version $1 are.
+# Prints the directory with the programs of PostgreSQL version $1.
 programs_of() {
     echo "${BITEBYTE_POSTGRES_VERSIONS:-/usr/lib/postgresql}/$1/bin"
 }
@@ -24,9 +25,9 @@ finish_upgrade() {
     fi
 }
 
-# The earlier database stays until the new one has written a checkpoint of its own: then the new version
-# has worked with these very data, and holds what the earlier one lacks. To go back to that would be to
-# forget orders that were confirmed, and votes that were given.
+# The old database is kept until the new one has written its own checkpoint. By then the new version
+# has run on this data and holds newer writes, so going back would lose confirmed orders and Raft
+# votes.
 forget_earlier() {
     rm -rf "$making"
     [ -f "$data/upgraded_at" ] || return 0
@@ -46,9 +47,9 @@ require_room() {
             "one a new volume. Until then, use a PostgreSQL $1 image."
 }
 
-# The database of version $1 becomes one of ours.
+# Upgrades the database from version $1 to this image's version.
 upgrade() {
-    [ ! -f "$data/upgraded_at" ] || rm -rf "$earlier" # of the upgrade before this one
+    [ ! -f "$data/upgraded_at" ] || rm -rf "$earlier" # left over from the previous upgrade
     [ ! -e "$earlier" ] ||
         refuse "$data and $earlier both exist, and neither uses PostgreSQL $major. An older image" \
             "created a database during an unfinished upgrade. Move away the one you do not need."

@@ -1,10 +1,12 @@
-# A volume that is damaged or full. Read by start.sh, which holds its lock all the while.
+# Handles a damaged or full volume. start.sh sources this file and holds the volume's lock
+# throughout.
 #
-# The node cannot write to the volume, so it asks, by files beside the socket (repository/postgres/quarantine.py):
+# The node cannot write to the volume, so it sends requests as files next to the socket (see
+# repository/postgres/quarantine.py):
 #
-#     bitebyte-aside       ours: where the database that runs would be set aside
-#     bitebyte-set-aside   the node's: the same text, when a majority goes on without that database
-#     bitebyte-prune       the node's: it holds the whole bar, so older damaged copies may go
+#     bitebyte-aside       from this script: the path to which it would move the running database
+#     bitebyte-set-aside   from the node: the same path, once a majority works without that database
+#     bitebyte-prune       from the node: it has all the data, so older damaged copies can be deleted
 
 notes=${PGHOST:-}
 reserve=$volume/postgres.reserve
@@ -20,7 +22,8 @@ free_mib() {
     df -Pm "$volume" | awk 'NR == 2 { print $4 }'
 }
 
-# PostgreSQL starts also on a volume that somebody has filled, so that the node can say that it is.
+# Frees the reserve on a full volume, so that PostgreSQL can start and the node can report the
+# problem.
 spend_reserve() {
     if [ -e "$reserve" ] && [ "$(free_mib)" -lt "$reserve_mib" ]; then
         echo "BiteByte: $volume is full; releasing the $reserve_mib MiB reserved in $reserve" >&2
@@ -30,11 +33,11 @@ spend_reserve() {
 
 keep_reserve() {
     if [ ! -e "$reserve" ] && [ "$(free_mib)" -ge $((4 * reserve_mib)) ]; then
-        fallocate --length "${reserve_mib}MiB" "$reserve" || true # not every file system can
+        fallocate --length "${reserve_mib}MiB" "$reserve" || true # some file systems lack fallocate
     fi
 }
 
-# If there is a reason, $1, this start begins anew without the database.
+# If $1 names a reason, quarantines the database and restarts the script without it.
 set_aside_for() {
     [ -n "$1" ] || return 0
     aside=$(damaged next)
@@ -43,7 +46,8 @@ set_aside_for() {
     exec sh "$0"
 }
 
-# An order is for one database: once that has moved, the next place is another one.
+# A request names the quarantine path, so it applies to only one database: the next gets another
+# path.
 is_ordered_aside() {
     [ -n "$notes" ] && [ -e "$notes/bitebyte-set-aside" ] &&
         [ "$(cat "$notes/bitebyte-set-aside")" = "$(damaged next)" ]
@@ -57,14 +61,15 @@ obey_node() {
     [ -z "$notes" ] || rm -f "$notes/bitebyte-set-aside" "$notes/bitebyte-prune"
 }
 
-# Beside the server that this shell becomes. It ends well: a child that does not is a crash to PostgreSQL.
+# Starts a background loop that handles the node's requests while the server runs. The loop must
+# exit with 0, because PostgreSQL treats a failed child process as a crash.
 listen_to_node() {
     [ -n "$notes" ] && damaged next > "$notes/bitebyte-aside" || return 0
     (
         set +e
         while kill -0 $$; do
             keep_reserve
-            ! is_ordered_aside || kill -QUIT $$ # no checkpoint: nothing more is written there
+            ! is_ordered_aside || kill -QUIT $$ # immediate shutdown: do not write to a damaged database
             [ ! -e "$notes/bitebyte-prune" ] || { rm "$notes/bitebyte-prune" && damaged prune; }
             sleep 2
         done

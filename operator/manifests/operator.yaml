@@ -17,14 +17,14 @@ spec:
       app.kubernetes.io/instance: bitebyte-operator
   policyTypes: [Ingress, Egress]
   ingress:
-    # Metrics. The kubelet's probes come from the node, which network policies let through.
+    # Metrics scraping. The kubelet's probes need no rule, because traffic from the node is allowed.
     - from:
         - namespaceSelector: {}
       ports:
         - protocol: TCP
           port: http
   egress:
-    # The admin API of the bars' members.
+    # The members' admin API.
     - to:
         - namespaceSelector: {}
           podSelector:
@@ -33,7 +33,7 @@ spec:
       ports:
         - protocol: TCP
           port: 9080
-    # Names.
+    # DNS.
     - to:
         - namespaceSelector:
             matchLabels:
@@ -43,7 +43,8 @@ spec:
           port: 53
         - protocol: TCP
           port: 53
-    # The API server, whose address a chart cannot know: everywhere, unless apiServerTo says where.
+    # The API server. The chart cannot know its address, so any is allowed unless apiServerTo is
+    # set.
     - ports:
         - protocol: TCP
           port: 443
@@ -79,11 +80,11 @@ metadata:
     app.kubernetes.io/instance: bitebyte-operator
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
-# The operator's pods ask for the token themselves; nobody else who uses this account gets one.
+# The operator's pods mount the token explicitly. Other pods with this account get none by default.
 automountServiceAccountToken: false
 ---
-# Before the operator gives up a member's claim, it has the volume outlive it. Volumes belong to no
-# namespace, and a role cannot say which may be changed, or how: the policy below does.
+# The operator sets a volume to Retain before it deletes a member's PVC. PersistentVolumes are
+# cluster-scoped, and RBAC cannot limit which ones are changed or how, so the policy below does.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -97,11 +98,11 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get, patch]
-  # No member leaves its volume for a class that does not exist.
+  # The operator checks that a StorageClass exists before it migrates a member to it.
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
-  # The other classes that a spec can name, so that a missing one is reported.
+  # The operator reads the other classes that a spec can name, to report a missing one.
   - apiGroups: [networking.k8s.io]
     resources: [ingressclasses]
     verbs: [get]
@@ -127,7 +128,7 @@ subjects:
     name: bitebyte-operator
     namespace: bar
 ---
-# The operator's own Lease: of two replicas, the one that holds it acts.
+# Permissions for leader election: only the replica that holds the Lease acts.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -143,7 +144,7 @@ rules:
     resources: [leases]
     resourceNames: ["bitebyte-operator"]
     verbs: [get, update]
-  # The name of what is created is not known to the authoriser, so this one cannot be narrowed.
+  # RBAC cannot restrict create to a resource name.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]
@@ -159,18 +160,19 @@ metadata:
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
 rules:
-  # The bars themselves. Writing is for the finalizer and annotations; what they should be is the user's.
+  # The operator writes only a BarCluster's finalizer and annotations. The spec belongs to the user.
   - apiGroups: [bitebyte.io]
     resources: [barclusters]
     verbs: [get, list, watch, patch]
   - apiGroups: [bitebyte.io]
     resources: [barclusters/status]
     verbs: [patch]
-  # So that what a bar owns can name it as its owner where the cluster enforces this permission.
+  # Owner references to a BarCluster need this where the API server enforces owner permissions.
   - apiGroups: [bitebyte.io]
     resources: [barclusters/finalizers]
     verbs: [update]
-  # Made and cleared away for schedules, and labelled when they are over. No data goes with one.
+  # The operator creates and prunes BarBackups for schedules, and labels finished ones. Deleting one
+  # deletes no data.
   - apiGroups: [bitebyte.io]
     resources: [barbackups]
     verbs: [list, create, patch, delete]
@@ -180,28 +182,30 @@ rules:
   - apiGroups: [bitebyte.io]
     resources: [barbackups/status, barbackupschedules/status]
     verbs: [patch]
-  # Deleted for a new template of claims, for a recovery, and where deletionPolicy says Delete.
+  # A StatefulSet is deleted to change its PVC template, in a recovery, and under deletionPolicy
+  # Delete.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create, patch, delete]
-  # A member is restarted by the deletion of its pod. Pods are never written.
+  # The operator restarts a member by deleting its pod. It never modifies pods.
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch, delete]
-  # Claims come from the StatefulSet. They grow, and are stamped when their member has left. They are
-  # deleted only after their volume is retained, or where deletionPolicy says Delete.
+  # The StatefulSet creates the PVCs. The operator expands them and annotates those of removed
+  # members. It deletes one only after retaining its volume, or under deletionPolicy Delete.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [list, patch, delete]
-  # What goes with the bar is deleted by Kubernetes' own garbage collection, here and below.
+  # These objects and those below need no delete verb: the garbage collector removes them.
   - apiGroups: [""]
     resources: [services, configmaps, serviceaccounts]
     verbs: [get, list, watch, create, patch]
-  # Certificates and their keys. Without list and watch: only its own and those in a spec are read.
+  # Secrets hold certificates and keys. The operator cannot list or watch them: it reads only its own
+  # and those that a spec names.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch]
-  # update is for the members: the operator can hand out only what it holds.
+  # The members need update, and the operator can grant only permissions that it has.
   - apiGroups: [discovery.k8s.io]
     resources: [endpointslices]
     verbs: [get, list, watch, create, update, patch]
@@ -211,11 +215,11 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [networkpolicies]
     verbs: [get, list, watch, create, patch]
-  # The one object that a spec may ask for and then no longer.
+  # The Ingress is the only optional object, so it is deleted when the spec no longer has one.
   - apiGroups: [networking.k8s.io]
     resources: [ingresses]
     verbs: [get, list, watch, create, patch, delete]
-  # To report two clusters with the same host name.
+  # The operator lists HTTPRoutes to report two clusters with the same host name.
   - apiGroups: [gateway.networking.k8s.io]
     resources: [httproutes]
     verbs: [list]
@@ -276,10 +280,10 @@ metadata:
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: bitebyte
   annotations:
-    # container-image-pull-policy: tags of releases do not move, and where one could, a digest is the
-    #   answer (image.digest). Always would tie every start to the registry being there.
-    # deployment-has-host-podantiaffinity: the spread over hosts below says the same; two rules for
-    #   one wish can only disagree.
+    # container-image-pull-policy: release tags are immutable, and image.digest pins any other tag.
+    # With Always, every pod start would depend on the registry.
+    # deployment-has-host-podantiaffinity: the topology spread constraint below already does this,
+    # and a second rule could conflict with it.
     kube-score/ignore: container-image-pull-policy,deployment-has-host-podantiaffinity
 spec:
   replicas: 2
@@ -291,7 +295,7 @@ spec:
   strategy:
     type: RollingUpdate
     rollingUpdate:
-      # The one who holds the Lease acts and the other waits, so old and new may run side by side.
+      # Only the Lease holder acts, so old and new pods can run side by side.
       maxSurge: 1
       maxUnavailable: 0
   template:
@@ -329,15 +333,16 @@ spec:
                   fieldPath: metadata.name
             - name: BITEBYTE_OPERATOR_LEASE_NAME
               value: "bitebyte-operator"
-            # Empty: the BarClusters of all namespaces.
+            # An empty value means all namespaces.
             - name: BITEBYTE_OPERATOR_WATCH_NAMESPACES
               value: "bar"
-            # IPv4 or IPv6: where the operator listens, and the members of its bars.
+            # The pod's IP family decides whether the operator and the members listen on IPv4 or
+            # IPv6.
             - name: BITEBYTE_OPERATOR_POD_IP
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            # For the network policies of the bars.
+            # The clusters' NetworkPolicies allow egress to these ports.
             - name: BITEBYTE_OPERATOR_API_SERVER_PORTS
               value: "443,6443,8443"
             - name: BITEBYTE_OPERATOR_LOG_FORMAT
@@ -385,13 +390,14 @@ spec:
             - name: tmp
               mountPath: /tmp
       volumes:
-        # In memory: the client certificates pass through it, since TLS libraries take files.
+        # This volume is in memory, because client keys are briefly written to it for the TLS
+        # library.
         - name: tmp
           emptyDir:
             medium: Memory
             sizeLimit: 16Mi
       topologySpreadConstraints:
-        # Two machines where there are two, one where there is one.
+        # The replicas run on different nodes if there are enough.
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway

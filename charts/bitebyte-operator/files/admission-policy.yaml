@@ -1,6 +1,7 @@
-# What a member may do to the EndpointSlice of its leader Service. Its Role lets it write that one
-# object, and an EndpointSlice can send the clients of a Service anywhere (CVE-2021-25740): so the API
-# server also checks what is written. The operator and people are not concerned.
+# Restricts what a member may write to the EndpointSlice of its leader Service. Its Role allows
+# writing that one object, but an EndpointSlice can send a Service's clients anywhere
+# (CVE-2021-25740), so the API server also checks the content. The policy does not apply to the
+# operator or to users.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -1,4 +1,4 @@
-# What a BarBackup is. A test holds the operator's own types to this file.
+# The BarBackup CRD. A test checks that the operator's types match it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -77,7 +77,7 @@ spec:
                         spec.cluster cannot be changed; create a new BarBackup for another cluster
             status:
               type: object
-              # kstatus takes an object without a status for healthy.
+              # kstatus treats an object without a status as healthy.
               default: {observedGeneration: 0}
               description: Observed state, written by the operator.
               properties:

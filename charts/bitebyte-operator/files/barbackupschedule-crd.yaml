@@ -1,4 +1,4 @@
-# What a BarBackupSchedule is. A test holds the operator's own types to this file.
+# The BarBackupSchedule CRD. A test checks that the operator's types match it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -117,7 +117,7 @@ spec:
                   description: Number of failed BarBackup objects to keep.
             status:
               type: object
-              # kstatus takes an object without a status for healthy.
+              # kstatus treats an object without a status as healthy.
               default: {observedGeneration: 0}
               description: Observed state, written by the operator.
               properties:

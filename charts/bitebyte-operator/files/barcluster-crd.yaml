@@ -1,5 +1,5 @@
-# What a BarCluster is. This file is the one place that says so: the chart installs it, and a test
-# holds the operator's own types to it.
+# The BarCluster CRD. The chart installs this file, and a test checks that the operator's types
+# match it.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -425,7 +425,8 @@ spec:
                         pattern: ^[A-Za-z_][A-Za-z0-9_.-]*$
                         description: Name of the variable.
                         x-kubernetes-validations:
-                          # In upper case, because a node reads its settings in any case.
+                          # Names are compared in upper case, because a node's settings are
+                          # case-insensitive.
                           - rule: >-
                               !self.upperAscii().matches('^BITEBYTE_(ADMIN|BACKUP|DATABASE|PEER|RESTORE)(_|$)')
                               && !(self.upperAscii() in ['BITEBYTE_NAME', 'BITEBYTE_POD_IP',
@@ -996,7 +997,7 @@ spec:
                     After that, the operator halts at that step and sets the Degraded condition.
             status:
               type: object
-              # kstatus takes an object without a status for healthy.
+              # kstatus treats an object without a status as healthy.
               default: {observedGeneration: 0}
               description: Observed state, written only by the operator.
               properties:

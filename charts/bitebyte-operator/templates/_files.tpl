@@ -1,7 +1,7 @@
 {{/*
-The objects in files/ of the kinds told, with the chart's labels and the annotations told, one document
-each. They are kept as plain YAML, so that `kubectl apply -f` takes them too.
-Takes a dict: root, kinds, annotations.
+Renders the objects of the given kinds in files/, with the chart's labels and the given annotations.
+The files are plain YAML, so that `kubectl apply -f` accepts them too. Takes a dict: root, kinds,
+annotations.
 */}}
 {{- define "bitebyte-operator.objects" -}}
 {{- $labels := include "bitebyte-operator.labels" .root | fromYaml -}}

@@ -1,4 +1,6 @@
-{{/* One release, one name: the release's own where that already says what it is. */}}
+{{/*
+The name of the release's objects. The chart's name is added unless the release name contains it.
+*/}}
 {{- define "bitebyte-operator.fullname" -}}
 {{- if contains .Chart.Name .Release.Name -}}
 {{- .Release.Name | trunc 52 | trimSuffix "-" -}}
@@ -15,7 +17,7 @@
 {{- end -}}
 {{- end -}}
 
-{{/* What the pods are selected by. The bars' network policies admit the operator by the first. */}}
+{{/* The pod selector. The clusters' NetworkPolicies admit the operator by the first label. */}}
 {{- define "bitebyte-operator.selectorLabels" -}}
 app.kubernetes.io/name: {{ .Chart.Name }}
 app.kubernetes.io/instance: {{ .Release.Name }}
@@ -38,7 +40,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{- end -}}
 {{- end -}}
 
-{{/* The namespaces whose BarClusters are served, as a JSON list; empty means all. */}}
+{{/* The watched namespaces, as a JSON list. Empty means all. */}}
 {{- define "bitebyte-operator.namespaces" -}}
 {{- if .Values.clusterWide -}}
 {{- if .Values.watchNamespaces -}}
@@ -50,7 +52,10 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{- end -}}
 {{- end -}}
 
-{{/* Fails where the Prometheus operator is missing. Takes a dict: root, value (what asked for it). */}}
+{{/*
+Fails if the Prometheus operator is not installed. Takes a dict: root, value (the chart value that
+needs it).
+*/}}
 {{- define "bitebyte-operator.needsPrometheusOperator" -}}
 {{- if not (.root.Capabilities.APIVersions.Has "monitoring.coreos.com/v1") -}}
 {{- fail (printf "%s needs the Prometheus operator (API monitoring.coreos.com/v1), which is not installed; when rendering without a cluster, add --api-versions monitoring.coreos.com/v1" .value) -}}

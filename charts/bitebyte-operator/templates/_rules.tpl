@@ -1,4 +1,6 @@
-{{/* The rules below and, on OpenShift, the right to name a pod as the leader, which members get. */}}
+{{/*
+The rules below, plus the permission that members need on OpenShift to publish a pod as the leader.
+*/}}
 {{- define "bitebyte-operator.allRules" -}}
 {{ include "bitebyte-operator.rules" . }}
 {{- if .Values.openShift }}
@@ -9,23 +11,24 @@
 {{- end -}}
 
 {{/*
-What the operator may do in a namespace whose BarClusters it serves. Each line is used by the code; a
-test holds both together. There is no wildcard, no exec, no escalate and no bind: it may hand to a
-bar's pods only what it holds itself, and what they get is one EndpointSlice by name.
+The operator's permissions in a watched namespace. A test checks that the code uses every one. There
+is no wildcard, exec, escalate or bind, so the operator can grant a cluster's pods only permissions
+that it has itself. It grants them one named EndpointSlice.
 */}}
 {{- define "bitebyte-operator.rules" -}}
-# The bars themselves. Writing is for the finalizer and annotations; what they should be is the user's.
+# The operator writes only a BarCluster's finalizer and annotations. The spec belongs to the user.
 - apiGroups: [bitebyte.io]
   resources: [barclusters]
   verbs: [get, list, watch, patch]
 - apiGroups: [bitebyte.io]
   resources: [barclusters/status]
   verbs: [patch]
-# So that what a bar owns can name it as its owner where the cluster enforces this permission.
+# Owner references to a BarCluster need this where the API server enforces owner permissions.
 - apiGroups: [bitebyte.io]
   resources: [barclusters/finalizers]
   verbs: [update]
-# Made and cleared away for schedules, and labelled when they are over. No data goes with one.
+# The operator creates and prunes BarBackups for schedules, and labels finished ones. Deleting one
+# deletes no data.
 - apiGroups: [bitebyte.io]
   resources: [barbackups]
   verbs: [list, create, patch, delete]
@@ -35,28 +38,30 @@ bar's pods only what it holds itself, and what they get is one EndpointSlice by 
 - apiGroups: [bitebyte.io]
   resources: [barbackups/status, barbackupschedules/status]
   verbs: [patch]
-# Deleted for a new template of claims, for a recovery, and where deletionPolicy says Delete.
+# A StatefulSet is deleted to change its PVC template, in a recovery, and under deletionPolicy
+# Delete.
 - apiGroups: [apps]
   resources: [statefulsets]
   verbs: [get, list, watch, create, patch, delete]
-# A member is restarted by the deletion of its pod. Pods are never written.
+# The operator restarts a member by deleting its pod. It never modifies pods.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list, watch, delete]
-# Claims come from the StatefulSet. They grow, and are stamped when their member has left. They are
-# deleted only after their volume is retained, or where deletionPolicy says Delete.
+# The StatefulSet creates the PVCs. The operator expands them and annotates those of removed
+# members. It deletes one only after retaining its volume, or under deletionPolicy Delete.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list, patch, delete]
-# What goes with the bar is deleted by Kubernetes' own garbage collection, here and below.
+# These objects and those below need no delete verb: the garbage collector removes them.
 - apiGroups: [""]
   resources: [services, configmaps, serviceaccounts]
   verbs: [get, list, watch, create, patch]
-# Certificates and their keys. Without list and watch: only its own and those in a spec are read.
+# Secrets hold certificates and keys. The operator cannot list or watch them: it reads only its own
+# and those that a spec names.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, create, patch]
-# update is for the members: the operator can hand out only what it holds.
+# The members need update, and the operator can grant only permissions that it has.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [get, list, watch, create, update, patch]
@@ -66,11 +71,11 @@ bar's pods only what it holds itself, and what they get is one EndpointSlice by 
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, patch]
-# The one object that a spec may ask for and then no longer.
+# The Ingress is the only optional object, so it is deleted when the spec no longer has one.
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]
   verbs: [get, list, watch, create, patch, delete]
-# To report two clusters with the same host name.
+# The operator lists HTTPRoutes to report two clusters with the same host name.
 - apiGroups: [gateway.networking.k8s.io]
   resources: [httproutes]
   verbs: [list]

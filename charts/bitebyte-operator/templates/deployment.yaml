@@ -11,10 +11,10 @@ metadata:
   labels:
     {{- include "bitebyte-operator.labels" . | nindent 4 }}
   annotations:
-    # container-image-pull-policy: tags of releases do not move, and where one could, a digest is the
-    #   answer (image.digest). Always would tie every start to the registry being there.
-    # deployment-has-host-podantiaffinity: the spread over hosts below says the same; two rules for
-    #   one wish can only disagree.
+    # container-image-pull-policy: release tags are immutable, and image.digest pins any other tag.
+    # With Always, every pod start would depend on the registry.
+    # deployment-has-host-podantiaffinity: the topology spread constraint below already does this,
+    # and a second rule could conflict with it.
     kube-score/ignore: container-image-pull-policy,deployment-has-host-podantiaffinity
 spec:
   replicas: {{ .Values.replicas }}
@@ -25,7 +25,7 @@ spec:
   strategy:
     type: RollingUpdate
     rollingUpdate:
-      # The one who holds the Lease acts and the other waits, so old and new may run side by side.
+      # Only the Lease holder acts, so old and new pods can run side by side.
       maxSurge: 1
       maxUnavailable: 0
   template:
@@ -77,15 +77,16 @@ spec:
                   fieldPath: metadata.name
             - name: BITEBYTE_OPERATOR_LEASE_NAME
               value: {{ include "bitebyte-operator.fullname" . | quote }}
-            # Empty: the BarClusters of all namespaces.
+            # An empty value means all namespaces.
             - name: BITEBYTE_OPERATOR_WATCH_NAMESPACES
               value: {{ include "bitebyte-operator.namespaces" . | fromJsonArray | join "," | quote }}
-            # IPv4 or IPv6: where the operator listens, and the members of its bars.
+            # The pod's IP family decides whether the operator and the members listen on IPv4 or
+            # IPv6.
             - name: BITEBYTE_OPERATOR_POD_IP
               valueFrom:
                 fieldRef:
                   fieldPath: status.podIP
-            # For the network policies of the bars.
+            # The clusters' NetworkPolicies allow egress to these ports.
             - name: BITEBYTE_OPERATOR_API_SERVER_PORTS
               value: {{ include "bitebyte-operator.apiServerPorts" . | fromJsonArray | join "," | quote }}
             {{- if .Values.rbac.readNodes }}
@@ -159,7 +160,8 @@ spec:
                     - key: {{ $ca.key | default "ca.crt" | quote }}
                       path: ca.crt
         {{- end }}
-        # In memory: the client certificates pass through it, since TLS libraries take files.
+        # This volume is in memory, because client keys are briefly written to it for the TLS
+        # library.
         - name: tmp
           emptyDir:
             medium: Memory
@@ -180,7 +182,7 @@ spec:
         {{- if .Values.topologySpreadConstraints }}
         {{- toYaml .Values.topologySpreadConstraints | nindent 8 }}
         {{- else }}
-        # Two machines where there are two, one where there is one.
+        # The replicas run on different nodes if there are enough.
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
           whenUnsatisfiable: ScheduleAnyway

@@ -2,8 +2,8 @@
 {{- if and .Values.rbac.create $wanted }}
 {{- $name := printf "%s-%s-volumes" .Release.Namespace (include "bitebyte-operator.fullname" .) }}
 {{- $account := include "bitebyte-operator.serviceAccountName" . }}
-# Before the operator gives up a member's claim, it has the volume outlive it. Volumes belong to no
-# namespace, and a role cannot say which may be changed, or how: the policy below does.
+# The operator sets a volume to Retain before it deletes a member's PVC. PersistentVolumes are
+# cluster-scoped, and RBAC cannot limit which ones are changed or how, so the policy below does.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -14,11 +14,11 @@ rules:
   - apiGroups: [""]
     resources: [persistentvolumes]
     verbs: [get, patch]
-  # No member leaves its volume for a class that does not exist.
+  # The operator checks that a StorageClass exists before it migrates a member to it.
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
-  # The other classes that a spec can name, so that a missing one is reported.
+  # The operator reads the other classes that a spec can name, to report a missing one.
   - apiGroups: [networking.k8s.io]
     resources: [ingressclasses]
     verbs: [get]

@@ -14,7 +14,7 @@ spec:
   policyTypes: [Ingress, Egress]
   ingress:
     {{- if $policy.metricsFrom }}
-    # Metrics. The kubelet's probes come from the node, which network policies let through.
+    # Metrics scraping. The kubelet's probes need no rule, because traffic from the node is allowed.
     - from:
         {{- toYaml $policy.metricsFrom | nindent 8 }}
       ports:
@@ -24,7 +24,7 @@ spec:
     []
     {{- end }}
   egress:
-    # The admin API of the bars' members.
+    # The members' admin API.
     - to:
         - namespaceSelector: {}
           podSelector:
@@ -34,7 +34,7 @@ spec:
         - protocol: TCP
           port: 9080
     {{- with .Values.monitoring.otlpEndpoint }}
-    # The collector of traces.
+    # The trace collector.
     - ports:
         - protocol: TCP
           port: {{ regexFind ":[0-9]+$" (urlParse .).host | trimPrefix ":" | default (hasPrefix "https:" . | ternary 443 80) }}
@@ -42,7 +42,7 @@ spec:
     {{- with $policy.egress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}
-    # Names.
+    # DNS.
     - to:
         {{- toYaml $policy.dnsTo | nindent 8 }}
       ports:
@@ -61,7 +61,8 @@ spec:
         - protocol: TCP
           port: 5353
     {{- end }}
-    # The API server, whose address a chart cannot know: everywhere, unless apiServerTo says where.
+    # The API server. The chart cannot know its address, so any is allowed unless apiServerTo is
+    # set.
     - ports:
         {{- range include "bitebyte-operator.apiServerPorts" . | fromJsonArray }}
         - protocol: TCP

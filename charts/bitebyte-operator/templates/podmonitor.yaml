@@ -20,7 +20,7 @@ spec:
     - port: http
       path: /metrics
       interval: {{ $monitor.interval }}
-      # The names that dashboards and alerts ask for.
+      # The dashboards and alerts query these labels.
       relabelings:
         - targetLabel: job
           replacement: bitebyte-operator
@@ -48,7 +48,8 @@ spec:
     {{- else }}
     any: true
     {{- end }}
-  # Many times what a member has. A mistake is cut off before it fills Prometheus.
+  # The limit is far above a member's normal sample count. It protects Prometheus from a cardinality
+  # bug.
   sampleLimit: 20000
   podMetricsEndpoints:
     - port: metrics

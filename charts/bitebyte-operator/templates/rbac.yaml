@@ -1,7 +1,7 @@
 {{- if .Values.rbac.create }}
 {{- $name := include "bitebyte-operator.fullname" . }}
 {{- $namespaces := include "bitebyte-operator.namespaces" . | fromJsonArray }}
-# The operator's own Lease: of two replicas, the one that holds it acts.
+# Permissions for leader election: only the replica that holds the Lease acts.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -14,7 +14,7 @@ rules:
     resources: [leases]
     resourceNames: [{{ $name | quote }}]
     verbs: [get, update]
-  # The name of what is created is not known to the authoriser, so this one cannot be narrowed.
+  # RBAC cannot restrict create to a resource name.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [create]
@@ -39,7 +39,7 @@ subjects:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  # The namespace is part of the name: releases of the same name in two namespaces do not meet.
+  # The name includes the namespace, so that same-named releases in two namespaces do not collide.
   name: {{ .Release.Namespace }}-{{ $name }}
   labels:
     {{- include "bitebyte-operator.labels" . | nindent 4 }}

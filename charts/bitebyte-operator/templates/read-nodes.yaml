@@ -1,7 +1,7 @@
 {{- if and .Values.rbac.create .Values.rbac.readNodes }}
 {{- $name := printf "%s-%s-nodes" .Release.Namespace (include "bitebyte-operator.fullname" .) }}
 {{- $account := include "bitebyte-operator.serviceAccountName" . }}
-# A Node's zone label tells how many zones a cluster can lose.
+# The operator reads Nodes' zone labels to report how many zones a cluster can lose.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -16,6 +16,6 @@ metadata:
   annotations:
     {{- toYaml . | nindent 4 }}
   {{- end }}
-# The operator's pods ask for the token themselves; nobody else who uses this account gets one.
+# The operator's pods mount the token explicitly. Other pods with this account get none by default.
 automountServiceAccountToken: false
 {{- end }}

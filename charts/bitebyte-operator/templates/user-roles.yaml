@@ -1,6 +1,6 @@
 {{- if .Values.rbac.aggregateToUserRoles }}
 {{- $name := printf "%s-%s" .Release.Namespace (include "bitebyte-operator.fullname" .) }}
-# Whoever may read a namespace may read its BarClusters.
+# Users who can view a namespace can also view its BarClusters.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -15,7 +15,8 @@ rules:
     resources: [barclusters, barclusters/status, barclusters/scale, barbackups, barbackupschedules]
     verbs: [get, list, watch]
 ---
-# Whoever writes a BarCluster chooses the image that runs with the bar's data: only a namespace's admin.
+# Only a namespace's admins may write a BarCluster, because it selects the image that can read the
+# data.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -16,11 +16,11 @@ RETRY_S_MAX = 20
 
 
 class CheckFailed(Exception):
-    """The message says which address or member is at fault."""
+    """A check failed. The message says which address or member is at fault."""
 
 
 def get(url: str) -> bytes:
-    """The body of a successful response."""
+    """Returns the body of a successful response."""
     direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
     try:
         with direct.open(url, timeout=REQUEST_TIMEOUT_S) as response:
@@ -30,7 +30,7 @@ def get(url: str) -> bytes:
 
 
 def check(leader_url: str, read_url: str, member_url: str, voters_min: int) -> list[str]:
-    """One line for each check that passed. Raises CheckFailed."""
+    """Returns one line for each check that passed. Raises CheckFailed."""
     passed: list[str] = []
     for url in (leader_url, read_url):
         if b"<html" not in get(url):
@@ -60,7 +60,7 @@ def check(leader_url: str, read_url: str, member_url: str, voters_min: int) -> l
 
 
 def main() -> None:
-    """Retries, because an election or a new network policy takes a moment."""
+    """Runs the checks with retries, because an election or a new network policy takes a moment."""
     parser = argparse.ArgumentParser()
     parser.add_argument("--leader", required=True)
     parser.add_argument("--read", required=True)

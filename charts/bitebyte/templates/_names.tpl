@@ -1,4 +1,4 @@
-{{/* The bar's name: pods, Services and claims are called by it. */}}
+{{/* The BarCluster's name, from which the names of its pods, Services and PVCs are derived. */}}
 {{- define "bitebyte.name" -}}
 {{- $name := .Values.name | default .Release.Name -}}
 {{- if not (regexMatch "^[a-z]([-a-z0-9]{0,38}[a-z0-9])?$" $name) -}}
@@ -17,7 +17,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") }}
 {{- end -}}
 
-{{/* Takes a list: an image of the values, and the version to use where it names none. */}}
+{{/* Builds an image reference. Takes a list: the image's values, and the default tag. */}}
 {{- define "bitebyte.image" -}}
 {{- $image := index . 0 -}}
 {{- if $image.digest -}}
@@ -27,7 +27,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name (.Chart.Version | replace "+" "_") 
 {{- end -}}
 {{- end -}}
 
-{{/* The Secret with an authority of the user's. Takes a list: the root, and peer or admin. */}}
+{{/* The name of the Secret with a user-supplied CA. Takes a list: the root, and peer or admin. */}}
 {{- define "bitebyte.authority" -}}
 {{- $named := get (first .).Values.certificates (printf "%sAuthoritySecretName" (last .)) -}}
 {{- $named | default (printf "%s-%s-authority" (include "bitebyte.name" (first .)) (last .)) -}}

@@ -6,7 +6,7 @@ metadata:
   labels:
     {{- include "bitebyte.labels" . | nindent 4 }}
   {{- if eq .Values.deletionPolicy "Delete" }}
-  # The operator's. It would put it there itself, but an uninstall may come first.
+  # The operator would add this finalizer itself, but an uninstall could come first.
   finalizers: [bitebyte.io/operator]
   {{- end }}
 spec:

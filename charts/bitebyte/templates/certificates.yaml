@@ -1,7 +1,8 @@
 {{- if (.Values.certificates).issuerName }}
 {{- range $role := list "peer" "admin" }}
 ---
-# An authority, not a leaf: cert-manager replaces a Secret at one stroke, and members need an overlap.
+# cert-manager issues a CA instead of leaf certificates: it replaces a Secret all at once, and
+# members need to trust the old and the new CA for a while.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

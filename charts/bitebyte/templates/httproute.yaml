@@ -29,7 +29,7 @@ spec:
           weight: 1
           name: {{ include "bitebyte.name" $ }}-{{ lower .backend }}
           port: 80
-      # None: event streams stay open for hours, and Envoy ends an answer after 15 s.
+      # Disable the timeout: event streams stay open for hours, and Envoy's default is 15 s.
       timeouts:
         request: 0s
 {{- end }}

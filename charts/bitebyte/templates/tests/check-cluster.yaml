@@ -1,6 +1,8 @@
 {{- $name := include "bitebyte.name" . }}
 {{- $domain := printf "%s.svc" .Release.Namespace }}
-{{- /* Not the chart's usual labels: with those, Services would take the pod for a member. */}}
+{{- /*
+The pod has its own labels. With the chart's usual ones, Services would select it as a member.
+*/}}
 {{- $labels := dict "app.kubernetes.io/name" "bitebyte-test" "app.kubernetes.io/instance" $name }}
 apiVersion: v1
 kind: Pod
@@ -56,7 +58,7 @@ spec:
           drop: [ALL]
 {{- if .Values.networkPolicy.httpFrom }}
 ---
-# httpFrom would keep the test pod out.
+# This policy admits the test pod, which networkPolicy.httpFrom would block.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
