@@ -87,7 +87,7 @@ docs: .venv/.installed ## Build the manual as a searchable site in build/docs/si
 
 .PHONY: pages
 pages: setup ## Take screenshots of every page into build/pages/index.html
-	$(BIN)/python -m bitebyte_e2e.site_pictures
+	$(BIN)/python -m bitebyte_e2e.browser.site_pictures
 
 .PHONY: clean
 clean: ## Remove what was installed and built; the demo's data stays
@@ -113,7 +113,7 @@ reference: .venv/.installed ## Regenerate the configuration, command level and m
 
 .PHONY: pictures
 pictures: setup ## Retake the pictures of the README and the manual from the demo (needs Chromium)
-	@$(BIN)/python -m bitebyte_e2e.manual_pictures
+	@$(BIN)/python -m bitebyte_e2e.manual.pictures
 
 .PHONY: dashboards
 dashboards: .venv/.installed ## Regenerate dashboards and alert rules

@@ -15,7 +15,7 @@ import httpx._transports.default
 import pytest
 from hypothesis import HealthCheck, settings
 
-from bitebyte_e2e.node_deaths import assert_no_deaths
+from bitebyte_e2e.nodes.node_deaths import assert_no_deaths
 from bitebyte_e2e.waiting import DEADLINE_S
 
 MEMORY_DISK = "/dev/shm"

@@ -10,8 +10,8 @@ from typing import Any, Final
 import yaml
 from webhook_receiver import Receiver
 
-from bitebyte_e2e.alertmanager import running_alertmanager
-from bitebyte_e2e.server_thread import ServerThread
+from bitebyte_e2e.monitoring.alertmanager import running_alertmanager
+from bitebyte_e2e.servers.server_thread import ServerThread
 from bitebyte_monitoring.files import REPOSITORY
 
 INFO_INHIBITOR: Final[dict[str, Any]] = {

@@ -8,7 +8,7 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e.alertmanager import running_alertmanager
+from bitebyte_e2e.monitoring.alertmanager import running_alertmanager
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.files import REPOSITORY

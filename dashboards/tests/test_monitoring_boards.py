@@ -8,7 +8,7 @@ import promql_parser as promql
 import pytest
 from grafana_foundation_sdk.models import units
 
-from bitebyte_e2e.walkthrough import commands
+from bitebyte_e2e.manual.walkthrough import commands
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.boards import BOARDS, OVERVIEW
 from bitebyte_monitoring.expressions import NODES, OPERATORS

@@ -13,14 +13,14 @@ from alert_delivery import INFO_INHIBITOR, muting_alertmanager
 from prometheus_client.parser import text_string_to_metric_families
 from series_sources import AFTER_RESTART, DATABASE, MEMBER, PROCESS
 
-from bitebyte_e2e.backup_stores import s3_variables
-from bitebyte_e2e.bar import IngredientPlan, open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.database_template import make_data_dir
-from bitebyte_e2e.fake_s3 import running_fake_s3
-from bitebyte_e2e.node_process import NodeProcess, NodeSpec
+from bitebyte_e2e.api.bar import IngredientPlan, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.monitoring.prometheus import Target, running_prometheus
+from bitebyte_e2e.nodes.database_template import make_data_dir
+from bitebyte_e2e.nodes.node_process import NodeProcess, NodeSpec
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.prometheus import Target, running_prometheus
+from bitebyte_e2e.servers.backup_stores import s3_variables
+from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_monitoring.alerts.backups import BACKUPS_GROUP
 from bitebyte_monitoring.alerts.inventory import INVENTORY_GROUP

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e.k8s import runbooks
-from bitebyte_e2e.walkthrough import blocks, commands
+from bitebyte_e2e.manual.walkthrough import blocks, commands
 from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.boards import BOARDS
 from bitebyte_monitoring.files import REPOSITORY

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser
 
-from bitebyte_e2e.browser import running_chromium
-from bitebyte_e2e.cluster import Cluster, running_cluster
+from bitebyte_e2e.browser.chromium import running_chromium
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 
 REPOSITORY = Path(__file__).resolve().parents[2]
 

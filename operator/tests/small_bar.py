@@ -17,7 +17,7 @@ import msgspec
 from decide_looks import CLUSTER_ID, bar
 from small_api_server import Manifest, SmallApiServer, kube_of, small_api_server
 
-from bitebyte_e2e.fake_nodes import AdminServer, FakeCluster, FakeNode
+from bitebyte_e2e.apiserver.fake_nodes import AdminServer, FakeCluster, FakeNode
 from bitebyte_operator import tls_secrets
 from bitebyte_operator.act import StepExecutor
 from bitebyte_operator.kube import Kube

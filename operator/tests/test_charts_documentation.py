@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from bitebyte_e2e.k8s.recommended import BACKED_UP, BACKUPS, GUIDE, NEEDS_STORAGE, guide_commands
-from bitebyte_e2e.walkthrough import blocks, commands
+from bitebyte_e2e.manual.walkthrough import blocks, commands
 from bitebyte_operator.decide.conditions import OPERATION_REASONS
 from bitebyte_operator.model.status import CONDITION_TYPES
 

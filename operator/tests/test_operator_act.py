@@ -10,7 +10,7 @@ from small_api_server import Refused
 from small_bar import Scene, play
 from test_operator_observe import settle
 
-from bitebyte_e2e.fake_nodes import FakeNode
+from bitebyte_e2e.apiserver.fake_nodes import FakeNode
 from bitebyte_operator.act import StepDropped, is_race
 from bitebyte_operator.decide import decide
 from bitebyte_operator.kube import KubeConflict, KubeRefused

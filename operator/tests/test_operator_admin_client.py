@@ -8,7 +8,7 @@ from typing import NoReturn, TypeVar
 
 import pytest
 
-from bitebyte_e2e.fake_nodes import AdminServer, FakeCluster, FakeNode
+from bitebyte_e2e.apiserver.fake_nodes import AdminServer, FakeCluster, FakeNode
 from bitebyte_e2e.ports import free_ports
 from bitebyte_operator.admin_client import (
     AdminClient,

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from bitebyte_e2e.api_server import Authority
+from bitebyte_e2e.apiserver.api_server import Authority
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator.connection import (
     Connection,

@@ -23,7 +23,7 @@ from bitebyte_e2e.k8s.recommended import (
     in_pages,
     walked,
 )
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_operator.decide import remedies
 
 

@@ -19,7 +19,7 @@ from small_api_server import SmallApiServer
 from test_operator_tls_secrets import NAMING, make_all, play, secret
 
 from bitebyte.transport import PeerTls
-from bitebyte_e2e.intermediate_ca import given_authority
+from bitebyte_e2e.apiserver.intermediate_ca import given_authority
 from bitebyte_operator import tls_secrets
 from bitebyte_operator.admin_client import PodAddress
 from bitebyte_operator.certificates import Authority, make_authority

@@ -11,7 +11,7 @@ import urllib3.connection
 from peer_certificates import Authority
 from urllib3.util import create_urllib3_context
 
-from bitebyte_e2e.otlp_receiver import receiving
+from bitebyte_e2e.monitoring.otlp_receiver import receiving
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_operator import trace_export
 from bitebyte_operator.settings import read_settings

@@ -14,8 +14,8 @@ import pytest
 from api_scene import PASSWORD, Bar, Http, open_bar, order, sign_up
 
 from bitebyte.cli.merchant_session import MerchantSession, keep_session
-from bitebyte_e2e.runbook_shell import of_message
-from bitebyte_e2e.walkthrough import REPOSITORY, blocks
+from bitebyte_e2e.manual.runbook_shell import of_message
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks
 
 pytestmark = pytest.mark.anyio
 

@@ -25,7 +25,7 @@ from bitebyte.main.restore_cleanup import clean_up_restore
 from bitebyte.repository.maintenance.backup_source import BackupSource
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres, server_of
 from bitebyte.repository.types import Identity
-from bitebyte_e2e.node_deaths import watch_member
+from bitebyte_e2e.nodes.node_deaths import watch_member
 from bitebyte_e2e.waiting import DEADLINE_S
 
 PASSWORD = "four horses in a barn"

@@ -37,9 +37,9 @@ from bitebyte.repository.maintenance.backup_source import BackupSource
 from bitebyte.repository.maintenance.restoring import is_restore_unfinished
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys, parse_keys
-from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 pytestmark = pytest.mark.anyio
 

@@ -22,8 +22,8 @@ from bitebyte.config import NodeConfig, load_node_config
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.main import OpenMember, open_member
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
-from bitebyte_e2e.database_template import make_data_dir
-from bitebyte_e2e.node_deaths import watch_member
+from bitebyte_e2e.nodes.database_template import make_data_dir
+from bitebyte_e2e.nodes.node_deaths import watch_member
 from bitebyte_e2e.ports import free_ports
 
 CLUSTER_ID = 815

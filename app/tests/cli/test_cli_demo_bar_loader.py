@@ -24,7 +24,7 @@ from bitebyte.demo.sample_data import ROUNDS, TABLES, load_sample_data, table_pa
 from bitebyte.demo.stock_file import menu_csv, parse_stock, stock_csv
 from bitebyte.domain.kernel.units import parse_quantity
 from bitebyte.service.kernel.clock import SystemClock, time_text
-from bitebyte_e2e.node_deaths import WatchedProcess
+from bitebyte_e2e.nodes.node_deaths import WatchedProcess
 from bitebyte_e2e.waiting import DEADLINE_S
 
 STOCK = parse_stock(stock_csv())

@@ -11,7 +11,7 @@ from bitebyte.demo.bar_loader import GUEST, MERCHANT
 from bitebyte.demo.plan import HTTP_PORT_DEFAULT
 from bitebyte.domain.kernel.levels import COMMAND_LEVELS
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
-from bitebyte_e2e.manual_pictures import PICTURES, PICTURES_DIR
+from bitebyte_e2e.manual.pictures import PICTURES, PICTURES_DIR
 
 ROOT = Path(__file__).parents[3]
 DOCUMENTS = sorted(

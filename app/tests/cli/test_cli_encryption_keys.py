@@ -11,8 +11,8 @@ from api_scene import Http, device, open_bar, order, set_up_table, sign_up, sit_
 from bitebyte.cli import app
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys, parse_keys
-from bitebyte_e2e.runbook_shell import of_page
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 ADD = "bitebyte sealing add-key sealing-keys"
 USE = "bitebyte sealing use-key sealing-keys"

@@ -8,7 +8,7 @@ from urllib.parse import unquote, urlsplit
 
 import pytest
 
-from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import of_page
 
 ROOT = Path(__file__).parents[3]
 

@@ -19,8 +19,8 @@ from bitebyte.node.members.disk_space import DiskFull, judge_room, judge_volume
 from bitebyte.raft.types import ConfState
 from bitebyte.repository.errors import DamagedDatabase
 from bitebyte.transport.frames import StatusReport
-from bitebyte_e2e.database_template import make_data_dir
-from bitebyte_e2e.disk_faults import MIB, file_of, sql
+from bitebyte_e2e.faults.disk_faults import MIB, file_of, sql
+from bitebyte_e2e.nodes.database_template import make_data_dir
 from bitebyte_e2e.waiting import DEADLINE_S
 
 THREE = ConfState(voters=(1, 2, 3))

@@ -17,7 +17,7 @@ from bitebyte.main.database_restarts import RESTARTS_MAX, WINDOW_S, DatabaseRest
 from bitebyte.repository.availability import is_server_lost
 from bitebyte.repository.errors import EmbeddedPostgresError, WriteFailed
 from bitebyte.repository.postgres.embedded import server_of
-from bitebyte_e2e.database_template import make_data_dir
+from bitebyte_e2e.nodes.database_template import make_data_dir
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S
 

@@ -10,7 +10,7 @@ from structlog.testing import capture_logs
 
 from bitebyte.main.process import EXIT_REMOVED
 from bitebyte.repository.database import Database
-from bitebyte_e2e.slow_link import slow_link
+from bitebyte_e2e.faults.slow_link import slow_link
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio

@@ -7,7 +7,7 @@ import pytest
 from node_processes import CLUSTER_ID, ServedNode, joining, serving
 
 from bitebyte.main.process import EXIT_REMOVED
-from bitebyte_e2e.database_template import make_data_dir
+from bitebyte_e2e.nodes.database_template import make_data_dir
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio

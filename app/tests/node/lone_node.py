@@ -19,7 +19,7 @@ from bitebyte.raft.rawnode import RawNode
 from bitebyte.raft.types import ConfState, Entry
 from bitebyte.repository.types import AppliedEntry, FlushBatch, Identity
 from bitebyte.transport.frames import Messages, StatusReport, encode_frame
-from bitebyte_e2e.node_deaths import expected_failure, watch_member
+from bitebyte_e2e.nodes.node_deaths import expected_failure, watch_member
 from bitebyte_simulation.disk import Disk
 
 

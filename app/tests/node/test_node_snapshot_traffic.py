@@ -18,7 +18,7 @@ from bitebyte.node.snapshot.install import SnapshotCoordinator
 from bitebyte.node.snapshot.transfer import STOPPING, SnapshotReceiver, SnapshotSender, begin_of
 from bitebyte.raft.messages import MsgApp, MsgAppResp, MsgHeartbeat, SnapshotRequest, SnapshotStatus
 from bitebyte.raft.types import Entry, EntryKind
-from bitebyte_e2e.node_deaths import take_deaths
+from bitebyte_e2e.nodes.node_deaths import take_deaths
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_simulation.mutation import Edit, mutated
 

@@ -13,8 +13,8 @@ from bitebyte.repository.errors import DamagedDatabase, DataDirInUse, EmbeddedPo
 from bitebyte.repository.maintenance.scrubbing import Scrubber
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres, find_damage, set_database_aside
 from bitebyte.repository.postgres.quarantine import run_script
-from bitebyte_e2e.database_template import make_data_dir
-from bitebyte_e2e.disk_faults import file_of, rot, sql
+from bitebyte_e2e.faults.disk_faults import file_of, rot, sql
+from bitebyte_e2e.nodes.database_template import make_data_dir
 
 
 @pytest.fixture

@@ -30,7 +30,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import find_bin_dir
 from bitebyte.repository.types import AppliedEntry, FlushBatch, Identity
 from bitebyte.repository.write_guard import WriteGuard
-from bitebyte_e2e.runbook_shell import of_message
+from bitebyte_e2e.manual.runbook_shell import of_message
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio

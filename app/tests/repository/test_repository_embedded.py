@@ -21,7 +21,7 @@ from bitebyte.repository.postgres import upgrade as postgres_upgrade
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import Launch, find_launch
 from bitebyte.repository.postgres.settings import build_postgresql_conf
-from bitebyte_e2e.runbook_shell import of_message
+from bitebyte_e2e.manual.runbook_shell import of_message
 from bitebyte_e2e.waiting import DEADLINE_S
 
 pytestmark = pytest.mark.anyio

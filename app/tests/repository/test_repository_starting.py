@@ -17,7 +17,7 @@ from bitebyte.repository.database import find_refusal
 from bitebyte.repository.errors import EmbeddedPostgresError
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.telemetry.logs import TEXT_CHARACTERS_MAX
-from bitebyte_e2e.runbook_shell import of_message
+from bitebyte_e2e.manual.runbook_shell import of_message
 
 pytestmark = pytest.mark.anyio
 

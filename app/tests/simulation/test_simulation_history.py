@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from bitebyte_e2e.random_histories import random_linear_history
+from bitebyte_e2e.orders.random_histories import random_linear_history
 from bitebyte_simulation.history import History, HistoryError, Outcome, read_history, write_history
 from bitebyte_simulation.models import MODELS
 

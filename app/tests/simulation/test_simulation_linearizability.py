@@ -9,7 +9,7 @@ from history_examples import drawn
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bitebyte_e2e.random_histories import mutated, random_linear_history
+from bitebyte_e2e.orders.random_histories import mutated, random_linear_history
 from bitebyte_simulation.history import Operation, Outcome
 from bitebyte_simulation.linearizability import Verdict, check_history, check_object
 from bitebyte_simulation.models import MODELS, ModelError

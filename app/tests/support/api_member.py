@@ -21,7 +21,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.accounts import passwords
 from bitebyte.service.kernel.clock import Clock
 from bitebyte.service.outbound.retry_policy import RetryPolicy
-from bitebyte_e2e.node_deaths import watch_member
+from bitebyte_e2e.nodes.node_deaths import watch_member
 from bitebyte_e2e.waiting import DEADLINE_S
 
 DATABASE = "only_member"

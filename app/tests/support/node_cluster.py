@@ -12,8 +12,8 @@ from bitebyte.main import OpenMember, open_member
 from bitebyte.node.node import Node
 from bitebyte.node.types import NodeOptions
 from bitebyte.service.outbound.retry_policy import RetryPolicy
-from bitebyte_e2e.database_template import make_data_dir
-from bitebyte_e2e.node_deaths import watch_member
+from bitebyte_e2e.nodes.database_template import make_data_dir
+from bitebyte_e2e.nodes.node_deaths import watch_member
 from bitebyte_e2e.ports import free_ports
 
 CLUSTER_ID = 4711

@@ -13,7 +13,7 @@ import httpx
 from bitebyte.config import NodeConfig, load_node_config
 from bitebyte.main.certificates import LOOK_EVERY_S
 from bitebyte.main.process import NodeProcess
-from bitebyte_e2e.node_deaths import WatchedProcess
+from bitebyte_e2e.nodes.node_deaths import WatchedProcess
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S
 

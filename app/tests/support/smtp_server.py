@@ -14,7 +14,7 @@ from typing import Any
 from aiosmtpd.smtp import SMTP, AuthResult, Envelope, LoginPassword, Session
 from peer_certificates import Authority
 
-from bitebyte_e2e.server_thread import ServerThread
+from bitebyte_e2e.servers.server_thread import ServerThread
 from bitebyte_e2e.waiting import DEADLINE_S
 
 

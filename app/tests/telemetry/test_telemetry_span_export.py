@@ -8,7 +8,7 @@ import pytest
 from bitebyte.telemetry import span_export
 from bitebyte.telemetry.span_export import BATCH_SPANS_MAX, QUEUE_SPANS_MAX, SpanExport
 from bitebyte.telemetry.tracing import Span, SpanContext
-from bitebyte_e2e.otlp_receiver import receiving
+from bitebyte_e2e.monitoring.otlp_receiver import receiving
 from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S, wait_until
 
 RESOURCE = {"service.name": "bitebyte", "service.instance.id": "node-1"}

@@ -15,7 +15,7 @@ from bitebyte.api.http.request_traces import RequestTraces
 from bitebyte.config.node import load_node_config
 from bitebyte.main.tracing import Tracing, open_tracing
 from bitebyte.telemetry.tracing import Sampler, Span, Tracer
-from bitebyte_e2e.otlp_receiver import Receiver, receiving
+from bitebyte_e2e.monitoring.otlp_receiver import Receiver, receiving
 from bitebyte_e2e.waiting import DEADLINE_S
 
 NODE = {

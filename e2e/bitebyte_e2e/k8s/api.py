@@ -10,7 +10,7 @@ from typing import Any
 
 import httpx
 
-from bitebyte_e2e.http_client import PROBE_TIMEOUT_S
+from bitebyte_e2e.api.http_client import PROBE_TIMEOUT_S
 
 Json = dict[str, Any]
 

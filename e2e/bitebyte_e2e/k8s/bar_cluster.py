@@ -6,7 +6,7 @@ from typing import Any
 import httpx
 
 from bitebyte_cluster.network import in_url
-from bitebyte_e2e.http_client import PROBE_TIMEOUT_S
+from bitebyte_e2e.api.http_client import PROBE_TIMEOUT_S
 from bitebyte_e2e.k8s.api import Api, Json, conditions
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.waiting import DEADLINE_S, WaitExpired, wait_until

@@ -5,15 +5,15 @@ import random
 import time
 from dataclasses import dataclass
 
-from bitebyte_e2e import checks
-from bitebyte_e2e.bar import PASSWORD, open_bar, register_customers, zone_at_noon
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.history import History
+from bitebyte_e2e.api.bar import PASSWORD, open_bar, register_customers, zone_at_noon
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.steps import say, step
-from bitebyte_e2e.node_states import node_state
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.history import History
+from bitebyte_e2e.orders.node_states import node_state
+from bitebyte_e2e.orders.workload import THINK_PAUSE_S_MAX, Workload
 from bitebyte_e2e.waiting import DEADLINE_S, pause, wait_until
-from bitebyte_e2e.workload import THINK_PAUSE_S_MAX, Workload
 
 CUSTOMERS = 4
 """Enough for orders at any moment; more would only starve two cores that carry three machines."""

@@ -8,8 +8,8 @@ import yaml
 
 from bitebyte_cluster.paths import Paths
 from bitebyte_e2e.k8s.api import Api
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 USER = "ann"
 

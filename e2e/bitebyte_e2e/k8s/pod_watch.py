@@ -9,7 +9,7 @@ from typing import Final
 import httpx
 
 from bitebyte_e2e.k8s.api import Api, Json
-from bitebyte_e2e.node_deaths import STOPPED_CODES, last_lines, report_death
+from bitebyte_e2e.nodes.node_deaths import STOPPED_CODES, last_lines, report_death
 
 _SELECTOR: Final = "app.kubernetes.io/name=bitebyte"
 _CONTAINER: Final = "node"

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from bitebyte_e2e.k8s import runbooks
-from bitebyte_e2e.walkthrough import REPOSITORY, Command, commands
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, Command, commands
 from bitebyte_operator.decide import remedies
 
 BACKUPS: Final = REPOSITORY / "docs" / "operating" / "kubernetes-backups.md"

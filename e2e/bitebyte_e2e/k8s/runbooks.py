@@ -15,8 +15,8 @@ from bitebyte_e2e.k8s.operator_install import NAMESPACE as OPERATOR_NAMESPACE
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.k8s.user_shell import UserShell
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
 
 _RUNBOOKS: Final = REPOSITORY / "docs" / "runbooks"
 _IN_DATABASE: Final = 'kubectl exec -n "$NAMESPACE" "$POD" -c postgres --'

@@ -4,8 +4,8 @@ import os
 import subprocess
 from pathlib import Path
 
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 _TIMEOUT_S = 4 * DEADLINE_S
 """Enough to build the images."""

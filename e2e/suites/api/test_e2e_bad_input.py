@@ -7,17 +7,17 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.bad_input import (
+from bitebyte_e2e.api.bad_input import (
     UNKNOWN_ID,
     BadBody,
     bad_fields,
     broken_bodies,
     missing_fields,
 )
-from bitebyte_e2e.bar import Bar, open_bar, register_customers
-from bitebyte_e2e.client import Answer, Client, Json
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.endpoints import ENDPOINTS, Endpoint
+from bitebyte_e2e.api.bar import Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.api.endpoints import ENDPOINTS, Endpoint
+from bitebyte_e2e.nodes.cluster import Cluster
 
 BAD_PATH_IDS = (UNKNOWN_ID, "1", "no-such-thing", "%00", "..%2f..", "x" * 5000, "%F0%9F%8D%B8")
 BAD_QUERIES = (

@@ -4,7 +4,7 @@ import os
 import re
 import subprocess
 
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 
 def test_the_command_for_more_seeds_runs_one_of_the_last() -> None:

@@ -8,13 +8,13 @@ from dataclasses import dataclass
 import httpx
 import pytest
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.event_stream import open_events, wait_event
-from bitebyte_e2e.large_uploads import check_large_uploads
-from bitebyte_e2e.proxied_orders import USUAL_IDLE_S, order_during, order_in_rounds
-from bitebyte_e2e.reverse_proxy import connections_to, nginx
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.api.event_stream import open_events, wait_event
+from bitebyte_e2e.api.large_uploads import check_large_uploads
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.proxied_orders import USUAL_IDLE_S, order_during, order_in_rounds
+from bitebyte_e2e.servers.reverse_proxy import connections_to, nginx
 from bitebyte_e2e.waiting import pause
 from bitebyte_operator.resources.ingress import CONTROLLER_ANNOTATIONS
 

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 import pytest
 
-from bitebyte_e2e.bar import (
+from bitebyte_e2e.api.bar import (
     INGREDIENTS,
     Bar,
     IngredientPlan,
@@ -16,10 +16,10 @@ from bitebyte_e2e.bar import (
     open_bar,
     register_customers,
 )
-from bitebyte_e2e.client import Answer, Client, Json
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.event_stream import StreamEvent, open_events, wait_event
-from bitebyte_e2e.rush import judge, rush
+from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.api.event_stream import StreamEvent, open_events, wait_event
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.contended_stock import judge, rush
 from bitebyte_e2e.waiting import wait_until
 
 AT_ONCE = 24

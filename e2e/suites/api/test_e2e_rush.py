@@ -2,8 +2,8 @@
 
 import pytest
 
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.rush import judge, rush
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.contended_stock import judge, rush
 
 ATTEMPTS = 10_000
 SERVINGS = 100

@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from bitebyte.api.openapi import openapi_document
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.nodes.cluster import Cluster
 
 SCHEMATHESIS = Path(sys.executable).parent / "schemathesis"
 LEFT_OUT = "/events$|/live$|/sessions?$|/me/deletion$|/me/password$"

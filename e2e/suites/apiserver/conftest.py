@@ -11,7 +11,7 @@ import pytest
 
 from bitebyte_cluster.paths import default_paths
 from bitebyte_cluster.programs import LEVELS, find_programs
-from bitebyte_e2e.api_server import ApiServer, Authority, Refusal, running_api_server
+from bitebyte_e2e.apiserver.api_server import ApiServer, Authority, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import parsed
 from bitebyte_e2e.waiting import wait_until
 

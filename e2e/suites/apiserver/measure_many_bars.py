@@ -20,10 +20,10 @@ import httpx
 import pytest
 from test_apiserver_operator import PASSES, SPEC, change, condition, status_of, writes_of_operator
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.k8s.audit import AuditLog
-from bitebyte_e2e.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.waiting import pause, wait_until
 from bitebyte_operator import tls_secrets
 from bitebyte_operator.connection import ConnectionLoader, Login

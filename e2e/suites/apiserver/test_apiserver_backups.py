@@ -14,17 +14,17 @@ import pytest
 from test_apiserver_operator import CORE, Manifest, change, create, delete, wait_until_ready
 from test_apiserver_remedies import RBAC, typist
 
-from bitebyte_e2e.api_server import ApiServer, Refusal
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.fake_kubelets import FakeKubelets
-from bitebyte_e2e.fake_s3 import FakeS3, running_fake_s3
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import running_operator
+from bitebyte_e2e.apiserver.process_kubelets import ProcessKubelets
 from bitebyte_e2e.k8s.api import conditions
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import BACKUPS
-from bitebyte_e2e.operator_process import running_operator
-from bitebyte_e2e.process_kubelets import ProcessKubelets
-from bitebyte_e2e.walkthrough import blocks, commands
+from bitebyte_e2e.manual.walkthrough import blocks, commands
+from bitebyte_e2e.servers.fake_s3 import FakeS3, running_fake_s3
 from bitebyte_operator.backups.runner import OUTCOME, BackupRunner
 from bitebyte_operator.connection import ConnectionLoader, Login
 from bitebyte_operator.events import EventPoster

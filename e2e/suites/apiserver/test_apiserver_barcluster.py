@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
 
 BARCLUSTERS = "/apis/bitebyte.io/v1alpha1/namespaces/default/barclusters"
 

@@ -16,8 +16,8 @@ import pytest
 import yaml
 from aiohttp import web
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.operator_process import OperatorProcess
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.operator_process import OperatorProcess
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator import kube as kube_module
 from bitebyte_operator import watches

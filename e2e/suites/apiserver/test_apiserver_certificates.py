@@ -9,18 +9,18 @@ import httpx
 from test_apiserver_operator import CORE, change, create, delete, wait_until_ready
 from test_apiserver_remedies import typist
 
-from bitebyte_e2e import checks
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.bar import open_bar, register_customers
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.intermediate_ca import given_authority
+from bitebyte_e2e.api.bar import open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.intermediate_ca import given_authority
+from bitebyte_e2e.apiserver.operator_process import running_operator
+from bitebyte_e2e.apiserver.process_kubelets import ProcessKubelets
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import CERTIFICATES
-from bitebyte_e2e.node_states import node_state
-from bitebyte_e2e.operator_process import running_operator
-from bitebyte_e2e.process_kubelets import ProcessKubelets
-from bitebyte_e2e.walkthrough import commands
-from bitebyte_e2e.workload import Workload
+from bitebyte_e2e.manual.walkthrough import commands
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.node_states import node_state
+from bitebyte_e2e.orders.workload import Workload
 from bitebyte_operator.certificates import make_authority, make_leaf
 
 WAIT_S = 300.0

@@ -4,9 +4,9 @@ from pathlib import Path
 
 from test_apiserver_operator import BARCLUSTERS, change, condition, create, delete
 
-from bitebyte_e2e.api_server import ApiServer
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.operator_process import running_operator
 from bitebyte_operator.ownership import OWNER
 
 INGRESSES = "/apis/networking.k8s.io/v1/namespaces/default/ingresses"

@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from test_apiserver_operator import BARCLUSTERS, CORE, SPEC, Manifest, status_of
 
-from bitebyte_e2e.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.charts.helm import CHARTS, Helm, parsed
-from bitebyte_e2e.fake_kubelets import FakeKubelets
 from bitebyte_e2e.k8s.recommended import GITOPS
-from bitebyte_e2e.operator_process import running_operator
-from bitebyte_e2e.walkthrough import commands
+from bitebyte_e2e.manual.walkthrough import commands
 from bitebyte_operator.kube import path_of
 
 GOLDEN = CHARTS.parent / "operator/tests/golden/everything/statefulset-bar.yaml"

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from bitebyte.kubernetes.endpoint_slice import MEMBER_ANNOTATION, parse_slice, patch_to_challenge
-from bitebyte_e2e.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
 from bitebyte_e2e.waiting import wait_until
 
 SLICES = "/apis/discovery.k8s.io/v1/namespaces/default/endpointslices"

@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 from test_apiserver_operator import change, condition, create, delete, status_of
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.crashing_operator import CrashingOperator, mortal_operators
-from bitebyte_e2e.fake_kubelets import FakeKubelets
-from bitebyte_e2e.operator_process import running_operator
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.crashing_operator import CrashingOperator, mortal_operators
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.waiting import DEADLINE_S
 
 NAME = "mortal"

@@ -26,10 +26,10 @@ from test_apiserver_operator import (
     wait_until_ready,
 )
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.k8s.recommended import WITH_THE_PLUGIN
-from bitebyte_e2e.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 NAME = "typed"

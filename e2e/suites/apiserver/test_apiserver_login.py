@@ -12,10 +12,10 @@ import pytest
 import yaml
 from test_apiserver_operator import condition, create, delete
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.crashing_operator import ACCOUNT, GROUPS
-from bitebyte_e2e.operator_process import OperatorProcess, running_operator
-from bitebyte_e2e.slow_link import SlowLink
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.crashing_operator import ACCOUNT, GROUPS
+from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_operator
+from bitebyte_e2e.faults.slow_link import SlowLink
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 VERSION = "client.authentication.k8s.io/v1"

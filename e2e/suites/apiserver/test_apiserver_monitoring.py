@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from test_apiserver_operator import change, create, wait_until_ready
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.fake_kubelets import FakeKubelets
-from bitebyte_e2e.fault_record import FaultRecord
-from bitebyte_e2e.operator_process import running_operator
-from bitebyte_e2e.panel_checks import answers, broken_claims
-from bitebyte_e2e.prometheus import Target, running_prometheus
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import running_operator
+from bitebyte_e2e.monitoring.fault_record import FaultRecord
+from bitebyte_e2e.monitoring.panel_checks import answers, broken_claims
+from bitebyte_e2e.monitoring.prometheus import Target, running_prometheus
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_monitoring.alerts import GROUPS
 from bitebyte_monitoring.boards.operator import OPERATOR

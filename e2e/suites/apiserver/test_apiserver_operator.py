@@ -5,12 +5,12 @@ from typing import Any
 
 import pytest
 
-from bitebyte_e2e.api_server import ApiServer, Refusal
-from bitebyte_e2e.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.k8s.api import conditions
 from bitebyte_e2e.k8s.audit import AuditLog
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.waiting import wait_until
 
 BARCLUSTERS = "/apis/bitebyte.io/v1alpha1/namespaces/default/barclusters"

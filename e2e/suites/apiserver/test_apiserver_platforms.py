@@ -5,9 +5,9 @@ from pathlib import Path
 import pytest
 from test_apiserver_operator import SPEC
 
-from bitebyte_e2e.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal
+from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.charts.helm import Helm, only
-from bitebyte_e2e.operator_process import running_operator
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator.kube import path_of
 

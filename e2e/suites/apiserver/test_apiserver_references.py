@@ -14,14 +14,14 @@ from test_apiserver_operator import (
 
 from bitebyte.backup.formats import HEADER_PATH
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.fake_kubelets import FakeKubelets
-from bitebyte_e2e.fake_s3 import running_fake_s3
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import running_operator
+from bitebyte_e2e.apiserver.process_kubelets import ProcessKubelets
 from bitebyte_e2e.k8s.polling import poll_until
-from bitebyte_e2e.operator_process import running_operator
-from bitebyte_e2e.process_kubelets import ProcessKubelets
+from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 
 
 def wait_for_message(api_server: ApiServer, name: str, *texts: str) -> None:

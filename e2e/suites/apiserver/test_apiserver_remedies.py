@@ -22,13 +22,13 @@ from test_apiserver_operator import (
     wait_until_ready,
 )
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.fake_kubelets import FakeKubelets
-from bitebyte_e2e.fake_nodes import FakeCluster
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.fake_nodes import FakeCluster
+from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.k8s.recommended import BACKED_UP, WITHOUT_AN_OPERATOR
-from bitebyte_e2e.operator_process import running_operator
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks, commands
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY, blocks, commands
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.parsing import read_cluster

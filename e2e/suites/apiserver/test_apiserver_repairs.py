@@ -9,10 +9,15 @@ import pytest
 from test_apiserver_operator import CORE, change, condition, create, delete, status_of
 from test_apiserver_remedies import Type, bar, typist
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.crashing_operator import ACCOUNT, GROUPS, CrashingOperator, mortal_operators
-from bitebyte_e2e.fake_kubelets import FakeKubelets
-from bitebyte_e2e.fake_provisioner import VOLUMES
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.crashing_operator import (
+    ACCOUNT,
+    GROUPS,
+    CrashingOperator,
+    mortal_operators,
+)
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.fake_provisioner import VOLUMES
 from bitebyte_e2e.k8s.recommended import KEPT_VOLUMES
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator.decide import remedies

@@ -16,9 +16,9 @@ from aiohttp import web
 from test_apiserver_busy import serving, session_to
 from test_apiserver_operator import change, create, delete, wait_until_ready
 
-from bitebyte_e2e.api_server import ApiServer
-from bitebyte_e2e.fake_kubelets import FakeKubelets
-from bitebyte_e2e.operator_process import OperatorProcess, running_operator
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
+from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_operator
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 from bitebyte_operator.connection import ConnectionLoader
 

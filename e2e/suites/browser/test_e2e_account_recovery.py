@@ -11,11 +11,11 @@ from playwright.sync_api import Browser, Page, expect
 from pyotp.totp import TOTP
 from smtp_server import smtp_server
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.browser import PHONE, Person
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import sign_in
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, Person
+from bitebyte_e2e.browser.site_steps import sign_in
+from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import DEADLINE_S
 
 NEW_PASSWORD = "juniper-and-lime-42"

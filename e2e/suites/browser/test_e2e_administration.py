@@ -6,13 +6,13 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.browser import PHONE, Person
-from bitebyte_e2e.busy_bar import promote
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import sign_in
-from bitebyte_e2e.staff_steps import choose_action
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.busy_bar import promote
+from bitebyte_e2e.browser.chromium import PHONE, Person
+from bitebyte_e2e.browser.site_steps import sign_in
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.nodes.cluster import Cluster
 
 SLUG = "cellar"
 

@@ -8,12 +8,12 @@ from pathlib import Path
 from playwright.sync_api import Browser, expect
 from smtp_server import SmtpServer, smtp_server
 
-from bitebyte_e2e.bar import Bar, open_bar
-from bitebyte_e2e.browser import PHONE, Person
-from bitebyte_e2e.busy_bar import keep_tabs
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import sign_in
+from bitebyte_e2e.api.bar import Bar, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.busy_bar import keep_tabs
+from bitebyte_e2e.browser.chromium import PHONE, Person
+from bitebyte_e2e.browser.site_steps import sign_in
+from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 

@@ -9,11 +9,11 @@ from typing import Final
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.browser import DESKTOP, PHONE, TABLET, Person
-from bitebyte_e2e.client import Client, Json
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.tab_steps import BARTENDER, an_evening, tap
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client, Json
+from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, TABLET, Person
+from bitebyte_e2e.browser.tab_steps import BARTENDER, an_evening, tap
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

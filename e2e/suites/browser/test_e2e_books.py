@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import expect
 from test_e2e_tab_evenings import evening
 
-from bitebyte_e2e.tab_steps import Evening, expect_words, tap
+from bitebyte_e2e.browser.tab_steps import Evening, expect_words, tap
 
 pytestmark = pytest.mark.shared_cluster
 

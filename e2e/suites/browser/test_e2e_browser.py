@@ -11,20 +11,20 @@ import pytest
 from PIL import Image
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.browser import DESKTOP, PHONE, Person, Scheme
-from bitebyte_e2e.busy_bar import keep_tabs
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_routes import every_route
-from bitebyte_e2e.site_steps import (
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.busy_bar import keep_tabs
+from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person, Scheme
+from bitebyte_e2e.browser.site_routes import every_route
+from bitebyte_e2e.browser.site_steps import (
     add_to_order,
     expect_status,
     open_session,
     order_id_of,
 )
-from bitebyte_e2e.staff_steps import choose_action
-from bitebyte_e2e.tab_steps import tap
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.browser.tab_steps import tap
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

@@ -6,12 +6,12 @@ import pytest
 from playwright.sync_api import Browser, Route, expect
 from test_e2e_guest_menu import Devices
 
-from bitebyte_e2e.bar import open_bar, register_customers
-from bitebyte_e2e.browser import Person
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import open_session
-from bitebyte_e2e.staff_steps import choose_action
+from bitebyte_e2e.api.bar import open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import Person
+from bitebyte_e2e.browser.site_steps import open_session
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

@@ -16,25 +16,25 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, Page, Request, expect
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.browser import DESKTOP, PHONE, Person, running_chromium
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.home_network import (
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.api.http_client import readiness_status
+from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person, running_chromium
+from bitebyte_e2e.browser.site_routes import every_route
+from bitebyte_e2e.browser.site_steps import (
+    add_to_order,
+    expect_status,
+    order_id_of,
+    sign_in,
+)
+from bitebyte_e2e.browser.site_walk import Walk
+from bitebyte_e2e.nodes.home_network import (
     NETWORK,
     HomeNetwork,
     Machine,
     RunningCommand,
     running_home_network,
 )
-from bitebyte_e2e.http_client import readiness_status
-from bitebyte_e2e.site_routes import every_route
-from bitebyte_e2e.site_steps import (
-    add_to_order,
-    expect_status,
-    order_id_of,
-    sign_in,
-)
-from bitebyte_e2e.site_walk import Walk
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
 OPEN: Final = "The bar is open"

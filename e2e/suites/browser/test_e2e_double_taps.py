@@ -8,14 +8,14 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
-from bitebyte_e2e.browser import DESKTOP, PHONE, Person
-from bitebyte_e2e.busy_bar import open_busy_bar, promote
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.double_taps import Pointer, double_tap
-from bitebyte_e2e.site_steps import add_to_order, open_session
-from bitebyte_e2e.site_walk import Walk, pages_of
-from bitebyte_e2e.tab_steps import BARTENDER, an_evening, expect_words, open_tab, tap
-from bitebyte_e2e.webhook_receiver import receiving
+from bitebyte_e2e.browser.busy_bar import open_busy_bar, promote
+from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person
+from bitebyte_e2e.browser.double_taps import Pointer, double_tap
+from bitebyte_e2e.browser.site_steps import add_to_order, open_session
+from bitebyte_e2e.browser.site_walk import Walk, pages_of
+from bitebyte_e2e.browser.tab_steps import BARTENDER, an_evening, expect_words, open_tab, tap
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.servers.webhook_receiver import receiving
 
 SIZES: dict[Pointer, tuple[int, int]] = {"finger": PHONE, "mouse": DESKTOP}
 WALKS = {

@@ -6,11 +6,11 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Page, expect
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar
-from bitebyte_e2e.browser import PHONE, Person, running_chromium
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import open_session
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium
+from bitebyte_e2e.browser.site_steps import open_session
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

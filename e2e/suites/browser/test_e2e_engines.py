@@ -8,11 +8,11 @@ import pytest
 from PIL import Image
 from selenium.webdriver.common.by import By
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.browser import DESKTOP, PHONE
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.webdrivers import ENGINES, Device
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import DESKTOP, PHONE
+from bitebyte_e2e.browser.webdrivers import ENGINES, Device
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

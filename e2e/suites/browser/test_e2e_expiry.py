@@ -7,9 +7,9 @@ from typing import Final
 
 from playwright.sync_api import Browser, expect
 
-from bitebyte_e2e.bar import PASSWORD, IngredientPlan, ProductPlan
-from bitebyte_e2e.browser import DESKTOP, PHONE, Person
-from bitebyte_e2e.site_steps import open_session
+from bitebyte_e2e.api.bar import PASSWORD, IngredientPlan, ProductPlan
+from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person
+from bitebyte_e2e.browser.site_steps import open_session
 from bitebyte_soak.devices import new_key
 from bitebyte_soak.fast_cluster import fast_cluster
 

@@ -9,11 +9,11 @@ import pytest
 from bench import long_menu
 from playwright.sync_api import Browser, Page, Route, expect
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.browser import PHONE, Person
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import add_to_order, open_session, sign_in, store_for_site
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, Person
+from bitebyte_e2e.browser.site_steps import add_to_order, open_session, sign_in, store_for_site
+from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
 pytestmark = pytest.mark.shared_cluster

@@ -13,18 +13,18 @@ import httpx
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar
-from bitebyte_e2e.browser import DEADLINE_MS, PHONE, Person, running_chromium
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.http_client import readiness_status
-from bitebyte_e2e.node_process import NodeProcess, NodeSpec
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.api.http_client import readiness_status
+from bitebyte_e2e.browser.chromium import DEADLINE_MS, PHONE, Person, running_chromium
+from bitebyte_e2e.browser.site_steps import add_to_order, check_out_as
+from bitebyte_e2e.browser.webdrivers import Device, running_webkit
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.node_process import NodeProcess, NodeSpec
+from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.served_bar import ServedBar
-from bitebyte_e2e.site_steps import add_to_order, check_out_as
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
-from bitebyte_e2e.webdrivers import Device, running_webkit
 
 PAGE = REPOSITORY / "docs" / "installing" / "https.md"
 HOST = "bar.home"

@@ -7,14 +7,14 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, ViewportSize, expect
 
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.browser import PHONE, Person
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.shelf_steps import add_classics, correction, low_stock_strip, tick_bottles
-from bitebyte_e2e.site_steps import add_to_order, expect_status
-from bitebyte_e2e.staff_steps import choose_action
-from bitebyte_e2e.thumb import Thumb
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, Person
+from bitebyte_e2e.browser.keystroke_model import Thumb
+from bitebyte_e2e.browser.shelf_steps import add_classics, correction, low_stock_strip, tick_bottles
+from bitebyte_e2e.browser.site_steps import add_to_order, expect_status
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.staff_steps import choose_action
-from bitebyte_e2e.tab_steps import an_evening, expect_words, fill, tap
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.browser.tab_steps import an_evening, expect_words, fill, tap
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

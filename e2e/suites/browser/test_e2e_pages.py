@@ -10,18 +10,18 @@ from typing import Literal
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bitebyte_e2e.browser import DEADLINE_MS, Person
-from bitebyte_e2e.busy_bar import BusyBar, open_busy_bar, promote
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.keyboard import press
-from bitebyte_e2e.layout import EVERY_SCREEN, NARROW, Screen, layout_faults
-from bitebyte_e2e.site_steps import (
+from bitebyte_e2e.browser.busy_bar import BusyBar, open_busy_bar, promote
+from bitebyte_e2e.browser.chromium import DEADLINE_MS, Person
+from bitebyte_e2e.browser.keyboard import press
+from bitebyte_e2e.browser.layout import EVERY_SCREEN, NARROW, Screen, layout_faults
+from bitebyte_e2e.browser.site_steps import (
     add_to_order,
     expect_status,
     open_session,
 )
-from bitebyte_e2e.site_walk import COLOURS, PEOPLE, Walk, pages_of
-from bitebyte_e2e.webhook_receiver import receiving
+from bitebyte_e2e.browser.site_walk import COLOURS, PEOPLE, Walk, pages_of
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.servers.webhook_receiver import receiving
 
 MEASURED = ("en", "zh-CN")
 """Languages in which every rule is tried: the shortest words and the most are among them."""

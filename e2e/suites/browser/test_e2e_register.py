@@ -6,12 +6,12 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.browser import PHONE, TABLET, Person
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.layout import Screen, shown_on
-from bitebyte_e2e.staff_steps import choose_action
-from bitebyte_e2e.tab_steps import (
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.browser.chromium import PHONE, TABLET, Person
+from bitebyte_e2e.browser.keystroke_model import Thumb
+from bitebyte_e2e.browser.layout import Screen, shown_on
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.browser.tab_steps import (
     BARTENDER,
     Evening,
     an_evening,
@@ -19,7 +19,7 @@ from bitebyte_e2e.tab_steps import (
     fill,
     tap,
 )
-from bitebyte_e2e.thumb import Thumb
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

@@ -7,13 +7,13 @@ from urllib.parse import urlsplit
 import pytest
 from playwright.sync_api import Route, expect
 
-from bitebyte_e2e.bar import Bar, IngredientPlan, open_bar
-from bitebyte_e2e.browser import PHONE, Person, running_chromium
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.layout import NARROW, Screen, layout_faults
-from bitebyte_e2e.site_steps import sign_in
-from bitebyte_e2e.staff_steps import choose_action
+from bitebyte_e2e.api.bar import Bar, IngredientPlan, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium
+from bitebyte_e2e.browser.layout import NARROW, Screen, layout_faults
+from bitebyte_e2e.browser.site_steps import sign_in
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

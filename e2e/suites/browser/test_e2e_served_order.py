@@ -14,11 +14,11 @@ from bench.open_bars import STEPS, STOCK, OpenBars
 from bench.venue import Venue, open_venues
 from playwright.sync_api import Browser, Page, Request, expect
 
-from bitebyte_e2e.browser import DESKTOP, PHONE, Person
-from bitebyte_e2e.client import Json
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import expect_status, sign_in
-from bitebyte_e2e.tab_steps import expect_words, fill, tap
+from bitebyte_e2e.api.client import Json
+from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person
+from bitebyte_e2e.browser.site_steps import expect_status, sign_in
+from bitebyte_e2e.browser.tab_steps import expect_words, fill, tap
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

@@ -6,12 +6,12 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, ViewportSize, expect
 
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.browser import PHONE, Person
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.shelf_steps import add_classics, correction, low_stock_strip, tick_bottles
-from bitebyte_e2e.site_steps import open_session
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, Person
+from bitebyte_e2e.browser.shelf_steps import add_classics, correction, low_stock_strip, tick_bottles
+from bitebyte_e2e.browser.site_steps import open_session
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

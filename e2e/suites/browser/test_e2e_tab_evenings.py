@@ -9,11 +9,10 @@ from anyio.from_thread import start_blocking_portal
 from playwright.sync_api import Browser, Route, expect
 from stripe_double import SECRET, stripe_double
 
-from bitebyte_e2e.browser import Person
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.site_steps import add_to_order
-from bitebyte_e2e.staff_steps import choose_action
-from bitebyte_e2e.tab_steps import (
+from bitebyte_e2e.browser.chromium import Person
+from bitebyte_e2e.browser.site_steps import add_to_order
+from bitebyte_e2e.browser.staff_steps import choose_action
+from bitebyte_e2e.browser.tab_steps import (
     BARTENDER,
     Evening,
     an_evening,
@@ -22,6 +21,7 @@ from bitebyte_e2e.tab_steps import (
     open_tab,
     tap,
 )
+from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
 pytestmark = pytest.mark.shared_cluster

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.tab_steps import BARTENDER, an_evening, expect_words, tap
+from bitebyte_e2e.browser.tab_steps import BARTENDER, an_evening, expect_words, tap
+from bitebyte_e2e.nodes.cluster import Cluster
 
 pytestmark = pytest.mark.shared_cluster
 

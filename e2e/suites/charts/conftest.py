@@ -6,7 +6,7 @@ import pytest
 
 from bitebyte_cluster.paths import default_paths
 from bitebyte_cluster.programs import LEVELS, find_programs
-from bitebyte_e2e.api_server import running_api_server
+from bitebyte_e2e.apiserver.api_server import running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, parsed
 from bitebyte_e2e.charts.schemas import write_schemas
 

@@ -12,7 +12,7 @@ from bitebyte_deploy.helm_releases import plan_releases
 from bitebyte_deploy.images import check_architecture
 from bitebyte_deploy.options import Options, parse_options
 from bitebyte_deploy.target import find_target, load_command, node_architectures, storage_warning
-from bitebyte_e2e.api_server import ApiServer, running_api_server
+from bitebyte_e2e.apiserver.api_server import ApiServer, running_api_server
 from bitebyte_e2e.charts.helm import Helm, only
 from bitebyte_e2e.charts.operands import operands
 from bitebyte_e2e.k8s.user_shell import UserShell

@@ -15,7 +15,7 @@ import pytest
 import yaml
 from cryptography import x509
 
-from bitebyte_e2e.api_server import ApiServer, Refusal, running_api_server
+from bitebyte_e2e.apiserver.api_server import ApiServer, Refusal, running_api_server
 from bitebyte_e2e.charts.helm import CHARTS, Helm, HelmRefused, only
 from bitebyte_e2e.charts.operands import operands
 from bitebyte_e2e.k8s.recommended import REPLACE_TRIAL_CERTIFICATE

@@ -7,7 +7,7 @@ from bitebyte_deploy.manifests import MANIFEST, render
 from bitebyte_e2e.charts.helm import CHARTS, Helm, kinds, only, parsed
 from bitebyte_e2e.charts.linters import nonconforming
 from bitebyte_e2e.k8s.recommended import MANIFESTS
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 
 
 def test_the_manifests_are_up_to_date(helm: Helm) -> None:

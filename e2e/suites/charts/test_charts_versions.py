@@ -7,9 +7,9 @@ import pytest
 import yaml
 
 from bitebyte_e2e.charts.helm import CHARTS, Helm, only
-from bitebyte_e2e.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.scratch_git import commit_all, git
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 RELEASING = REPOSITORY / "docs" / "internals" / "releasing.md"
 IMAGES = ("app", "postgres", "operator")

@@ -6,13 +6,13 @@ from pathlib import Path
 import pytest
 
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST
-from bitebyte_e2e import member_commands
-from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.member_rounds import planned
-from bitebyte_e2e.released_program import unpack_release
-from bitebyte_e2e.round_verdict import judged
+from bitebyte_e2e.faults.member_rounds import planned
+from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.nodes import member_commands
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
+from bitebyte_e2e.nodes.released_program import unpack_release
+from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.workload import Workload
 from bitebyte_releases.programs import release_folders, release_id
 
 ORDERS_MIXED_S = 1.0

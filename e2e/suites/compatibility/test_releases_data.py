@@ -23,7 +23,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.stored_configuration import encode_conf_state
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import Identity
-from bitebyte_e2e.webhook_receiver import receiving
+from bitebyte_e2e.servers.webhook_receiver import receiving
 from bitebyte_releases.bursts import place_orders
 from bitebyte_releases.corrections import uncorrected
 from bitebyte_releases.exchanges import Caller, changed, missing

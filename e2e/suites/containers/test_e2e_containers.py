@@ -7,13 +7,13 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.containers import Composer, composer
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, blocks
+from bitebyte_e2e.nodes.containers import Composer, composer
 from bitebyte_e2e.ports import free_ports
-from bitebyte_e2e.runbook_shell import of_page
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY, blocks
 
 PAGE = REPOSITORY / "docs" / "installing" / "containers.md"
 THREE = "docker compose --file three-members.yaml"

@@ -13,8 +13,8 @@ from cyclonedx.validation.json import JsonStrictValidator
 
 from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_cluster.images import BASE_IMAGE
-from bitebyte_e2e.runbook_shell import of_page
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_releases.programs import RELEASES
 from bitebyte_releases.sample import read_store
 from bitebyte_supply.images import image_name, mounted

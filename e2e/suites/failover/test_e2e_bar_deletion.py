@@ -3,10 +3,10 @@
 import subprocess
 import sys
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.busy_bar import keep_tabs, promote
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.busy_bar import keep_tabs, promote
+from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
 

@@ -14,12 +14,9 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e import checks
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.node_states import node_states
-from bitebyte_e2e.rounds import (
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.faults.rounds import (
     Fault,
     Round,
     broken_promises,
@@ -28,8 +25,11 @@ from bitebyte_e2e.rounds import (
     play_round,
     why_void,
 )
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.node_states import node_states
+from bitebyte_e2e.servers.webhook_receiver import receiving
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
-from bitebyte_e2e.webhook_receiver import receiving
 
 TOLD_ORDERS = 20
 """Before the kill, and again after it."""

@@ -7,10 +7,16 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar, register_customers, zone_at_noon
-from bitebyte_e2e.client import Client, Json
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.database import read_rows
+from bitebyte_e2e.api.bar import (
+    IngredientPlan,
+    ProductPlan,
+    open_bar,
+    register_customers,
+    zone_at_noon,
+)
+from bitebyte_e2e.api.client import Client, Json
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.database import read_rows
 
 CONNECTIONS = 64
 ATTEMPTS = 6400

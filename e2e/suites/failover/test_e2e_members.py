@@ -10,15 +10,15 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.member_rounds import (
+from bitebyte_e2e.faults.member_rounds import (
     grow_and_shrink,
     kill_some,
     planned,
     rolling_restart,
     transfer_in_a_loop,
 )
-from bitebyte_e2e.round_verdict import judged
+from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 
 GAP_S_MAX = 10.0
 """Without an answer to an order: half a second where nothing else runs; the report has the figure.

@@ -9,9 +9,9 @@ from pathlib import Path
 import pytest
 
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_nemesis.machine import Dials
 from bitebyte_nemesis.prerequisites import build_bad_hardware
 from bitebyte_releases.programs import release_folders

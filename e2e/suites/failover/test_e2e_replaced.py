@@ -3,9 +3,9 @@ load, and another one takes its place by one command. The others are in `test_e2
 
 from pathlib import Path
 
-from bitebyte_e2e.cluster import running_cluster
-from bitebyte_e2e.member_rounds import planned, replace_dead_member
-from bitebyte_e2e.round_verdict import judged
+from bitebyte_e2e.faults.member_rounds import planned, replace_dead_member
+from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.nodes.cluster import running_cluster
 
 
 def test_one_command_replaces_a_member_that_lost_its_disk(

@@ -12,10 +12,10 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Final
 
-from bitebyte_e2e import checks
-from bitebyte_e2e.bar import INGREDIENTS, PRODUCTS
-from bitebyte_e2e.client import Json
-from bitebyte_e2e.node_states import node_states
+from bitebyte_e2e.api.bar import INGREDIENTS, PRODUCTS
+from bitebyte_e2e.api.client import Json
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.node_states import node_states
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_soak.devices import PATIENCE_S, new_key
 from bitebyte_soak.fast_cluster import FastCluster, Visitor, fast_cluster

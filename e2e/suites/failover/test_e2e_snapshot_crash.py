@@ -5,13 +5,13 @@ from pathlib import Path
 import pytest
 
 from bitebyte.domain.kernel.limits import DESCRIPTION_LENGTH_MAX
-from bitebyte_e2e import member_commands
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.database import staged_tables
-from bitebyte_e2e.node_process import NodeProcess
-from bitebyte_e2e.slow_link import SlowLink, slow_link
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.faults.slow_link import SlowLink, slow_link
+from bitebyte_e2e.nodes import member_commands
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
+from bitebyte_e2e.nodes.node_process import NodeProcess
+from bitebyte_e2e.orders.database import staged_tables
 from bitebyte_e2e.waiting import wait_until
 
 PRODUCTS = 75

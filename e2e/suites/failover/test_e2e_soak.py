@@ -6,8 +6,8 @@ import subprocess
 import pytest
 
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "internals" / "soak.md"
 MAKE_FAILED = 2

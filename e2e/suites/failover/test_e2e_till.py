@@ -11,9 +11,9 @@ from random import Random
 import httpx
 import pytest
 
-from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar, register_customers
-from bitebyte_e2e.client import Answer, Client, Json
-from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.api.bar import IngredientPlan, ProductPlan, open_bar, register_customers
+from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
 TAXES = [{"name": "GST", "rate_ppm": 50_000}, {"name": "QST", "rate_ppm": 99_750}]

@@ -9,11 +9,11 @@ import pytest
 
 from bitebyte_cluster.paths import default_paths
 from bitebyte_cluster.programs import find_programs
-from bitebyte_e2e.bar import Bar, open_bar, register_customers
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.proxied_orders import order_in_rounds
-from bitebyte_e2e.reverse_proxy import traefik
+from bitebyte_e2e.api.bar import Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.proxied_orders import order_in_rounds
+from bitebyte_e2e.servers.reverse_proxy import traefik
 
 
 @dataclass(frozen=True)

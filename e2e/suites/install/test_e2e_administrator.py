@@ -10,11 +10,11 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.served_bar import ServedBar
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
+from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
 
 PROGRAM = Path(sys.executable).with_name("bitebyte")
 PAGE = REPOSITORY / "docs" / "operating" / "administration.md"

@@ -13,15 +13,15 @@ from pathlib import Path
 import pytest
 
 from bitebyte.demo.bar_loader import BAR_SLUG, MERCHANT
-from bitebyte_e2e.client import Client, Json
-from bitebyte_e2e.demo_process import DemoProcess
+from bitebyte_e2e.api.client import Client, Json
+from bitebyte_e2e.api.http_client import is_ready
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.http_client import is_ready
+from bitebyte_e2e.manual.runbook_shell import of_message, of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
+from bitebyte_e2e.monitoring.prometheus import Prometheus
+from bitebyte_e2e.nodes.demo_process import DemoProcess
 from bitebyte_e2e.ports import free_port_block
-from bitebyte_e2e.prometheus import Prometheus
-from bitebyte_e2e.runbook_shell import of_message, of_page, type_line
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
 from bitebyte_monitoring.alerts import ALERTS
 
 REMOVED = "removed from the cluster"

@@ -7,9 +7,9 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.runbook_shell import of_message, of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_message, of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.cluster import Cluster
 
 PATH = f"{Path(sys.executable).parent}:{os.environ['PATH']}"
 PAGE = REPOSITORY / "docs" / "operating" / "troubleshooting.md"

@@ -15,7 +15,7 @@ import yaml
 
 from bitebyte.repository.postgres.launch import find_launch
 from bitebyte.repository.postgres.settings import WAL_SEGMENT_MIB, build_postgresql_conf
-from bitebyte_e2e.earlier_postgres import copy_settings
+from bitebyte_e2e.nodes.earlier_postgres import copy_settings
 from bitebyte_e2e.waiting import DEADLINE_S
 
 REPOSITORY = Path(__file__).resolve().parents[3]

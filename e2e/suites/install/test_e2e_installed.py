@@ -10,11 +10,11 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.served_bar import ServedBar
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.served_bar import ServedBar
 
 README = REPOSITORY / "README.md"
 

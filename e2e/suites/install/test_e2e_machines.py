@@ -10,15 +10,20 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e import checks
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar, register_customers, zone_at_noon
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.home_network import HomeNetwork, Machine, RunningCommand, running_home_network
-from bitebyte_e2e.node_states import node_state
-from bitebyte_e2e.runbook_shell import of_message, of_page
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar, register_customers, zone_at_noon
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.manual.runbook_shell import of_message, of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.home_network import (
+    HomeNetwork,
+    Machine,
+    RunningCommand,
+    running_home_network,
+)
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.node_states import node_state
+from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
-from bitebyte_e2e.workload import Workload
 
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 REPLACE = REPOSITORY / "docs" / "operating" / "replace-a-node.md"

@@ -10,15 +10,15 @@ from pathlib import Path
 import pytest
 from packaging.version import Version
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.released_program import unpack_release
+from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_e2e.project_files import project_files
-from bitebyte_e2e.released_program import unpack_release
-from bitebyte_e2e.runbook_shell import of_page, type_line
 from bitebyte_e2e.scratch_git import commit_all, git
-from bitebyte_e2e.served_bar import ServedBar
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 UPGRADES = REPOSITORY / "docs" / "operating" / "upgrades.md"
 RELEASING = REPOSITORY / "docs" / "internals" / "releasing.md"

@@ -3,8 +3,8 @@
 import re
 from pathlib import Path
 
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 

@@ -8,11 +8,11 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.home_network import NETWORK, HomeNetwork, Machine, running_home_network
-from bitebyte_e2e.runbook_shell import of_message, of_page
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.manual.runbook_shell import of_message, of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.home_network import NETWORK, HomeNetwork, Machine, running_home_network
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 

@@ -7,10 +7,8 @@ import time
 import pyotp
 
 from bitebyte_cluster.network import IPV4
-from bitebyte_e2e import checks
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.fake_s3 import running_fake_s3
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.api import Json, conditions
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
@@ -19,7 +17,9 @@ from bitebyte_e2e.k8s.operator_install import ensure_namespace
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.node_states import node_state
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.node_states import node_state
+from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 
 
 def test_a_lost_bar_comes_back_with_every_order(

@@ -9,8 +9,8 @@ from PIL import Image
 
 from bitebyte_cluster.commands import run
 from bitebyte_cluster.lifecycle import kubectl
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests

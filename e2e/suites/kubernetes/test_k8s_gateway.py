@@ -19,9 +19,10 @@ from bitebyte_cluster.commands import run
 from bitebyte_cluster.gateway import add_gateway_api_and_cert_manager
 from bitebyte_cluster.lifecycle import kubectl
 from bitebyte_cluster.network import CONTROL_PLANE
-from bitebyte_e2e.bar import open_bar
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.api.large_uploads import check_large_uploads
 from bitebyte_e2e.charts.helm import parsed
-from bitebyte_e2e.client import Client
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.api import Json, conditions
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -32,10 +33,9 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import SHOW_ADDRESSES
 from bitebyte_e2e.k8s.session import REPOSITORY, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.large_uploads import check_large_uploads
-from bitebyte_e2e.order_follower import OrderFollower
+from bitebyte_e2e.manual.walkthrough import blocks
+from bitebyte_e2e.orders.order_follower import OrderFollower
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import blocks
 
 HOSTS = {"gateway": "bar.example.com", "ingress": "order.example.com"}
 URLS = {route: f"https://{host}" for route, host in HOSTS.items()}

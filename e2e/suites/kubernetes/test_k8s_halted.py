@@ -4,8 +4,8 @@ import re
 import sys
 from pathlib import Path
 
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser

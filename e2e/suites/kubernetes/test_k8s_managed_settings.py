@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step

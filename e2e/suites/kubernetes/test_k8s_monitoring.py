@@ -18,15 +18,15 @@ from bitebyte_cluster.lifecycle import kubectl
 from bitebyte_cluster.monitoring import NAMESPACE as MONITORING
 from bitebyte_cluster.monitoring import add_monitoring, start_prometheus
 from bitebyte_cluster.network import in_url
-from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.bar import IngredientPlan, ProductPlan, open_bar
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.api import Api, Json
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.operator_install import NAMESPACE, RELEASE, REPLICAS, OperatorInstall
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import REPOSITORY, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
-from bitebyte_e2e.walkthrough import blocks
+from bitebyte_e2e.manual.walkthrough import blocks
 
 COLLECTOR = f"http://collector.{MONITORING}:4318"
 WAIT_S = 180.0

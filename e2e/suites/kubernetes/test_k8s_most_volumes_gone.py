@@ -5,15 +5,15 @@ import json
 import re
 from pathlib import Path
 
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.operator_install import OperatorInstall, ensure_namespace
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
 from bitebyte_operator.decide import remedies
 
 NAMESPACE, NAME = "bar", "night-owl"

@@ -7,9 +7,9 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, expect
 
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.browser import PHONE, Person, running_chromium
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, Person, running_chromium
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures

@@ -9,11 +9,11 @@ from test_k8s_backup import make, wait_complete
 from bitebyte_cluster import lifecycle
 from bitebyte_cluster.commands import run
 from bitebyte_cluster.network import IPV4
-from bitebyte_e2e.api_server import Authority
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.fake_s3 import running_fake_s3
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.apiserver.api_server import Authority
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
+from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 from bitebyte_e2e.waiting import wait_until
 
 HOST = IPV4.address_of("host")

@@ -6,9 +6,8 @@ from pathlib import Path
 import pytest
 
 from bitebyte_cluster.network import IPV4
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.fake_s3 import running_fake_s3
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s import runbooks
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.operator_install import REPLICAS, OperatorInstall
@@ -16,6 +15,7 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.repairs import member_ids
 from bitebyte_e2e.k8s.runbooks import OnCall, kubernetes_commands
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
+from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 from bitebyte_e2e.waiting import wait_until
 
 NEEDS_BACKUPS = "bitebyte backup list"

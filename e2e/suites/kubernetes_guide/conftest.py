@@ -20,7 +20,7 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.pod_watch import watching_pods
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.k8s.user_shell import UserShell
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 NODES = 3
 

@@ -10,8 +10,8 @@ from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.recommended import guide_commands
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.k8s.user_shell import UserShell
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, Command, commands
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY, Command, commands
 
 README = REPOSITORY / "README.md"
 HOST = "bar.example.com"

@@ -12,15 +12,15 @@ from bitebyte_cluster import images
 from bitebyte_cluster.machines import Machines
 from bitebyte_cluster.network import IPV4
 from bitebyte_deploy.images import COMPONENTS, repository
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.fake_s3 import FakeS3, running_fake_s3
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.recommended import MANIFESTS
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.k8s.user_shell import UserShell
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
+from bitebyte_e2e.servers.fake_s3 import FakeS3, running_fake_s3
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
 
 HOST = "bar.example.com"
 EMAIL = "you@example.com"

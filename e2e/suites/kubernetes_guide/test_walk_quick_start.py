@@ -10,13 +10,13 @@ import httpx
 import pytest
 
 from bitebyte_deploy.sample_menu import UNFINISHED
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.k8s.user_shell import UserShell
-from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 QUICK_START = REPOSITORY / "docs" / "installing" / "kubernetes-quick-start.md"
 HELM_TEST = "helm test night-owl --namespace bar --logs"

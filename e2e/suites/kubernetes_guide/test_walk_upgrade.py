@@ -13,12 +13,12 @@ from bitebyte_cluster import images
 from bitebyte_cluster.commands import run, succeeds
 from bitebyte_cluster.machines import Machines
 from bitebyte_deploy.images import COMPONENTS, repository
-from bitebyte_e2e.bar import PASSWORD
+from bitebyte_e2e.api.bar import PASSWORD
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.k8s.user_shell import UserShell
-from bitebyte_e2e.walkthrough import REPOSITORY, commands
+from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 
 UPGRADES = REPOSITORY / "docs" / "operating" / "upgrades.md"
 PRINT_PASSWORD = (

@@ -9,10 +9,14 @@ from collections.abc import Iterator, Mapping
 
 import pytest
 
-from bitebyte_e2e.known_workload import run_known_workload
-from bitebyte_e2e.monitored_cluster import PANELS, MonitoredCluster, running_monitored_cluster
-from bitebyte_e2e.panel_checks import answers
-from bitebyte_e2e.runbook_shell import RUNBOOKS, RunbookShell, standalone_commands
+from bitebyte_e2e.manual.runbook_shell import RUNBOOKS, RunbookShell, standalone_commands
+from bitebyte_e2e.monitoring.known_workload import run_known_workload
+from bitebyte_e2e.monitoring.monitored_cluster import (
+    PANELS,
+    MonitoredCluster,
+    running_monitored_cluster,
+)
+from bitebyte_e2e.monitoring.panel_checks import answers
 from bitebyte_monitoring.alerts import GROUPS
 from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.panels import Panel, Query

@@ -1,24 +1,24 @@
 """What errors, logs and runbooks tell an operator to type helps, typed as it stands, in the
-situation in which it is told. What else BiteByte recommends is in `bitebyte_e2e.recommended`."""
+situation in which it is told. `bitebyte_e2e.manual.recommended` lists the other commands."""
 
 import asyncio
 import re
 
 import asyncpg
 
-from bitebyte_e2e import member_commands
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.database import dsn_of
-from bitebyte_e2e.member_rounds import lose_disk
-from bitebyte_e2e.node_process import NodeProcess
-from bitebyte_e2e.runbook_shell import (
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.faults.member_rounds import lose_disk
+from bitebyte_e2e.manual.runbook_shell import (
     RUNBOOKS,
     RunbookShell,
     of_message,
     of_page,
     standalone_commands,
 )
+from bitebyte_e2e.nodes import member_commands
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.nodes.node_process import NodeProcess
+from bitebyte_e2e.orders.database import dsn_of
 from bitebyte_e2e.waiting import wait_until
 
 TRANSFER = 'bitebyte member transfer "$MEMBER"'

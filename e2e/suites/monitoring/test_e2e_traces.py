@@ -14,15 +14,15 @@ from urllib.parse import urlsplit
 import httpx
 import pytest
 
-from bitebyte_e2e.bar import Bar, IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.browser import DEADLINE_MS, running_chromium
-from bitebyte_e2e.client import Answer, Client
-from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.event_stream import open_events, wait_event
-from bitebyte_e2e.otlp_receiver import Receiver, SeenSpan, receiving, shape, timed_tree
-from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.api.bar import Bar, IngredientPlan, ProductPlan, open_bar
+from bitebyte_e2e.api.client import Answer, Client
+from bitebyte_e2e.api.event_stream import open_events, wait_event
+from bitebyte_e2e.browser.chromium import DEADLINE_MS, running_chromium
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.monitoring.otlp_receiver import Receiver, SeenSpan, receiving, shape, timed_tree
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import WaitExpired, wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "operating" / "traces.md"
 

@@ -9,14 +9,14 @@ from collections.abc import Callable, Iterator
 import pytest
 
 from bitebyte.main import database_probe
-from bitebyte_e2e.monitored_cluster import (
+from bitebyte_e2e.monitoring.monitored_cluster import (
     PANELS,
     MonitoredCluster,
     alerts_of,
     running_monitored_cluster,
 )
-from bitebyte_e2e.monitored_faults import CAUSES
-from bitebyte_e2e.panel_checks import broken_claims_about
+from bitebyte_e2e.monitoring.monitored_faults import CAUSES
+from bitebyte_e2e.monitoring.panel_checks import broken_claims_about
 from bitebyte_monitoring.faults import Fault
 
 CALM_S = 2 * database_probe.INTERVAL_S + 1

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.lost_cluster import (
+from bitebyte_e2e.faults.lost_cluster import (
     LostCluster,
     broken_promises,
     lose,
@@ -12,8 +12,8 @@ from bitebyte_e2e.lost_cluster import (
     restored_member,
     restored_state,
 )
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
 RESTORE_PAGE = PAGE.with_name("restore.md")

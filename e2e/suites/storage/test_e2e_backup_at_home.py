@@ -12,12 +12,12 @@ from pathlib import Path
 import pytest
 
 from bitebyte.cli.home_names import backed_up_name
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.runbook_shell import of_message, of_page, type_line
-from bitebyte_e2e.served_bar import ServedBar
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.manual.runbook_shell import of_message, of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 PAGE = REPOSITORY / "docs" / "operating" / "backup.md"
 RESTORE_PAGE = PAGE.with_name("restore.md")

@@ -23,9 +23,9 @@ from bitebyte.repository.maintenance.backup_source import BackupSource
 from bitebyte.repository.maintenance.scratch import scratch_database
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.types import Identity
-from bitebyte_e2e.backup_stores import BUCKET, exfat_stick, s3_variables, seaweed_s3
-from bitebyte_e2e.fake_s3 import running_fake_s3
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.servers.backup_stores import BUCKET, exfat_stick, s3_variables, seaweed_s3
+from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 
 PASSWORD = "four horses in a barn"
 BAR = Identity(cluster_id=815, member_id=1, name="node-1")

@@ -8,13 +8,13 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e import member_commands
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.disk_faults import file_of, identity, rot, sql, wait_for_outsider
-from bitebyte_e2e.earlier_postgres import DatabaseContainer, socket_folder
-from bitebyte_e2e.node_process import NodeProcess
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.faults.disk_faults import file_of, identity, rot, sql, wait_for_outsider
+from bitebyte_e2e.nodes import member_commands
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
+from bitebyte_e2e.nodes.earlier_postgres import DatabaseContainer, socket_folder
+from bitebyte_e2e.nodes.node_process import NodeProcess
 from bitebyte_e2e.waiting import wait_until
 
 

@@ -9,16 +9,16 @@ from pathlib import Path
 import httpx
 import pytest
 
-from bitebyte_e2e.bar import open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.database_template import make_data_dir
-from bitebyte_e2e.disk_faults import fill, identity, resize, small_volume, sql
-from bitebyte_e2e.earlier_postgres import DatabaseContainer, socket_folder
-from bitebyte_e2e.member_rounds import planned
-from bitebyte_e2e.round_verdict import judged
+from bitebyte_e2e.api.bar import open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.faults.disk_faults import fill, identity, resize, small_volume, sql
+from bitebyte_e2e.faults.member_rounds import planned
+from bitebyte_e2e.faults.round_verdict import judged
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.nodes.database_template import make_data_dir
+from bitebyte_e2e.nodes.earlier_postgres import DatabaseContainer, socket_folder
+from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.workload import Workload
 
 TIMEOUT_S = 60.0
 

@@ -9,12 +9,17 @@ from pathlib import Path
 import pytest
 
 from bitebyte.domain.orders import placement
-from bitebyte_e2e.bar import PASSWORD, open_bar
-from bitebyte_e2e.client import Answer, Client
-from bitebyte_e2e.home_network import HomeNetwork, Machine, RunningCommand, running_home_network
-from bitebyte_e2e.runbook_shell import of_page
+from bitebyte_e2e.api.bar import PASSWORD, open_bar
+from bitebyte_e2e.api.client import Answer, Client
+from bitebyte_e2e.manual.runbook_shell import of_page
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.home_network import (
+    HomeNetwork,
+    Machine,
+    RunningCommand,
+    running_home_network,
+)
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
 from bitebyte_simulation.mutation import Edit, mutated_copy
 
 RUNBOOK = REPOSITORY / "docs" / "runbooks" / "MemberHalted.md"

@@ -18,8 +18,9 @@ from bitebyte.repository.errors import DataDirInUse
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import Launch, find_launch
 from bitebyte.repository.postgres.settings import WAL_SEGMENT_MIB
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.earlier_postgres import (
+from bitebyte_e2e.faults.rounds import Outage, broken_promises, play_round
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.nodes.earlier_postgres import (
     DatabaseContainer,
     MemberDatabase,
     find_earlier,
@@ -27,9 +28,8 @@ from bitebyte_e2e.earlier_postgres import (
     run,
     socket_folder,
 )
-from bitebyte_e2e.rounds import Outage, broken_promises, play_round
+from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.workload import Workload
 from bitebyte_releases.programs import RELEASES
 from bitebyte_releases.sample import read_store
 

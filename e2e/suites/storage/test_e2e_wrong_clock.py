@@ -6,11 +6,11 @@ import time
 from datetime import datetime
 from pathlib import Path
 
-from bitebyte_e2e.bar import PASSWORD, Bar, open_bar
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.runbook_shell import of_message, of_page, type_line
-from bitebyte_e2e.served_bar import ServedBar
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.api.bar import PASSWORD, Bar, open_bar
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.manual.runbook_shell import of_message, of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_soak.fast_clock import FastClock
 
 PAGE = REPOSITORY / "docs" / "operating" / "troubleshooting.md"

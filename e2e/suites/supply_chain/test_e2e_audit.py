@@ -11,8 +11,8 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_supply.audit import require_advisories, scan
 from bitebyte_supply.model import Package, SupplyError
 

@@ -17,8 +17,8 @@ from cyclonedx.validation.json import JsonStrictValidator
 from packaging.requirements import Requirement
 from packaging.utils import canonicalize_name
 
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_supply.images import differing_files
 from bitebyte_supply.inventory import read_image, read_parts
 from bitebyte_supply.licences import EXCEPTIONS, FROM_LICENCE_FILES, find_licence, may_ship

@@ -15,7 +15,7 @@ from bench.load import Shop
 from bench.menu import BAR_INGREDIENTS
 from bench.report import ALTERNATIVES, OBVIOUS, TUNED
 
-from bitebyte_e2e.bar import INGREDIENTS
+from bitebyte_e2e.api.bar import INGREDIENTS
 
 SCARCE = tuple(
     scarce if scarce.name == "Violet liqueur" else plenty

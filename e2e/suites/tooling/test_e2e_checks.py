@@ -8,13 +8,13 @@ from dataclasses import replace
 import httpx
 import pytest
 
-from bitebyte_e2e import checks
-from bitebyte_e2e.bar import Bar
-from bitebyte_e2e.checks import NodeState, Stock
-from bitebyte_e2e.client import Answer, Json
-from bitebyte_e2e.database import Rows, check_rows
-from bitebyte_e2e.history import Attempt, History
-from bitebyte_e2e.workload import ConfirmedTransition
+from bitebyte_e2e.api.bar import Bar
+from bitebyte_e2e.api.client import Answer, Json
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.checks import NodeState, Stock
+from bitebyte_e2e.orders.database import Rows, check_rows
+from bitebyte_e2e.orders.history import Attempt, History
+from bitebyte_e2e.orders.workload import ConfirmedTransition
 
 GIN = "ingredient-gin"
 MARTINI = "product-martini"

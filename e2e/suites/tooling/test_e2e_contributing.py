@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from bitebyte_e2e.recommended import UNTYPED, WALKED, in_messages, in_pages, typed
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.recommended import UNTYPED, WALKED, in_messages, in_pages, typed
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 CONTRIBUTING = REPOSITORY / "CONTRIBUTING.md"
 DOCS = REPOSITORY / "docs"

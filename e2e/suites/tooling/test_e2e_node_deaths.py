@@ -11,12 +11,12 @@ from typing import Any
 import pytest
 
 from bitebyte_e2e.k8s.pod_watch import PodWatch
-from bitebyte_e2e.node_deaths import WatchedProcess, take_deaths
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.node_deaths import WatchedProcess, take_deaths
 from bitebyte_e2e.waiting import wait_until
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 CRASHING_TESTS = """
-from bitebyte_e2e.node_deaths import WatchedProcess
+from bitebyte_e2e.nodes.node_deaths import WatchedProcess
 
 def test_restart_after_a_crash(tmp_path):
     crash = "echo last words; kill -SEGV $$"

@@ -14,7 +14,7 @@ import pytest
 
 from bitebyte_cluster.paths import default_paths
 from bitebyte_cluster.programs import find_programs
-from bitebyte_e2e.random_histories import mutated, random_linear_history
+from bitebyte_e2e.orders.random_histories import mutated, random_linear_history
 from bitebyte_simulation.history import Operation, read_history, write_history
 from bitebyte_simulation.linearizability import Verdict, check_history
 from bitebyte_simulation.models import MODELS

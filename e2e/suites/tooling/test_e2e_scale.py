@@ -6,10 +6,10 @@ from pathlib import Path
 import pytest
 from bench.large_cluster import STEPS, Size, grow, token_of
 
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import running_cluster
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.cluster import running_cluster
 
 PAGE = REPOSITORY / "docs" / "reference" / "scale.md"
 

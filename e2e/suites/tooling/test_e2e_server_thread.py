@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 from smtp_server import smtp_server
 
-from bitebyte_e2e.slow_link import slow_link
+from bitebyte_e2e.faults.slow_link import slow_link
 from bitebyte_e2e.waiting import DEADLINE_S
 
 

@@ -11,9 +11,9 @@ import pytest
 from packaging.version import Version
 from source_version import LENGTH_MAX, OVERRIDE, UNKNOWN
 
-from bitebyte_e2e.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.scratch_git import commit_all, git
-from bitebyte_e2e.walkthrough import REPOSITORY
 
 RELEASING = REPOSITORY / "docs" / "internals" / "releasing.md"
 SCRIPT = "app/source_version.py"

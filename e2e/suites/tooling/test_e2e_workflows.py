@@ -10,8 +10,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from bitebyte_e2e.runbook_shell import of_page, type_line
-from bitebyte_e2e.walkthrough import REPOSITORY
+from bitebyte_e2e.manual.runbook_shell import of_page, type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
 WORKFLOWS = sorted((REPOSITORY / ".github" / "workflows").iterdir())
 RELEASING = REPOSITORY / "docs" / "internals" / "releasing.md"

@@ -21,7 +21,7 @@ from bench.load import LoadFailed, Shop, Target, require_wrk, run_load, write_lo
 from bench.menu import BAR_PRODUCTS, ORDERS, order_mix
 from bench.venue import menu_file, open_venues
 from bench.wheel import install_wheel
-from bitebyte_e2e.cluster import Cluster, running_cluster
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import pause
 
 IDLE_PERCENT_MIN = 90.0

@@ -10,10 +10,10 @@ import asyncpg
 from bench.load import Shop
 from bench.menu import BAR_INGREDIENTS, BAR_PRODUCTS
 from bench.report import NodeMemory
-from bitebyte_e2e.bar import open_bar, register_customers
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.database import dsn_of
+from bitebyte_e2e.api.bar import open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.database import dsn_of
 from bitebyte_e2e.waiting import wait_until
 
 

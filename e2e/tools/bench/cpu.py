@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.nodes.cluster import Cluster
 
 LEADER: Final = "leader"
 FOLLOWERS: Final = "both followers"

@@ -10,7 +10,7 @@ from typing import Final
 from bench import cluster_setup, cpu
 from bench.large_cluster import LargeCluster, token_of
 from bench.load import Measured, Target, run_load
-from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.nodes.cluster import Cluster
 
 REGULARS: Final = 64
 """The number of customers in the empty cluster."""

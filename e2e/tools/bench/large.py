@@ -26,10 +26,10 @@ from bench.large_cluster import LargeCluster, Size, grow, restart
 from bench.load import LoadFailed, Measured, require_wrk
 from bench.menu import BAR_PRODUCTS
 from bench.report import NodeMemory, memory_line
-from bitebyte_e2e import member_commands
-from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.loop_pauses import Pauses, watching_pauses
+from bitebyte_e2e.nodes import member_commands
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
+from bitebyte_e2e.nodes.loop_pauses import Pauses, watching_pauses
 from bitebyte_e2e.waiting import wait_until
 
 JOIN_CONNECTIONS = 4

@@ -16,10 +16,10 @@ from typing import Final
 import asyncpg
 
 from bench.menu import BAR_INGREDIENTS, BAR_PRODUCTS, order_mix
-from bitebyte_e2e.bar import Bar, open_bar, register_customers
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.database import dsn_of
+from bitebyte_e2e.api.bar import Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.database import dsn_of
 
 STEPS: Final = ("accepted", "preparing", "ready", "completed")
 """The statuses that staff move an order through."""

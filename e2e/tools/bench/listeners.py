@@ -24,9 +24,9 @@ from urllib.parse import urlsplit
 from bench import cluster_setup
 from bench.load import LoadFailed, allow_many_connections
 from bench.menu import BAR_INGREDIENTS
-from bitebyte_e2e.bar import open_bar, register_customers
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster, running_cluster
+from bitebyte_e2e.api.bar import open_bar, register_customers
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 from bitebyte_e2e.waiting import pause
 
 OPENED_AT_ONCE = 250

@@ -4,8 +4,8 @@ import itertools
 import random
 from typing import Final
 
-from bitebyte_e2e.bar import PASSWORD
-from bitebyte_e2e.client import Client, Json
+from bitebyte_e2e.api.bar import PASSWORD
+from bitebyte_e2e.api.client import Client, Json
 
 SLUG: Final = "long-menu"
 DRINKS: Final = 700

@@ -3,7 +3,7 @@
 import random
 from dataclasses import replace
 
-from bitebyte_e2e.bar import INGREDIENTS, PRODUCTS, IngredientPlan
+from bitebyte_e2e.api.bar import INGREDIENTS, PRODUCTS, IngredientPlan
 
 PLENTY = "1000000000"
 """The largest allowed delivery, in the ingredient's unit, so that stock never runs out."""

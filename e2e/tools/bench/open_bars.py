@@ -16,7 +16,7 @@ from bench import site_reads
 from bench.device import TIMEOUT_S, Device, Network, Tally
 from bench.menu import BAR_INGREDIENTS, OrderLines, order_mix
 from bench.venue import Venue, menu_file, open_venues
-from bitebyte_e2e.client import Client
+from bitebyte_e2e.api.client import Client
 
 STEPS: Final = ("placed", "accepted", "preparing", "ready", "completed")
 BROWSING: Final = 3

@@ -25,7 +25,7 @@ from bench.overload_clients import (
 )
 from bench.overload_cluster import OverloadCluster, filled_cluster
 from bitebyte.service.orders.admission import WAITING_MAX
-from bitebyte_e2e.bar import PASSWORD
+from bitebyte_e2e.api.bar import PASSWORD
 
 PEAK_CONNECTIONS: Final = 256
 FACTOR: Final = 10

@@ -10,7 +10,7 @@ from pathlib import Path
 from bench import cluster_setup
 from bench.load import Measured, Target, run_load, write_load_file
 from bench.menu import order_mix
-from bitebyte_e2e.cluster import Cluster, running_cluster
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 
 
 @dataclass(frozen=True)

@@ -20,9 +20,9 @@ from typing import Final
 from playwright.sync_api import Page
 
 from bench.long_menu import DRINKS, SLUG, open_long_bar
-from bitebyte_e2e.browser import PHONE, running_chromium
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import running_cluster
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import PHONE, running_chromium
+from bitebyte_e2e.nodes.cluster import running_cluster
 
 SLOWER: Final = 4
 TARGET_MS: Final = 100

@@ -18,8 +18,8 @@ from bench import cluster_setup, cpu
 from bench.load import REQUESTS, LoadFailed, Target, run_load
 from bench.menu import OrderLines, order_mix
 from bench.venue import BROWSER_HEADERS, Venue, menu_file, open_venues
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.cluster import Cluster, running_cluster
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 
 GUESTS_PER_BAR: Final = 64
 LONG_TAB_LINES: Final = 400

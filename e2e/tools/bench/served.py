@@ -24,9 +24,9 @@ from bench import cluster_setup, cpu
 from bench.device import Network, Tally
 from bench.load import LoadFailed, allow_many_connections
 from bench.open_bars import STEPS, OpenBars
-from bitebyte_e2e.cluster import Cluster, running_cluster
 from bitebyte_e2e.environment import child_environment
-from bitebyte_e2e.released_program import unpack_release
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
+from bitebyte_e2e.nodes.released_program import unpack_release
 from bitebyte_e2e.waiting import pause
 
 BARS: Final = 80

@@ -13,7 +13,7 @@ from opentelemetry.sdk.trace.export import BatchSpanProcessor
 
 from bitebyte.telemetry.span_export import SpanExport
 from bitebyte.telemetry.tracing import Sampler, Span, Tracer
-from bitebyte_e2e.otlp_receiver import receiving
+from bitebyte_e2e.monitoring.otlp_receiver import receiving
 
 SPANS = 1000
 ATTRIBUTES = {"bitebyte.raft.index": 5, "bitebyte.raft.term": 2, "bitebyte.outcome": "ok"}

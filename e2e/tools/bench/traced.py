@@ -14,8 +14,8 @@ from typing import Final
 from bench.cluster_setup import fill, settled_leader_url
 from bench.load import Measured, Target, run_load, write_load_file
 from bench.menu import order_mix
-from bitebyte_e2e.cluster import Cluster, running_cluster
-from bitebyte_e2e.otlp_receiver import receiving
+from bitebyte_e2e.monitoring.otlp_receiver import receiving
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 
 ROUNDS: Final = 20
 WARM_UP_S: Final = 2

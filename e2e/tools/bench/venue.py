@@ -8,8 +8,8 @@ from functools import partial
 from typing import Final
 
 from bench.menu import BAR_INGREDIENTS, BAR_PRODUCTS, OrderLines
-from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar, zone_at_noon
-from bitebyte_e2e.client import Client, Json
+from bitebyte_e2e.api.bar import IngredientPlan, ProductPlan, open_bar, zone_at_noon
+from bitebyte_e2e.api.client import Client, Json
 
 BROWSER_HEADERS: Final = {
     "Accept": "*/*",

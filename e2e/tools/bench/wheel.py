@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 from bench.load import LoadFailed
-from bitebyte_e2e.released_program import REPOSITORY
+from bitebyte_e2e.nodes.released_program import REPOSITORY
 
 
 def install_wheel(folder: Path) -> Path:

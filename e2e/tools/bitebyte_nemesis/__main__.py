@@ -17,8 +17,8 @@ from pathlib import Path
 from typing import Final
 
 from bitebyte_cluster.commands import ClusterError
+from bitebyte_e2e.nodes.released_program import REPOSITORY, unpack_release
 from bitebyte_e2e.options import positive
-from bitebyte_e2e.released_program import REPOSITORY, unpack_release
 from bitebyte_nemesis.fault_round import Plan, Result
 from bitebyte_nemesis.planted_bugs import BUGS
 from bitebyte_nemesis.prerequisites import build_bad_hardware, check_machine

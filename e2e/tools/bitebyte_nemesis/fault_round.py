@@ -9,11 +9,11 @@ from typing import Final
 
 import msgspec
 
-from bitebyte_e2e.bar import open_bar, register_customers, zone_at_noon
-from bitebyte_e2e.client import Client
-from bitebyte_e2e.rounds import Evidence
+from bitebyte_e2e.api.bar import open_bar, register_customers, zone_at_noon
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.faults.rounds import Evidence
+from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import WaitExpired
-from bitebyte_e2e.workload import Workload
 from bitebyte_nemesis.faults import INJECTIONS
 from bitebyte_nemesis.network import Network
 from bitebyte_nemesis.scarce_stock import REQUEST_S_MAX, THINK_S_MAX, ScarceStock

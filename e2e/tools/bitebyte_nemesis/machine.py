@@ -13,7 +13,7 @@ from typing import Final
 
 from bitebyte.home.certificates import Authority, ensure_certificates, write_authority
 from bitebyte_cluster.commands import run
-from bitebyte_e2e.node_process import NodeSpec
+from bitebyte_e2e.nodes.node_process import NodeSpec
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_nemesis.network import Network
 from bitebyte_nemesis.volume import Volume

@@ -11,8 +11,8 @@ import time
 from collections.abc import Generator, Iterator
 from typing import Final
 
-from bitebyte_e2e import member_commands
-from bitebyte_e2e.node_process import NodeProcess
+from bitebyte_e2e.nodes import member_commands
+from bitebyte_e2e.nodes.node_process import NodeProcess
 from bitebyte_e2e.waiting import WaitExpired, pause
 from bitebyte_nemesis.supervised_cluster import SupervisedCluster
 

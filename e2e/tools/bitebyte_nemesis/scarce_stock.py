@@ -13,8 +13,8 @@ from typing import Final
 
 import httpx
 
-from bitebyte_e2e.bar import IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.client import Answer, Client, Json
+from bitebyte_e2e.api.bar import IngredientPlan, ProductPlan, open_bar
+from bitebyte_e2e.api.client import Answer, Client, Json
 from bitebyte_e2e.waiting import pause
 from bitebyte_nemesis.member_changes import MEMBERS_MAX
 from bitebyte_simulation.history import History, Operation, Outcome

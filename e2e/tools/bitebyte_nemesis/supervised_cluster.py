@@ -11,8 +11,8 @@ from typing import Final, TypeVar
 import httpx
 
 from bitebyte.home.certificates import draw_authority
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.node_process import NodeSpec
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.nodes.node_process import NodeSpec
 from bitebyte_e2e.waiting import pause, wait_until
 from bitebyte_nemesis.machine import Machine, reap_databases
 from bitebyte_nemesis.network import Network

@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 
 import asyncpg
 
-from bitebyte_e2e.database import dsn_of
+from bitebyte_e2e.orders.database import dsn_of
 from bitebyte_e2e.waiting import WaitExpired, wait_until
 from bitebyte_nemesis.machine import Machine
 

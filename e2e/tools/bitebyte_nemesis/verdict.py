@@ -7,11 +7,12 @@ from typing import Final
 
 import httpx
 
-from bitebyte_e2e import checks, member_commands
-from bitebyte_e2e.client import UnexpectedAnswer
-from bitebyte_e2e.node_deaths import take_deaths
-from bitebyte_e2e.node_states import node_state
-from bitebyte_e2e.rounds import REPLAYS, Evidence, broken_promises
+from bitebyte_e2e.api.client import UnexpectedAnswer
+from bitebyte_e2e.faults.rounds import REPLAYS, Evidence, broken_promises
+from bitebyte_e2e.nodes import member_commands
+from bitebyte_e2e.nodes.node_deaths import take_deaths
+from bitebyte_e2e.orders import checks
+from bitebyte_e2e.orders.node_states import node_state
 from bitebyte_nemesis.scarce_stock import ScarceStock
 from bitebyte_nemesis.schedule import EPISODES
 from bitebyte_nemesis.supervised_cluster import SupervisedCluster

@@ -40,8 +40,8 @@ from bitebyte.repository.state.applied_entries import kept_in
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import SnapshotMeta
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
+from bitebyte_e2e.servers.webhook_receiver import receiving
 from bitebyte_e2e.waiting import DEADLINE_S
-from bitebyte_e2e.webhook_receiver import receiving
 from bitebyte_releases.bursts import burst, open_busy_bar
 from bitebyte_releases.exchanges import Caller, Exchange
 from bitebyte_releases.fault_steps import inject_faults

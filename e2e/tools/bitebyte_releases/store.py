@@ -20,7 +20,7 @@ from bitebyte.repository.postgres.launch import find_launch
 from bitebyte.repository.types import Identity
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.outbound.retry_policy import RetryPolicy
-from bitebyte_e2e.node_deaths import watch_member
+from bitebyte_e2e.nodes.node_deaths import watch_member
 from bitebyte_e2e.waiting import DEADLINE_S
 
 CLUSTER_ID: Final = 4242

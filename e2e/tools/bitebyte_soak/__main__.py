@@ -16,8 +16,8 @@ from dataclasses import replace
 from pathlib import Path
 
 from bitebyte_cluster.commands import ClusterError
+from bitebyte_e2e.nodes.released_program import REPOSITORY
 from bitebyte_e2e.options import positive
-from bitebyte_e2e.released_program import REPOSITORY
 from bitebyte_soak.expectations import expected, is_timing
 from bitebyte_soak.run import Run, soak
 from bitebyte_soak.steady_bar import ORDERS_PER_HOUR

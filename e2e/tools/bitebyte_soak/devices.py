@@ -10,7 +10,7 @@ from typing import Any, Final
 
 import aiohttp
 
-from bitebyte_e2e.client import UnexpectedAnswer
+from bitebyte_e2e.api.client import UnexpectedAnswer
 
 PATIENCE_S: Final = 120.0
 """The timeout for any single step. It only catches hangs: even a slow election takes far less."""

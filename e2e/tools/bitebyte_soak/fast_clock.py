@@ -5,7 +5,7 @@ import dataclasses
 import time
 from pathlib import Path
 
-from bitebyte_e2e.node_process import NodeSpec
+from bitebyte_e2e.nodes.node_process import NodeSpec
 from bitebyte_nemesis.machine import make_dials
 from bitebyte_nemesis.prerequisites import compile_bad_hardware
 

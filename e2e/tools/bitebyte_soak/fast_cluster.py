@@ -10,9 +10,9 @@ from typing import Any, Final
 
 import httpx
 
-from bitebyte_e2e.bar import PASSWORD, Bar, IngredientPlan, ProductPlan, open_bar
-from bitebyte_e2e.client import Answer, Client, Json, UnexpectedAnswer
-from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.api.bar import PASSWORD, Bar, IngredientPlan, ProductPlan, open_bar
+from bitebyte_e2e.api.client import Answer, Client, Json, UnexpectedAnswer
+from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import WaitExpired, wait_until
 from bitebyte_soak.devices import PATIENCE_S, new_key
 from bitebyte_soak.fast_clock import FastClock

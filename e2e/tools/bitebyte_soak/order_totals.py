@@ -6,8 +6,8 @@ from typing import Final
 
 import asyncpg
 
-from bitebyte_e2e.bar import Bar
-from bitebyte_e2e.client import Json
+from bitebyte_e2e.api.bar import Bar
+from bitebyte_e2e.api.client import Json
 
 _ID_DIGITS: Final = 12
 """The number of random hex digits to sum from each id. The sum reveals a lost order even if a

@@ -19,9 +19,9 @@ import asyncpg
 import httpx
 from bench import cpu
 
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.database import dsn_of
-from bitebyte_e2e.node_process import NodeProcess, NodeSpec
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.nodes.node_process import NodeProcess, NodeSpec
+from bitebyte_e2e.orders.database import dsn_of
 from bitebyte_soak.devices import PATIENCE_S
 from bitebyte_soak.verdict import Sample
 

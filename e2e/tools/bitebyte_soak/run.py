@@ -13,8 +13,8 @@ from typing import Final
 import aiohttp
 import uvloop
 
-from bitebyte_e2e.cluster import Cluster
-from bitebyte_e2e.database import dsn_of
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.orders.database import dsn_of
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_soak.devices import PATIENCE_S
 from bitebyte_soak.fast_clock import FastClock

@@ -15,9 +15,9 @@ from typing import Final
 import aiohttp
 from bench.menu import order_mix
 
-from bitebyte_e2e.bar import INGREDIENTS, PASSWORD, Bar, open_bar, register_customers
-from bitebyte_e2e.busy_bar import STEPS, keep_tabs
-from bitebyte_e2e.client import Client, Json, UnexpectedAnswer
+from bitebyte_e2e.api.bar import INGREDIENTS, PASSWORD, Bar, open_bar, register_customers
+from bitebyte_e2e.api.client import Client, Json, UnexpectedAnswer
+from bitebyte_e2e.browser.busy_bar import STEPS, keep_tabs
 from bitebyte_soak.devices import PATIENCE_S, Device, new_key
 from bitebyte_soak.order_totals import OrderTotals
 

@@ -9,7 +9,7 @@ from typing import Any
 
 from bench.load import Shop
 from bench.menu import BAR_INGREDIENTS, BAR_PRODUCTS
-from bitebyte_e2e.bar import IngredientPlan
+from bitebyte_e2e.api.bar import IngredientPlan
 
 
 async def open_bar(

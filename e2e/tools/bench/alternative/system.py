@@ -12,7 +12,7 @@ from bench.alternative.bars import open_bar
 from bench.alternative.replicated import ReplicatedPostgres, end, spawn
 from bench.load import Shop
 from bench.menu import BAR_INGREDIENTS
-from bitebyte_e2e.bar import IngredientPlan
+from bitebyte_e2e.api.bar import IngredientPlan
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import wait_until
 

@@ -18,7 +18,7 @@ from bench.limits.requests import silences_s
 from bitebyte.domain.commands import HANDLERS
 from bitebyte.main.process import GC_THRESHOLDS, SWITCH_INTERVAL_S
 from bitebyte.node.types import NodeOptions
-from bitebyte_e2e.cluster import running_cluster
+from bitebyte_e2e.nodes.cluster import running_cluster
 
 _DEFAULTS: Final = NodeOptions()
 BUDGET_S: Final = _DEFAULTS.election_ticks * _DEFAULTS.tick_s / 4

@@ -13,9 +13,9 @@ from bench.limits.full_bar import SHAPES, all_but, groups_of, ingredient_name, t
 from bitebyte.domain.inventory.stocktake import STOCKTAKE_LINES_MAX
 from bitebyte.domain.kernel import limits
 from bitebyte.domain.menu.choices import RecipeChange
-from bitebyte_e2e.bar import IngredientPlan, open_bar
-from bitebyte_e2e.client import Client, Json
-from bitebyte_e2e.cluster import Cluster
+from bitebyte_e2e.api.bar import IngredientPlan, open_bar
+from bitebyte_e2e.api.client import Client, Json
+from bitebyte_e2e.nodes.cluster import Cluster
 
 _BAR = "/bars/limits"
 _POLL_S = 0.002

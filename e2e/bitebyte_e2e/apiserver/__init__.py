@@ -1,0 +1,1 @@
+"""Runs the operator against a real Kubernetes API server, with fake kubelets."""

@@ -1,0 +1,138 @@
+"""An operator that crashes after each write: the write takes effect, but its response is lost.
+
+In-memory state does not survive, and reads change nothing. Restarting after every write therefore
+covers a crash between any two API calls.
+"""
+
+import asyncio
+import contextlib
+import random
+import time
+from collections.abc import AsyncGenerator, Awaitable, Callable
+
+import httpx
+from aiohttp import web
+
+from bitebyte_e2e.apiserver.api_server import ApiServer
+from bitebyte_operator.connection import Connection, Login
+from bitebyte_operator.controller import Context, Controller
+from bitebyte_operator.events import EventPoster
+from bitebyte_operator.kube import Kube
+from bitebyte_operator.metrics import Metrics
+from bitebyte_operator.resources import OperatorEnvironment
+
+POLL_S = 0.05
+ACCOUNT = "system:serviceaccount:operators:bitebyte-operator"
+GROUPS = ("system:serviceaccounts", "system:serviceaccounts:operators")
+
+
+class SingleWriteProxy:
+    """Passes calls on to the API server until one has written."""
+
+    def __init__(self, api_server: ApiServer) -> None:
+        self._client = api_server.client(ACCOUNT, GROUPS)
+        self.url = ""
+        self.is_over = False
+
+    def end(self) -> None:
+        """Nothing passes any more. May be called from any thread."""
+        self.is_over = True
+
+    async def pass_on(self, request: web.BaseRequest) -> web.StreamResponse:
+        """One call."""
+        body = await request.read()
+        is_write = request.method != "GET"
+        if self.is_over:
+            return _broken(request)
+        if is_write:
+            self.is_over = True  # for all that comes while this one is under way
+        answer = await asyncio.to_thread(self._forward, request, body)
+        if is_write and answer.status_code < 400:
+            return _broken(request)
+        if is_write:  # refused: nothing was written
+            self.is_over = False
+        content_type = answer.headers.get("Content-Type", "application/json").partition(";")[0]
+        return web.Response(
+            status=answer.status_code, body=answer.content, content_type=content_type
+        )
+
+    def _forward(self, request: web.BaseRequest, body: bytes) -> httpx.Response:
+        headers = {name: request.headers[name] for name in ("Accept", "Content-Type")}
+        return self._client.request(request.method, request.raw_path, content=body, headers=headers)
+
+
+def _broken(request: web.BaseRequest) -> web.StreamResponse:
+    if request.transport is not None:
+        request.transport.abort()
+    return web.Response()
+
+
+class CrashingOperator:
+    """One operator after the other, for one BarCluster."""
+
+    def __init__(self, way: SingleWriteProxy, namespace: str, name: str) -> None:
+        self._way = way
+        self._key = (namespace, name)
+        self.lives = 0
+
+    def end_life(self) -> None:
+        """The one at work has changed something at a node."""
+        self._way.end()
+
+    async def work_until(
+        self, is_done: Callable[[], bool], *, what: Callable[[], str], timeout_s: float
+    ) -> int:
+        """Returns how many have died meanwhile. Raises TimeoutError."""
+        before = self.lives
+        try:
+            async with asyncio.timeout(timeout_s):
+                while not await asyncio.to_thread(is_done):
+                    await self._live(is_done)
+        except TimeoutError:
+            raise TimeoutError(f"after {self.lives - before} lives: {what()}") from None
+        return self.lives - before
+
+    async def _live(self, is_done: Callable[[], bool]) -> None:
+        self._way.is_over = False
+        kube = Kube(Login.always(Connection(server=self._way.url)))
+        controller = Controller(_context(kube))
+        try:
+            while not self._way.is_over:
+                controller.wake(*self._key)
+                await asyncio.sleep(POLL_S)
+                if await asyncio.to_thread(is_done):
+                    return
+            self.lives += 1
+        finally:
+            self._way.end()  # what runs to its end here writes nothing any more
+            await controller.stop()
+            await kube.close()
+
+
+@contextlib.asynccontextmanager
+async def mortal_operators(
+    api_server: ApiServer, namespace: str, name: str
+) -> AsyncGenerator[CrashingOperator]:
+    """For the length of the context."""
+    way = SingleWriteProxy(api_server)
+    handler: Callable[[web.BaseRequest], Awaitable[web.StreamResponse]] = way.pass_on
+    runner = web.ServerRunner(web.Server(handler), handle_signals=False, shutdown_timeout=0.1)
+    await runner.setup()
+    await web.TCPSite(runner, "127.0.0.1", 0).start()
+    host, port = runner.addresses[0][:2]
+    way.url = f"http://{host}:{port}"
+    try:
+        yield CrashingOperator(way, namespace, name)
+    finally:
+        await runner.cleanup()
+
+
+def _context(kube: Kube) -> Context:
+    return Context(
+        kube=kube,
+        events=EventPoster(kube, instance="mortal", now_s=time.time),
+        metrics=Metrics(),
+        environment=OperatorEnvironment(operator_namespace="operators"),
+        may_act=lambda: True,
+        rng=random.SystemRandom(),
+    )

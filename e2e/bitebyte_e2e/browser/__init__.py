@@ -1,0 +1,1 @@
+"""Drives the site in real browsers, and measures its pages."""

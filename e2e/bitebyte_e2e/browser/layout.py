@@ -1,0 +1,59 @@
+"""Measures a page's layout on several screens, without loading it again."""
+
+from collections.abc import Generator, Iterable
+from contextlib import contextmanager
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Final
+
+from playwright.sync_api import Page
+
+from bitebyte_e2e.browser.chromium import DESKTOP, TABLET
+
+NARROW: Final = (360, 780)
+"""The narrowest phone that is still sold a lot."""
+UPRIGHT_TABLET: Final = (768, 1024)
+
+_FAULTS: Final = Path(__file__).with_name("layout_faults.js").read_text().rstrip(";\n")
+_SET_TEXT_SIZE: Final = "(size) => { document.documentElement.style.fontSize = size; }"
+
+
+@dataclass(frozen=True)
+class Screen:
+    """A window size in CSS pixels, and the browser's text size."""
+
+    size: tuple[int, int]
+    text_percent: int = 100
+
+    def __str__(self) -> str:
+        return f"{self.size[0]} px, {self.text_percent} % text"
+
+
+EVERY_SCREEN: Final = tuple(
+    Screen(size, percent)
+    for size in (NARROW, UPRIGHT_TABLET, TABLET, DESKTOP)
+    for percent in (100, 200)
+)
+
+
+@contextmanager
+def shown_on(page: Page, screen: Screen) -> Generator[None]:
+    """Resizes the open page and its text for the length of a `with`."""
+    before = page.viewport_size
+    assert before is not None
+    page.set_viewport_size({"width": screen.size[0], "height": screen.size[1]})
+    page.evaluate(_SET_TEXT_SIZE, f"{screen.text_percent}%")
+    try:
+        yield
+    finally:
+        page.evaluate(_SET_TEXT_SIZE, "")
+        page.set_viewport_size(before)
+
+
+def layout_faults(page: Page, screens: Iterable[Screen]) -> list[str]:
+    """Clipped or overlapping text and controls out of reach, in the page or its open dialog."""
+    faults: list[str] = []
+    for screen in screens:
+        with shown_on(page, screen):
+            faults += [f"{screen}: {fault}" for fault in page.evaluate(_FAULTS)]
+    return faults

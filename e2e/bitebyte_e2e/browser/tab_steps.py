@@ -1,0 +1,105 @@
+"""A bar that keeps tabs, and what its people do on their phones, by the words that they read."""
+
+import re
+import uuid
+from collections.abc import Generator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any
+
+from playwright.sync_api import Browser, Locator, Page, expect
+
+from bitebyte_e2e.api.bar import open_bar, register_customers
+from bitebyte_e2e.api.client import Client, Json
+from bitebyte_e2e.browser.busy_bar import keep_tabs
+from bitebyte_e2e.browser.chromium import PHONE, Person, Scheme
+from bitebyte_e2e.browser.site_steps import open_session
+
+BARTENDER = "guest-2"
+"""Registered as a guest like the two before, and then hired."""
+
+
+class Evening:
+    """An owner, a bartender and two guests. Made by `an_evening`."""
+
+    def __init__(self, stack: ExitStack, browser: Browser, url: str, pictures: Path) -> None:
+        self._stack, self._browser, self._url, self._pictures = stack, browser, url, pictures
+        self._client = stack.enter_context(Client(url))
+        self.bar = open_bar(self._client, slug=f"owl-{uuid.uuid4().hex[:6]}")
+        self.work = f"/work/{self.bar.slug}"
+        self._tokens = {"owner": self._client.token}
+        tokens = register_customers(self._client, slug=self.bar.slug, count=3)
+        self._tokens |= {f"guest-{number}": token for number, token in enumerate(tokens)}
+        invitation = self.ask("POST /invitations", {"role": "bartender"})
+        self.ask("POST /staff", {"code": invitation["code"]}, by=BARTENDER)
+
+    def keep_tabs(self, **settings: Any) -> None:
+        self._client.token = self._tokens["owner"]
+        keep_tabs(self._client, self.bar.slug, **settings)
+
+    def ask(self, target: str, body: Any = None, *, by: str = "owner") -> Any:
+        """The answer of the API to `GET /till` or the like, below the bar's path or a product's."""
+        method, path = target.split(" ")
+        self._client.token = self._tokens[by]
+        key = {"Idempotency-Key": uuid.uuid4().hex}
+        below = "" if path.startswith("/products/") else f"/bars/{self.bar.id}"
+        answer = self._client.request(method, below + path, json=body, headers=key)
+        assert answer.status in {200, 201}, answer.content
+        return answer.body
+
+    def order(self, by: str, **drinks: int) -> None:
+        lines = [
+            {"product_id": self.bar.products[name], "quantity": n} for name, n in drinks.items()
+        ]
+        self.ask("POST /orders", {"lines": lines}, by=by)
+
+    def move(self, order: Json, status: str) -> Json:
+        """Moves the order to `status` as the owner, and returns it."""
+        self._client.token = self._tokens["owner"]
+        return self._client.transition(order, status).body
+
+    def receipts(self) -> list[tuple[str, int]]:
+        """Method and total of each, the oldest first."""
+        items = self.ask("GET /receipts?consistency=linearizable")["items"]
+        return [(one["method"], one["total_minor"]) for one in reversed(items)]
+
+    def phone(self, who: str, path: str, scheme: Scheme = "dark") -> Person:
+        """Signed in, at that page."""
+        return self.device(who, path, PHONE, scheme)
+
+    def device(self, who: str, path: str, size: tuple[int, int], scheme: Scheme = "dark") -> Person:
+        """The same on a screen of any size."""
+        person = Person(
+            self._browser, self._url, size=size, scheme=scheme, screenshots=self._pictures
+        )
+        self._stack.callback(person.close)
+        open_session(person.page, f"{who}@{self.bar.slug}.example")
+        person.page.goto(path)
+        return person
+
+
+@contextmanager
+def an_evening(browser: Browser, url: str, artifacts_dir: Path) -> Generator[Evening]:
+    """At a new bar, whose tabs are still off."""
+    with ExitStack() as stack:
+        yield Evening(stack, browser, url, artifacts_dir.parent / "screenshots")
+
+
+def tap(where: Page | Locator, *names: str) -> None:
+    """Buttons or links, one after the other."""
+    for name in names:
+        button = where.get_by_role("button", name=name, exact=True)
+        button.or_(where.get_by_role("link", name=name, exact=True)).click()
+
+
+def fill(where: Page | Locator, label: str, text: str) -> None:
+    where.get_by_label(label, exact=True).fill(text)
+
+
+def open_tab(page: Page, number: int) -> None:
+    page.get_by_test_id("tab").filter(has_text=re.compile(rf"Tab {number}\b")).click()
+
+
+def expect_words(where: Locator, *words: str) -> None:
+    for one in words:
+        expect(where).to_contain_text(one)

@@ -1,0 +1,1 @@
+"""Injects process, disk and network faults into a running cluster."""

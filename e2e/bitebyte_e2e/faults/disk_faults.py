@@ -1,0 +1,89 @@
+"""Disk faults: corrupt pages, missing files and full volumes."""
+
+import contextlib
+import errno
+import os
+import subprocess
+from collections.abc import Generator
+from pathlib import Path
+from typing import Any
+
+import httpx
+
+from bitebyte.repository.postgres.launch import find_bin_dir
+from bitebyte_e2e.nodes.node_process import NodeProcess
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
+
+MIB = 2**20
+
+
+def sql(pg_data: Path, statement: str, database: str = "postgres") -> str:
+    """What the server that runs in that folder answers."""
+    socket_dir = (pg_data / "postmaster.pid").read_text().splitlines()[4]
+    psql = [str(find_bin_dir() / "psql"), "-XAtq", "-h", socket_dir, "-U", "bitebyte", database]
+    return subprocess.check_output([*psql, "-c", statement], text=True, timeout=DEADLINE_S).strip()
+
+
+def file_of(pg_data: Path, relation: str, database: str = "postgres") -> Path:
+    """Where a table or an index lies, with all that it holds."""
+    return pg_data / sql(
+        pg_data, f"CHECKPOINT; SELECT pg_relation_filepath('{relation}')", database
+    )
+
+
+def rot(file: Path, at: int = 8000) -> None:
+    """A few bytes become others."""
+    with file.open("r+b") as opened:
+        opened.seek(at)
+        opened.write(b"rotten")
+
+
+def identity(node: NodeProcess) -> dict[str, Any]:
+    """Who the node says that it is; nothing while it has no member. It must be running."""
+    assert node.is_running, node.log_tail()
+    with contextlib.suppress(httpx.TransportError):
+        url = f"{node.spec.admin_url}/admin/v1/identity"
+        answer = httpx.get(url, timeout=DEADLINE_S, verify=False)  # plain HTTP
+        if answer.is_success:
+            return answer.json()
+    return {}
+
+
+def wait_for_outsider(node: NodeProcess) -> None:
+    """Until a new member waits there to be added."""
+    wait_until(
+        lambda: identity(node).get("state") == "outsider",
+        what=f"{node.spec.name} waits to be added",
+    )
+
+
+@contextlib.contextmanager
+def small_volume(folder: Path, size_mib: int) -> Generator[None]:
+    """The folder is an empty file system of its own for the length of the context. Needs root."""
+    folder.mkdir(exist_ok=True)
+    subprocess.run(["mount", "-t", "tmpfs", "-o", f"size={size_mib}m", "tmpfs", folder], check=True)
+    try:
+        yield
+    finally:
+        subprocess.run(["umount", "--lazy", folder], check=True)
+
+
+def resize(volume: Path, *, free_mib: int) -> None:
+    """Makes a small volume so large that so much is left, while it is in use."""
+    found = os.statvfs(volume)
+    size_bytes = (found.f_blocks - found.f_bfree) * found.f_frsize + free_mib * MIB
+    subprocess.run(["mount", "-o", f"remount,size={size_bytes}", volume], check=True)
+
+
+def fill(volume: Path) -> Path:
+    """Somebody else takes the last byte of a small volume; the file that holds it."""
+    assert volume.is_mount()
+    file = volume / "holiday.mp4"
+    with file.open("ab", buffering=0) as opened:
+        try:
+            while True:
+                opened.write(bytes(MIB))
+        except OSError as error:
+            if error.errno != errno.ENOSPC:
+                raise
+    return file

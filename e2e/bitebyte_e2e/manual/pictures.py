@@ -1,0 +1,168 @@
+"""`make pictures`: retakes every picture in the README and the manual, from a new demo."""
+
+import io
+import sys
+import tempfile
+from collections.abc import Callable
+from contextlib import closing
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from PIL import Image
+from playwright.sync_api import Browser, Page, Request, expect
+
+from bitebyte.demo.bar_loader import BAR_SLUG, TIMEZONE
+from bitebyte_e2e.api.client import Client
+from bitebyte_e2e.browser.chromium import DEADLINE_MS, DESKTOP, PHONE, TABLET, running_chromium
+from bitebyte_e2e.browser.site_steps import store_for_site
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.demo_process import DemoProcess
+from bitebyte_e2e.ports import free_port_block
+from bitebyte_e2e.waiting import wait_until
+
+PICTURES_DIR: Final = REPOSITORY / "docs" / "pictures"
+WEBP_QUALITY: Final = 80
+_WORK: Final = f"/work/{BAR_SLUG}"
+_TWO_FRAMES: Final = """document.fonts.ready.then(() =>
+  new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))"""
+
+
+class Picture(NamedTuple):
+    role: str
+    """The demo account that is signed in."""
+    size: tuple[int, int]
+    path: str
+    """The page's address, in which `{order}` and `{tab}` stand for ids."""
+    text: str
+    """Sample data that the page shows once it has loaded."""
+    prepare: Callable[[Page], None] | None = None
+
+
+def _ring_up_a_round(page: Page) -> None:
+    for drink in ("Negroni", "Negroni", "Old Fashioned", "Manhattan"):
+        page.get_by_test_id("tile").filter(has_text=drink).first.click()
+
+
+def _edit_gin(page: Page) -> None:
+    page.get_by_role("button", name="Edit Gin", exact=True).click()
+    expect(page.get_by_role("dialog")).to_be_visible()
+
+
+def _comp_a_drink(page: Page) -> None:
+    page.get_by_role("button", name="More actions").last.click()
+    page.get_by_role("menuitem", name="Comp or void").click()
+    dialog = page.get_by_role("dialog", name="Comp or void")
+    for button in ("Increase Negroni", "Birthday"):
+        dialog.get_by_role("button", name=button).click()
+
+
+def _scroll_to_the_charts(page: Page) -> None:
+    heading = page.get_by_text("By day", exact=True).first
+    heading.evaluate("one => scrollBy(0, one.getBoundingClientRect().top - 100)")
+
+
+PICTURES: Final = {
+    "menu": Picture("guest", PHONE, f"/bars/{BAR_SLUG}", "Negroni"),
+    "order": Picture("guest", PHONE, "/orders/{order}", "Negroni"),
+    "board": Picture("merchant", DESKTOP, _WORK, "Negroni"),
+    "register": Picture("merchant", TABLET, f"{_WORK}/register", "Negroni", _ring_up_a_round),
+    "ingredient": Picture("merchant", PHONE, f"{_WORK}/stock", "Green Chartreuse", _edit_gin),
+    "tab": Picture("merchant", PHONE, f"{_WORK}/tabs/{{tab}}", "Negroni"),
+    "comp": Picture("merchant", PHONE, f"{_WORK}/tabs/{{tab}}", "Negroni", _comp_a_drink),
+    "till": Picture("merchant", PHONE, f"{_WORK}/till", "€150.00"),
+    "reports": Picture("merchant", DESKTOP, f"{_WORK}/reports", "Negroni", _scroll_to_the_charts),
+}
+"""By file name, without `.webp`."""
+
+
+def _order_as_guest(demo: DemoProcess) -> dict[str, str]:
+    """Places an order and starts preparing it. Returns the ids for `Picture.path`."""
+    bar = f"/bars/{BAR_SLUG}"
+    with Client(demo.urls[0]) as guest, Client(demo.urls[0]) as merchant:
+        for client, role in ((guest, "guest"), (merchant, "merchant")):
+            account = demo.account(role)
+            client.sign_in(email=account.email, password=account.password)
+        drinks = {drink["name"]: drink["id"] for drink in merchant.every(f"{bar}/products")}
+        round_ = {"Negroni": 2, "Daiquiri": 1}
+        lines = [{"product_id": drinks[name], "quantity": count} for name, count in round_.items()]
+        answer = guest.place_order(BAR_SLUG, {"lines": lines}, key="pictures")
+        for status in ("accepted", "preparing"):
+            assert answer.status < 300, answer.content
+            answer = merchant.transition(answer.body, status)
+        assert answer.status == 200, answer.content
+        name = answer.body["customer_name"]
+        [tab] = [tab for tab in merchant.every(f"{bar}/tabs") if name in tab["guest_names"]]
+        return {"order": answer.body["id"], "tab": tab["id"]}
+
+
+def _take(browser: Browser, demo: DemoProcess, picture: Picture, ids: dict[str, str]) -> bytes:
+    """Returns a PNG of the visible part of the page."""
+    width, height = picture.size
+    with browser.new_context(
+        base_url=demo.urls[0],
+        viewport={"width": width, "height": height},
+        has_touch=picture.size != DESKTOP,
+        color_scheme="dark",
+        locale="en-GB",
+        timezone_id=TIMEZONE,
+        reduced_motion="reduce",
+    ) as context:
+        context.set_default_timeout(DEADLINE_MS)
+        page, account = context.new_page(), demo.account(picture.role)
+        credentials = {"email": account.email, "password": account.password}
+        session = page.request.post("/api/v1/session", data=credentials)
+        store_for_site(page, "account", session.json()["account"])
+        settle = _watch_requests(page)
+        page.goto(picture.path.format(**ids))
+        text = page.get_by_role("main").get_by_text(picture.text).filter(visible=True)
+        expect(text.first).to_be_visible()
+        settle()
+        if picture.prepare is not None:
+            picture.prepare(page)
+            page.mouse.move(0, 0)
+            settle()
+        return page.screenshot(animations="disabled")
+
+
+def _watch_requests(page: Page) -> Callable[[], None]:
+    """Returns a function that waits until the page has loaded and drawn everything. Playwright's
+    `networkidle` never comes, because the event stream stays open."""
+    pending = set[Request]()
+    page.on("request", lambda request: pending.add(request))
+    page.on("requestfinished", lambda request: pending.discard(request))
+    page.on("requestfailed", lambda request: pending.discard(request))
+
+    def is_idle() -> bool:
+        page.evaluate(_TWO_FRAMES)
+        return all("text/event-stream" in one.headers.get("accept", "") for one in pending)
+
+    def settle() -> None:
+        # Twice in a row, because rendering a response can start another request.
+        wait_until(lambda: is_idle() and is_idle(), what=f"{page.url} has loaded")
+
+    return settle
+
+
+def main() -> None:
+    port = free_port_block(9)
+    line = (
+        f".venv/bin/bitebyte demo --http-port {port} --peer-port {port + 3} --admin-port {port + 6}"
+    )
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        closing(
+            DemoProcess(line, data_dir=Path(folder, "data"), output=Path(folder, "demo.out"))
+        ) as demo,
+        running_chromium() as browser,
+    ):
+        demo.wait_open()
+        ids = _order_as_guest(demo)
+        for name, picture in PICTURES.items():
+            path = PICTURES_DIR / f"{name}.webp"
+            image = Image.open(io.BytesIO(_take(browser, demo, picture, ids)))
+            image.save(path, quality=WEBP_QUALITY, method=6)
+            sys.stdout.write(f"{path.relative_to(REPOSITORY)}: {path.stat().st_size // 1000} kB\n")
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,1 @@
+"""Runs real monitoring servers, and checks dashboards and alerts against injected faults."""

@@ -1,0 +1,117 @@
+"""A cluster that Prometheus scrapes while faults are injected one at a time."""
+
+import contextlib
+import time
+from collections.abc import Callable, Generator
+from pathlib import Path
+from typing import Final
+
+from bitebyte_e2e.manual.runbook_shell import RunbookShell, backup_options
+from bitebyte_e2e.monitoring.fault_record import FaultRecord, look
+from bitebyte_e2e.monitoring.monitored_faults import CAUSES, Scene, following, open_doors, ordering
+from bitebyte_e2e.monitoring.panel_checks import shows
+from bitebyte_e2e.monitoring.prometheus import RATE_WINDOW_S, Prometheus, Target, running_prometheus
+from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
+from bitebyte_e2e.waiting import pause, wait_until
+from bitebyte_monitoring.alerts import ALERTS, GROUPS
+from bitebyte_monitoring.boards import BOARDS
+from bitebyte_monitoring.expressions import NODES
+from bitebyte_monitoring.faults import Fault
+from bitebyte_monitoring.rules import rules_document
+
+HASTENED_BY: Final = 12.0
+"""A fault lasts seconds here and minutes in a bar: five minutes become 25 seconds."""
+
+THINK_S_MAX: Final = 0.4
+"""About ten orders a second. That is enough for every query to return data, and at full speed the
+orders alone would make the WAL rate vary more than a fault may."""
+
+ORDERS_MIN: Final = 20
+"""Before anybody looks what orders change: a busy machine takes seconds for them."""
+
+PANELS: Final = [panel for board in BOARDS if board.job == NODES for panel in board.panels]
+"""Of the boards about nodes."""
+
+OLDEST_COUNT: Final = "min(bitebyte_pg_last_collection_timestamp_seconds)"
+
+
+class MonitoredCluster(FaultRecord):
+    """What happened when."""
+
+    def __init__(self, cluster: Cluster, prometheus: Prometheus) -> None:
+        super().__init__(prometheus)
+        self.cluster = cluster
+        self.scene: Scene | None = None
+        """Set once the bar has been opened."""
+
+    @contextlib.contextmanager
+    def opened(self, *, seed: int) -> Generator[Callable[[Fault], None]]:
+        """The bar is open and guests order for the length of a `with`. What it gives causes a fault
+        and ends it; afterwards the record tells of it."""
+        self.scene = scene = Scene(self.cluster, open_doors(self.cluster))
+        self._wait_seen()
+        pause(RATE_WINDOW_S + 2)  # what is averaged still shows how the bar was set up
+        before = look(self.calm_s)
+        with ordering(scene, seed=seed, think_s_max=THINK_S_MAX) as guests, following(scene):
+            wait_until(
+                lambda: guests.history.summary()["confirmed"] >= ORDERS_MIN,
+                what="guests order",
+            )
+            self.wait_counted()
+            self.record(Fault.ORDERS, before, time.time(), lambda: self._is_seen(Fault.ORDERS))
+
+            def cause(fault: Fault) -> None:
+                # Until ready nodes are seen there is no calm time to compare with.
+                self._wait_seen()
+                self.suffer(fault, CAUSES[fault](scene), is_seen=lambda: self._is_seen(fault))
+
+            yield cause
+
+    def _is_seen(self, fault: Fault) -> bool:
+        """Whether every alert and every panel has told that promises to."""
+        return alerts_of(fault) <= self.fired(fault) and all(
+            shows(self, panel, fault) for panel in PANELS if fault in panel.moved_by
+        )
+
+    def _wait_seen(self) -> None:
+        wait_until(self.prometheus.are_targets_up, what="all nodes are seen")
+
+    def wait_counted(self) -> None:
+        """Until Prometheus knows the stock of all nodes as it is now: they count it every few
+        seconds."""
+        since_s = time.time()
+
+        def is_counted() -> bool:
+            now_s = time.time()
+            found = self.prometheus.query_range(OLDEST_COUNT, start_s=now_s, end_s=now_s)
+            return any(series.values[-1] > since_s for series in found)
+
+        wait_until(is_counted, what="all nodes have counted their stock")
+
+
+def alerts_of(fault: Fault) -> set[str]:
+    """Names of those that promise to fire."""
+    return {alert.name for alert in ALERTS if fault in alert.fires_on}
+
+
+def targets_of(cluster: Cluster) -> list[Target]:
+    """The nodes of this machine."""
+    labels = {"barcluster": "night-owl"}  # no namespace: nobody misses an operator here
+    return [
+        Target(f"127.0.0.1:{spec.metrics_port}", "bitebyte", spec.name, labels)
+        for spec in cluster.specs
+    ]
+
+
+@contextlib.contextmanager
+def running_monitored_cluster(folder: Path, *, seed: int) -> Generator[MonitoredCluster]:
+    """Three nodes, and Prometheus beside them with all alerts, which it judges faster than in a
+    bar."""
+    rules = rules_document(GROUPS, hastened_by=HASTENED_BY)
+    options = backup_options(folder / "cluster")
+    with (
+        running_cluster(folder / "cluster", seed=seed, arguments=options) as cluster,
+        running_prometheus(folder / "prometheus", targets_of(cluster), rules) as prometheus,
+    ):
+        RunbookShell(cluster, "node-2").type('bitebyte backup create --data-dir "$MEMBER_DATA"')
+        yield MonitoredCluster(cluster, prometheus)

@@ -1,0 +1,115 @@
+"""Runs `docker compose` commands against Podman."""
+
+import contextlib
+import json
+import os
+import resource
+import shutil
+import subprocess
+from collections.abc import Generator
+from pathlib import Path
+from typing import Final
+
+from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.manual.runbook_shell import type_line
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.node_deaths import last_lines, report_death
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
+
+COMPOSE: Final = REPOSITORY / "images" / "compose"
+LIMIT: Final = 32_768
+"""Of open files and of processes: plenty for a bar."""
+NEEDED: Final = {
+    "podman": "apt-get install podman",
+    "runc": "apt-get install runc",
+    "docker-compose": "version 2 or newer, from Debian 13 or conda-forge",
+}
+
+
+class Composer:
+    """Types lines beside the compose files."""
+
+    def __init__(self, variables: dict[str, str]) -> None:
+        self._variables = variables
+        self._reported = set[str]()
+
+    def type(self, line: str, **variables: str) -> str:
+        """What the line says. It must succeed."""
+        self._report_restarts()
+        return type_line(line, exit_code=0, folder=COMPOSE, **(self._variables | variables))
+
+    def _report_restarts(self) -> None:
+        """Podman restarts only a node that has exited by itself. This looks before each line,
+        because the line may kill or remove the container."""
+        own = f"label=com.docker.compose.project.working_dir={COMPOSE}"
+        ids = self._podman("ps", "--all", "--quiet", "--filter", own).split()
+        for found in json.loads(self._podman("container", "inspect", *ids) or "[]"):
+            name, container = found["Config"]["Labels"]["com.docker.compose.service"], found["Id"]
+            if (
+                name.startswith("node")
+                and found["RestartCount"]
+                and container not in self._reported
+            ):
+                self._reported.add(container)
+                said = self._podman("logs", container, stderr=subprocess.STDOUT)
+                report_death(container, f"{name} exited and was restarted:\n{last_lines(said)}")
+
+    def _podman(self, *words: str, stderr: int = subprocess.DEVNULL) -> str:
+        """Ignores the exit code: `inspect` fails without containers, or if one has just gone."""
+        return subprocess.run(
+            ["podman", *words],
+            env=child_environment() | self._variables,
+            stdout=subprocess.PIPE,
+            stderr=stderr,
+            text=True,
+            check=False,
+        ).stdout
+
+
+@contextlib.contextmanager
+def composer(folder: Path, **variables: str) -> Generator[Composer]:
+    """With an engine of its own for the length of the context. `folder` is empty; `variables` are
+    those of the compose files. The images are there already."""
+    missing = [f"{name} ({how})" for name, how in NEEDED.items() if shutil.which(name) is None]
+    assert not missing, f"containers need {', '.join(missing)}"
+    _check_images()
+    docker = folder / "docker"
+    docker.write_text('#!/bin/sh\n[ "$1" = compose ] && shift && exec docker-compose "$@"\n')
+    docker.chmod(0o755)
+    settings, socket = folder / "containers.conf", folder / "podman.sock"
+    settings.write_text(_settings())
+    own = {"CONTAINERS_CONF": str(settings), "DOCKER_HOST": f"unix://{socket}"}
+    with (folder / "podman.log").open("wb") as log:
+        engine = subprocess.Popen(
+            ["podman", "system", "service", "--time=0", own["DOCKER_HOST"]],
+            env=child_environment() | own,
+            stdin=subprocess.DEVNULL,
+            stdout=log,
+            stderr=log,
+        )
+    try:
+        wait_until(socket.exists, what="Podman listens")
+        yield Composer(own | {"PATH": f"{folder}:{os.environ['PATH']}"} | variables)
+    finally:
+        engine.terminate()
+        engine.wait(DEADLINE_S)
+
+
+def _check_images() -> None:
+    tag = os.environ.get("IMAGE_TAG", "dev")
+    for name in ("app", "postgres"):
+        image = f"localhost/bitebyte-{name}:{tag}"
+        found = subprocess.run(
+            ["podman", "image", "exists", image], check=False, timeout=DEADLINE_S
+        )
+        assert found.returncode == 0, f"{image} is not built: run `make images` first"
+
+
+def _settings() -> str:
+    """Podman asks for more files and processes than a confined machine may give, and its own
+    runtime knows no control groups of version 1, which `bitebyte_cluster` needs."""
+    kinds = {"nofile": resource.RLIMIT_NOFILE, "nproc": resource.RLIMIT_NPROC}
+    given = {name: resource.getrlimit(kind)[1] for name, kind in kinds.items()}
+    limits = {name: LIMIT if most < 0 else min(most, LIMIT) for name, most in given.items()}
+    listed = ", ".join(f'"{name}={limit}:{limit}"' for name, limit in limits.items())
+    return f'[containers]\ndefault_ulimits = [{listed}]\n[engine]\nruntime = "runc"\n'

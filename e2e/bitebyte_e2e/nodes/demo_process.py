@@ -1,0 +1,112 @@
+"""Runs `bitebyte demo` as a process, reads its output and stops it with Ctrl-C."""
+
+import re
+import shlex
+import signal
+import subprocess
+from collections import Counter
+from dataclasses import dataclass
+from pathlib import Path
+
+from bitebyte_e2e.environment import child_environment
+from bitebyte_e2e.manual.walkthrough import REPOSITORY
+from bitebyte_e2e.nodes.node_deaths import NATIVE_CRASH, WatchedProcess, last_output, report_death
+from bitebyte_e2e.waiting import DEADLINE_S, wait_until
+
+
+@dataclass(frozen=True)
+class DemoAccount:
+    """A sign-in as the demo prints it."""
+
+    email: str
+    password: str
+
+
+class DemoProcess:
+    """One start of the demo. Its output is kept in `output_path`."""
+
+    def __init__(self, line: str, *, data_dir: Path, output: Path) -> None:
+        """`line` is what is typed in the folder of BiteByte. It names the ports."""
+        ports = {name: int(port) for name, port in re.findall(r"--(\w+)-port (\d+)", line)}
+        self.data_dir = data_dir
+        self.urls = [f"http://127.0.0.1:{ports['http'] + number}" for number in range(3)]
+        self.admin_url = f"http://127.0.0.1:{ports['admin']}"
+        self.output_path = output
+        self._expected_exits: list[tuple[str, str]] = []
+        output.write_bytes(b"")
+        self._process = WatchedProcess(
+            [*shlex.split(line), "--data", str(data_dir)],
+            name="the demo",
+            output=output,
+            cwd=REPOSITORY,
+            env=child_environment(),
+        )
+
+    @property
+    def output(self) -> str:
+        return self.output_path.read_text(errors="replace")
+
+    def wait_open(self) -> None:
+        """Waits for the welcome with addresses and sign-ins."""
+
+        def is_open() -> bool:
+            assert self._process.poll() is None, f"the demo ended:\n{self.output}"
+            return "is open" in self.output and "Ctrl-C" in self.output
+
+        try:
+            wait_until(is_open, what="the demo is open")
+        except AssertionError as problem:
+            problem.add_note(self.output + "\n" + self.node_logs())
+            raise
+
+    def account(self, role: str) -> DemoAccount:
+        """The printed sign-in of `guest` or `merchant`."""
+        found = re.search(rf"^\s*{role}\s+(\S+@\S+)\s+(\S+)\s*$", self.output, re.MULTILINE)
+        assert found is not None, f"no sign-in of the {role} in:\n{self.output}"
+        return DemoAccount(found[1], found[2])
+
+    def node_pids(self, name: str) -> list[int]:
+        """Every process id that the node's status lines have shown, in order."""
+        shown = re.findall(rf"^{name}\b.*\bpid (\d+)", self.output, re.MULTILINE)
+        return list(dict.fromkeys(int(pid) for pid in shown))
+
+    def node_logs(self) -> str:
+        """The end of each node's own log, for the text of a failure."""
+        return "\n".join(
+            f"{path}:\n" + "\n".join(path.read_text(errors="replace").splitlines()[-30:])
+            for path in sorted(self.data_dir.glob("node-*/node.log"))
+        )
+
+    def interrupt(self) -> int:
+        """Ctrl-C, and the exit code."""
+        self._process.send_signal(signal.SIGINT)
+        return self._process.wait(DEADLINE_S)
+
+    def wait_exit(self, code: int) -> None:
+        """For a demo that is expected to end by itself, with that exit code."""
+        self._process.wait_exit(code)
+
+    def expect_kill(self, name: str) -> None:
+        """Allows one `kill -9` of that node."""
+        self._expected_exits.append((name, "was killed by signal 9"))
+
+    def close(self) -> None:
+        """Ends it whatever state it is in: in order, and by force if that takes too long."""
+        if self._process.poll() is None:
+            self._process.send_signal(signal.SIGTERM)
+            try:
+                self._process.wait(DEADLINE_S)
+            except subprocess.TimeoutExpired:
+                self._process.kill()
+                self._process.wait()
+        self._report_deaths()
+
+    def _report_deaths(self) -> None:
+        """The demo announces each node that it restarts, but not one that crashes as it stops."""
+        exits = Counter(re.findall(r"^(node-\d) (.+); restarting in", self.output, re.MULTILINE))
+        deaths = dict((exits - Counter(self._expected_exits)).keys())
+        for log in sorted(self.data_dir.glob("node-*/node.log")):
+            name, said = log.parent.name, last_output(log)
+            if name in deaths or NATIVE_CRASH in said:
+                how = deaths.get(name, "crashed")
+                report_death(log, f"The demo's {name} {how}. The end of {log}:\n{said}")

@@ -1,0 +1,103 @@
+"""Sends far more concurrent orders than there are servings, to all nodes."""
+
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
+
+from bitebyte_e2e.api.bar import (
+    IngredientPlan,
+    ProductPlan,
+    open_bar,
+    register_customers,
+    zone_at_noon,
+)
+from bitebyte_e2e.api.client import Answer, Client, Json
+from bitebyte_e2e.nodes.cluster import Cluster
+from bitebyte_e2e.waiting import pause
+
+SERVING_ML = 40
+REPEATS_MAX = 50
+REPEAT_AFTER_S = 0.1
+"""After a 503 the same request is safe to send again, and says what became of the first."""
+
+
+@dataclass(frozen=True)
+class Rush:
+    """What became of it."""
+
+    winners: tuple[Json, ...]
+    """The orders, as their customers were told."""
+    refusals: Counter[tuple[int, str | None, str]]
+    """Status, code and what was short → how often."""
+    queue: tuple[Json, ...]
+    """The orders that the bar has, equal at every node."""
+    stock: Json
+    """Of the one ingredient."""
+
+
+def rush(cluster: Cluster, *, slug: str, attempts: int, servings: int, at_once: int) -> Rush:
+    """`attempts` orders of one drink each, every one with a key of its own, sent by `at_once`
+    customers who take the nodes in turn."""
+    keg = IngredientPlan("Keg", "ml", str(servings * SERVING_ML), "1")
+    pint = ProductPlan("Pint", "Beer", 500, {"Keg": str(SERVING_ML)})
+    urls = sorted(cluster.urls.values())
+    with Client(urls[0]) as client:
+        bar = open_bar(
+            client, slug=slug, ingredients=(keg,), products=(pint,), timezone=zone_at_noon()
+        )
+        merchant_token = str(client.token)
+        tokens = register_customers(client, slug=slug, count=at_once)
+    body: Json = {"lines": [{"product_id": bar.products["Pint"], "quantity": 1}]}
+
+    def one_customer(number: int) -> list[Answer]:
+        with Client(urls[0], token=tokens[number]) as client:
+            return [
+                _order(client, bar.id, body, f"rush-{attempt}", urls[attempt % len(urls)])
+                for attempt in range(number, attempts, at_once)
+            ]
+
+    with ThreadPoolExecutor(at_once) as pool:
+        answers = [answer for some in pool.map(one_customer, range(at_once)) for answer in some]
+    assert len(answers) == attempts
+    seen = list[tuple[tuple[Json, ...], Json]]()
+    for url in urls:
+        with Client(url, token=merchant_token) as merchant:
+            merchant.min_index = max(answer.index or 0 for answer in answers)
+            (ingredient,) = merchant.every(f"/bars/{bar.id}/ingredients")
+            seen.append((tuple(merchant.every(f"/bars/{bar.id}/orders")), ingredient["stock"]))
+    assert seen == [seen[0]] * len(urls), "the nodes tell different things"
+    return Rush(
+        winners=tuple(answer.body for answer in answers if answer.status == 201),
+        refusals=Counter(
+            (answer.status, answer.code, _names_short(answer))
+            for answer in answers
+            if answer.status != 201
+        ),
+        queue=seen[0][0],
+        stock=seen[0][1],
+    )
+
+
+def judge(rush: Rush, *, attempts: int, servings: int) -> None:
+    """Exactly as many winners as servings, the right answer for all others, and balanced books."""
+    assert len(rush.winners) == servings
+    assert rush.refusals == {(409, "insufficient_stock", "Keg"): attempts - servings}
+    assert {order["id"] for order in rush.queue} == {order["id"] for order in rush.winners}
+    assert len(rush.queue) == servings
+    assert sorted(order["number"] for order in rush.queue) == list(range(1, servings + 1))
+    base = servings * SERVING_ML * 1000
+    held = {name: quantity["base"] for name, quantity in rush.stock.items()}
+    assert (held["on_hand"], held["reserved"], held["available"]) == (base, base, 0)
+
+
+def _order(client: Client, bar_id: str, body: Json, key: str, url: str) -> Answer:
+    for _ in range(REPEATS_MAX):
+        answer = client.place_order(bar_id, body, key=key, base_url=url)
+        if answer.status != 503:
+            return answer
+        pause(REPEAT_AFTER_S)
+    raise AssertionError(f"no definite answer after {REPEATS_MAX} tries")
+
+
+def _names_short(answer: Answer) -> str:
+    return ", ".join(short["name"] for short in answer.body.get("shortages", ()))

@@ -1,0 +1,1 @@
+"""The servers that a node talks to: backup stores, reverse proxies and webhook receivers."""
