@@ -1,13 +1,13 @@
 """No test of the quick or integration tier has a timeout that a slow machine could reach."""
 
 import re
-import tomllib
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
 from bitebyte_e2e.project_files import project_files
+from bitebyte_tiers.declaration import Tiers, load
 
 ROOT = Path(__file__).resolve().parents[2]
 HARNESS = ("e2e/bitebyte_e2e/", "e2e/tools/bitebyte_releases/")
@@ -40,18 +40,16 @@ def own_timeouts(source: str) -> Iterator[str]:
                 yield found[0]
 
 
-def is_checked(name: str, tiers: dict[str, str]) -> bool:
+def is_checked(name: str, tiers: Tiers) -> bool:
     """Whether the quick or integration tier runs code from this Python file."""
     if name.startswith(UNTIMED) or Path(name).name.startswith(("measure_", "test_deadlines")):
         return False
-    owner = next((tiers[str(p)] for p in (name, *Path(name).parents) if str(p) in tiers), "full")
-    singles = (tier for entry, tier in tiers.items() if entry.startswith(f"{name}::"))
-    return name.startswith(HARNESS) or {owner, *singles} != {"full"}
+    parts = (tiers.parts[part] for part in tiers.parts_of(Path(name)))
+    return name.startswith(HARNESS) or any(part.tier != "full" for part in parts)
 
 
 def test_every_wait_uses_the_shared_deadline() -> None:
-    parts = tomllib.loads((ROOT / "e2e" / "tiers.toml").read_text())["part"]
-    tiers = {entry: part["tier"] for part in parts for entry in part.get("tests", ())}
+    tiers = load(ROOT)
     found: list[str] = []
     for path in project_files(ROOT):
         if path.suffix == ".py" and is_checked(path.as_posix(), tiers):

@@ -14,6 +14,9 @@ from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.files import REPOSITORY
 from bitebyte_monitoring.rules import STANDARD_SEVERITIES, Alert, Severity, team
 
+pytestmark = pytest.mark.part("components")
+
+
 CONFIGURATION = REPOSITORY / "dashboards" / "alertmanager.yaml"
 RECEIVER = {Severity.PAGE: "pager", Severity.TICKET: "tickets", Severity.INFO: "bar"}
 ONE_OF_EACH = {alert.severity: alert for alert in ALERTS}

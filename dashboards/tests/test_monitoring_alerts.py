@@ -12,6 +12,9 @@ from bitebyte_monitoring.alerts import ALERTS
 from bitebyte_monitoring.files import REPOSITORY, generated_files
 from bitebyte_monitoring.rules import Alert, Severity
 
+pytestmark = pytest.mark.part("components")
+
+
 RULES = REPOSITORY / "dashboards" / "rules.yaml"
 
 

@@ -10,10 +10,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path
 
+import pytest
 from rehearsal import gone, level, promtool
 
 from bitebyte_monitoring.boards import BOARDS, database, operator, orders, overview, raft
 from bitebyte_monitoring.panels import Panel
+
+pytestmark = pytest.mark.part("components")
+
 
 MINUTES = 70
 """When somebody looks."""

@@ -20,6 +20,9 @@ from series_sources import AFTER_RESTART, SET_TO_START_TIME, SOURCES, TARGET, So
 from bitebyte_monitoring.alerts import ALERTS, GROUPS
 from bitebyte_monitoring.rules import Recording
 
+pytestmark = pytest.mark.part("components")
+
+
 RESTART_MINUTES = 2
 OUTAGE_MINUTES = 20
 """Longer than an alert remembers a series that has vanished."""

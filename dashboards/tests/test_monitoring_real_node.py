@@ -27,6 +27,9 @@ from bitebyte_monitoring.alerts.inventory import INVENTORY_GROUP
 from bitebyte_monitoring.expressions import NODES
 from bitebyte_monitoring.rules import rules_document
 
+pytestmark = pytest.mark.part("apiserver-and-tooling", order=8)
+
+
 HASTENED_BY = 30
 """BackupLogBehind waits for 10 s, and remembers a series for 24 s."""
 OPTIONAL = {

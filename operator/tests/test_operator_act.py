@@ -33,6 +33,8 @@ from bitebyte_operator.model import (
 from bitebyte_operator.observe import DRIFT_CHECK_S
 from bitebyte_operator.resources import Manifest
 
+pytestmark = pytest.mark.part("components", order=2)
+
 
 async def refused_as_a_race(step: Awaitable[None]) -> str:
     with pytest.raises((KubeConflict, StepDropped)) as caught:

@@ -6,6 +6,9 @@ from decide_explore import explore
 from decide_scenarios import DEEP
 from decide_world import Scenario
 
+pytestmark = pytest.mark.part("search", order=1)
+
+
 WORLDS_MAX = 400_000
 """About as many as fit into the memory of a small machine."""
 

@@ -13,7 +13,10 @@ from decide_scenarios import SHALLOW
 from decide_sight import decision_in
 from decide_world import Scenario, Wish
 
+pytestmark = pytest.mark.part("components", order=1)
 
+
+@pytest.mark.part("product", cases=["replace the leader"], order=9)
 @pytest.mark.parametrize("scenario", SHALLOW, ids=lambda scenario: scenario.name)
 def test_all_is_well_in_every_world(scenario: Scenario) -> None:
     found = explore(scenario)

@@ -10,6 +10,9 @@ from decide_scenarios import SHALLOW
 from bitebyte_operator.decide import rules
 from bitebyte_simulation.mutation import mutated
 
+pytestmark = pytest.mark.part("mutation")
+
+
 SCENARIOS = {scenario.name: scenario for scenario in SHALLOW}
 
 NEEDED_IN = {

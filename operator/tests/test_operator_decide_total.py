@@ -5,6 +5,7 @@ several members, leaders that are none, claims of others, an operation of last y
 """
 
 import msgspec
+import pytest
 from decide_looks import (
     CLUSTER_ID,
     FRESH_ID,
@@ -51,6 +52,9 @@ from bitebyte_operator.model import (
     WithdrawLearner,
 )
 from bitebyte_operator.model.status import CONDITION_TYPES, DEGRADED, INITIALIZED, PROGRESSING
+
+pytestmark = pytest.mark.part("components", order=2)
+
 
 IDS = st.sampled_from([str(100 + n) for n in range(6)] + ["999"])
 ORDINALS = st.integers(0, 5)

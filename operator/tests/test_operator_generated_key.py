@@ -12,6 +12,9 @@ from bitebyte.service.kernel.encryption_keys import parse_keys
 from bitebyte_operator.generated_key import new_key_file
 from bitebyte_operator.model import ApplyObjects, ObjectRef
 
+pytestmark = pytest.mark.part("components")
+
+
 SECRET = ("Secret", "bars", "night-owl-encryption-key")
 KEPT = BAR | {"spec": BAR["spec"] | {"deletionPolicy": "Retain"}}
 

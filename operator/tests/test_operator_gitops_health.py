@@ -26,6 +26,9 @@ from bitebyte_operator.backups.schedules import plan
 from bitebyte_operator.model import Decision
 from bitebyte_operator.status import write_status
 
+pytestmark = pytest.mark.part("gitops-health")
+
+
 CHART = Path(__file__).resolve().parents[2] / "charts" / "bitebyte-operator"
 BAD_IMAGE = look(
     [*pods(2, new=False), pod(2, ready=False, waiting="ImagePullBackOff")],

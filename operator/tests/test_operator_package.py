@@ -8,8 +8,12 @@ import sys
 from pathlib import Path
 
 import kubernetes
+import pytest
 
 import bitebyte_operator
+
+pytestmark = pytest.mark.part("components", order=2)
+
 
 TESTS = Path(__file__).resolve().parent
 CALLS = """

@@ -29,6 +29,9 @@ from bitebyte_operator.model.cluster import CertificatesSpec
 from bitebyte_operator.rotation.rotator import ROTATE, ROTATED, Rotator
 from bitebyte_operator.rotation.steps import LoadedCertificates, blocking_pods
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 PODS = NAMING.pod_names[:3]
 MOUNTED = ("peer-tls", "admin-tls")
 YEAR = timedelta(days=365)

@@ -22,7 +22,7 @@ from api_scene import (
 from bitebyte.service.accounts.sessions import SESSION_LIFETIME_MS
 from bitebyte.service.kernel.clock import SystemClock
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 BARTENDER = {"role": "bartender"}
 
@@ -38,6 +38,7 @@ class Former:
     """An owner who is a bartender now."""
 
 
+@pytest.mark.part("product", order=5)
 def test_every_route_says_who_may_call_it() -> None:
     missing = sorted(OPERATIONS.keys() - MATRIX.keys() - ELSEWHERE.keys())
     assert not missing, (
@@ -173,6 +174,7 @@ async def test_a_thing_of_another_bar_does_not_exist_below_ones_own(
     assert told[0] == told[1]
 
 
+@pytest.mark.part("product", cases=["place_order"], order=5)
 @pytest.mark.parametrize(
     "name",
     # What takes a thing away comes last: the others need it.

@@ -30,7 +30,7 @@ from bitebyte.service.accounts.administrators import OPERATOR
 from bitebyte.service.bars import quotas
 from bitebyte.service.kernel.clock import SystemClock
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 # What takes something away comes last, and the end of the session after that.
 ROUTES = sorted(

@@ -64,6 +64,8 @@ async def names(scene: BarScene, member: OpenMember) -> dict[str, str]:
     }
 
 
+@pytest.mark.part("components")
+@pytest.mark.part("product", cases=["order"], order=6)
 @pytest.mark.parametrize("name", ENDPOINTS)
 async def test_every_value_of_the_wrong_kind_is_refused_with_its_field(
     name: str, scene: BarScene, names: dict[str, str], member: OpenMember

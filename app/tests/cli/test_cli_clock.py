@@ -30,6 +30,9 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components")
+
+
 HOUR_MS = 3600 * 1000
 YEAR_MS = 365 * 24 * HOUR_MS
 

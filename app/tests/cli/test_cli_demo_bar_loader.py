@@ -27,6 +27,9 @@ from bitebyte.service.kernel.clock import SystemClock, time_text
 from bitebyte_e2e.nodes.node_deaths import WatchedProcess
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 STOCK = parse_stock(stock_csv())
 
 

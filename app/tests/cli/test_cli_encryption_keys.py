@@ -14,6 +14,9 @@ from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, for
 from bitebyte_e2e.manual.runbook_shell import of_page
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 
+pytestmark = pytest.mark.part("components")
+
+
 ADD = "bitebyte sealing add-key sealing-keys"
 USE = "bitebyte sealing use-key sealing-keys"
 KEY = SealingKey(b"k" * 32)

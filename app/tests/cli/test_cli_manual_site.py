@@ -10,6 +10,9 @@ import pytest
 
 from bitebyte_e2e.manual.runbook_shell import of_page
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 ROOT = Path(__file__).parents[3]
 
 

@@ -9,7 +9,7 @@ from member_waiting import until
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 
 @pytest.fixture(scope="module")

@@ -24,6 +24,9 @@ from bitebyte.home.folder import (
 )
 from bitebyte_e2e.ports import free_ports
 
+pytestmark = pytest.mark.part("components")
+
+
 OWN = {"cluster_id": "7", "id": "11"}
 CODE = "1BAJ-Y2GV-MWRY-NC5E-MBBQ-KMXK-HHAZ-WS90"
 

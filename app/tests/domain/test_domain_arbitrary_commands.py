@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import Any, Literal, get_args, get_type_hints
 
 import msgspec
+import pytest
 from bar_scene import BarScene, takes
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -16,6 +17,9 @@ from bitebyte.domain.kernel.optional_fields import field_level
 from bitebyte.domain.kernel.roster import LEVEL_NEWEST, Cluster
 from bitebyte.domain.menu.import_commands import CreateMenuImport
 from bitebyte.domain.menu.menu_import import ImportIngredient, ImportProduct, ImportRecipeLine
+
+pytestmark = pytest.mark.part("components")
+
 
 words = st.sampled_from(
     ["", "Gin", "gin ", "ml", "ounces", "g", "ul", "mg", "exact", "ample", "roughly", "active",

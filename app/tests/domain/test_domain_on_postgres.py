@@ -26,6 +26,8 @@ from bitebyte.repository.database import Database
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.types import AppliedEntry, FlushBatch, Identity
 
+pytestmark = pytest.mark.part("components")
+
 
 class StoredState:
     """A state that remembers nothing: each command loads what it needs, and what it changed is

@@ -184,6 +184,7 @@ async def store(connection: asyncpg.Connection, applied: Applied[Any]) -> None:
         await connection.execute("ROLLBACK")
 
 
+@pytest.mark.part("components")
 async def test_whatever_any_command_does_near_the_limits_can_be_stored(
     postgres_server: EmbeddedPostgres, schema: asyncpg.Connection
 ) -> None:

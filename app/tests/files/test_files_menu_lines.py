@@ -5,6 +5,7 @@ import io
 import json
 from typing import Any
 
+import pytest
 from bar_scene import BarScene, contents, take_over
 from hypothesis import given, settings
 from hypothesis import strategies as st
@@ -20,6 +21,9 @@ from bitebyte.files.menus.menu_builder import ParsedMenu
 from bitebyte.files.menus.recipe_lines import LineReading, ReadOptions
 from bitebyte.files.menus.table_menu import parse_csv, to_csv
 from bitebyte.files.tables.columns import COLUMNS
+
+pytestmark = pytest.mark.part("components")
+
 
 HEADER = ",".join(COLUMNS) + "\n"
 

@@ -418,6 +418,7 @@ def as_seen(scene: BarScene) -> list[tuple[str, list[Any]]]:
     ]
 
 
+@pytest.mark.part("components")
 @settings(max_examples=60, deadline=None)
 @given(menus)
 def test_what_is_exported_reads_back_as_the_same_menu(menu: Any) -> None:

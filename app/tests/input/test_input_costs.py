@@ -22,6 +22,9 @@ from bitebyte.domain.kernel.limits import MENU_FILE_ROWS_MAX
 from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
 from bitebyte.service.kernel.errors import Denied
 
+pytestmark = pytest.mark.part("components")
+
+
 MIB = 2**20
 MARKS = "\u0301\u0316"
 """Two accents in the wrong order."""

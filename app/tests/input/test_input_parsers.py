@@ -26,6 +26,7 @@ def test_the_samples_are_good_input(name: str) -> None:
         assert not getattr(PARSERS[name].read(sample), "errors", ())
 
 
+@pytest.mark.part("components")
 @pytest.mark.parametrize("name", PARSERS)
 @pytest.mark.parametrize("seed", SEEDS)
 def test_damaged_input_is_read_or_refused(name: str, seed: int) -> None:

@@ -18,7 +18,7 @@ from bitebyte.kubernetes.endpoint_slice import (
 from bitebyte.kubernetes.leader_endpoint import LeaderEndpoint, keeping
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 NAME = SliceName("bar", "night-owl-leader")
 LOOK_S = 0.05

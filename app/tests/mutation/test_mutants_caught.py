@@ -4,6 +4,9 @@ import pytest
 
 from bitebyte_simulation.mutant_search import search_all, table
 
+pytestmark = pytest.mark.part("mutation")
+
+
 MUTANTS_MIN = 30
 
 

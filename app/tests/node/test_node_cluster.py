@@ -16,6 +16,9 @@ from bitebyte.node.types import NoLeader, OutcomeUnknown
 from bitebyte.repository.errors import DatabaseInUse, EmbeddedPostgresError, ForeignDatabase
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components", order=1)
+
+
 EXPIRING_S = 0.5
 """The timeout of a call that cannot succeed. The test waits for it to expire."""
 

@@ -20,6 +20,8 @@ from bitebyte.service.kernel.reads import Consistency, Reader, ReadIntent
 from bitebyte_e2e.waiting import DEADLINE_S
 from bitebyte_simulation.loop import Scheduler, SimulatedLoop
 
+pytestmark = pytest.mark.part("components")
+
 
 class Evening:
     def __init__(self) -> None:

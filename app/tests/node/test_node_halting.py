@@ -26,6 +26,9 @@ from bitebyte.node.types import Halted, MembershipRefused
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 POISON = "poison"
 
 NewOrder = Callable[[], PlaceOrder]

@@ -3,6 +3,7 @@
 import asyncio
 from pathlib import Path
 
+import pytest
 from member_waiting import until
 from node_cluster import Cluster, run_cluster
 from node_commands import register
@@ -10,6 +11,8 @@ from node_commands import register
 from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.leader_tasks import poll_while_leader
 from bitebyte_e2e.waiting import DEADLINE_S
+
+pytestmark = pytest.mark.part("components")
 
 
 def test_at_its_first_look_its_database_has_all_that_was_confirmed(tmp_path: Path) -> None:

@@ -18,6 +18,9 @@ from bitebyte.repository.errors import ForeignDatabase
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 ELECTIONS_S = 3.0
 """Two at least, at the default timeouts."""
 

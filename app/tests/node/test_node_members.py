@@ -13,6 +13,8 @@ from bitebyte.node.types import MembershipRefused
 from bitebyte.transport.frames import StatusReport
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components", order=1)
+
 
 async def join(cluster: Cluster, number: int, **wishes: object) -> Node:
     """Starts an empty member and has the cluster add it."""

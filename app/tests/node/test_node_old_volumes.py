@@ -3,6 +3,7 @@
 import shutil
 from pathlib import Path
 
+import pytest
 import uvloop
 from member_waiting import until
 from node_cluster import Cluster, run_cluster
@@ -11,6 +12,8 @@ from node_commands import register
 from bitebyte.domain.kernel.entity import Key
 from bitebyte.transport.frames import StatusReport
 from bitebyte_e2e.waiting import DEADLINE_S
+
+pytestmark = pytest.mark.part("components", order=2)
 
 
 async def copy_volume(cluster: Cluster, number: int) -> None:

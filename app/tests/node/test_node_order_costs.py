@@ -23,6 +23,9 @@ from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components")
+
+
 COSTS = {
     1: {"statements": 2, "rows": 4, "messages": 2, "entry bytes": 800},
     32: {"statements": 2, "rows": 66, "messages": 2, "entry bytes": 25_600},

@@ -5,6 +5,7 @@ from collections import Counter
 from pathlib import Path
 
 import msgspec
+import pytest
 import uvloop
 from member_waiting import until
 from node_client import Client
@@ -15,6 +16,8 @@ from webhook_receiver import FAST, receiving
 from bitebyte.domain.notifications.destinations import Recipient
 from bitebyte.domain.notifications.push_sender import PUSH_SENDER_KEY, PushSender
 from bitebyte.service.accounts.administrators import OPERATOR
+
+pytestmark = pytest.mark.part("components", order=2)
 
 
 def test_a_new_leader_sends_what_is_left_and_only_that(tmp_path: Path) -> None:

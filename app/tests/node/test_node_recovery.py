@@ -16,6 +16,8 @@ from bitebyte.domain.kernel.entity import Key
 from bitebyte.repository.errors import ForeignDatabase
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components", order=2)
+
 
 async def recover(data_dir: Path, *arguments: str) -> Any:
     """What the command says of, or does with, the database of a stopped member."""

@@ -35,6 +35,7 @@ def test_few_new_keys_are_taken_for_used_ones() -> None:
     assert wrong < 10
 
 
+@pytest.mark.part("components")
 def test_few_new_keys_are_taken_for_used_ones_after_millions() -> None:
     seen_keys = SeenKeys()
     for number in range(2 * FILTER_KEYS_MAX):

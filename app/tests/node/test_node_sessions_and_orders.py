@@ -8,6 +8,8 @@ from node_client import PASSWORD, Client
 from node_cluster import Cluster, run_cluster
 from pyotp.totp import TOTP
 
+pytestmark = pytest.mark.part("components", order=2)
+
 
 async def _sessions_end_everywhere(client: Client) -> None:
     email, here = await client.register(0, "ada", "customer")

@@ -12,6 +12,9 @@ from bitebyte.domain.kernel.roster import LEVEL_NEWEST
 from bitebyte.node.types import EventsExpired, NodeOptions, NotYetSupported
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 SHORT_LOG = NodeOptions(kept_entries_max=20)
 
 

@@ -54,6 +54,7 @@ async def test_a_failure_ends_a_start_that_still_waits_and_later_leaves_all_keys
     assert seen_keys.may_hold(NEW)
 
 
+@pytest.mark.part("components")
 def test_a_member_that_is_still_reading_knows_a_repeat_takes_a_snapshot_and_stops(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

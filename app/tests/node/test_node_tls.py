@@ -2,6 +2,7 @@
 
 from pathlib import Path
 
+import pytest
 from member_waiting import until
 from node_cluster import Cluster, run_cluster
 from node_commands import register
@@ -10,6 +11,8 @@ from peer_certificates import Authority
 from bitebyte.node.node import Node
 from bitebyte.transport import PeerTls
 from bitebyte_e2e.waiting import DEADLINE_S
+
+pytestmark = pytest.mark.part("components", order=2)
 
 
 def tls_options(files: PeerTls) -> dict[str, object]:

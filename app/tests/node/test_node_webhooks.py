@@ -4,6 +4,7 @@ import asyncio
 from pathlib import Path
 
 import msgspec
+import pytest
 import uvloop
 from member_waiting import until
 from node_client import Client
@@ -11,6 +12,9 @@ from node_cluster import Cluster
 from webhook_receiver import FAST, receiving
 
 from bitebyte_e2e.waiting import DEADLINE_S
+
+pytestmark = pytest.mark.part("components")
+
 
 ORDERS_EACH = 10
 

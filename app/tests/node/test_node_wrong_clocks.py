@@ -17,6 +17,9 @@ from bitebyte.service.kernel.backend import Backend
 from bitebyte.service.kernel.clock import SystemClock
 from bitebyte.service.kernel.ids import Uuid7Source
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 NOW_MS = 1_800_000_000_000
 DAY_MS = 25 * 3600 * 1000
 """More than a key is kept."""

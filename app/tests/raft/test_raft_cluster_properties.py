@@ -21,11 +21,13 @@ def run(seed: int, size: int) -> SeededCluster:
     return cluster
 
 
+@pytest.mark.part("components", order=1)
 @pytest.mark.parametrize("seed", range(8, 80))
 def test_three_members_stay_safe_and_recover(seed: int) -> None:
     run(seed, size=3)
 
 
+@pytest.mark.part("components", order=1)
 @pytest.mark.parametrize("seed", range(1000, 1020))
 def test_five_members_stay_safe_and_recover(seed: int) -> None:
     run(seed, size=5)

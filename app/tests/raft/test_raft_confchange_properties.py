@@ -28,6 +28,9 @@ from bitebyte.raft.confchange import (
 from bitebyte.raft.errors import ConfChangeUnreadable
 from bitebyte.raft.quorum import Quorum
 
+pytestmark = pytest.mark.part("components")
+
+
 MEMBERS = range(1, 7)
 repeatably = settings(max_examples=100, deadline=None, derandomize=True)
 

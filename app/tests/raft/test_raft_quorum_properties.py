@@ -2,11 +2,15 @@
 
 from itertools import combinations
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from bitebyte.raft import ConfState
 from bitebyte.raft.quorum import Quorum, VoteResult
+
+pytestmark = pytest.mark.part("components")
+
 
 MEMBERS = range(1, 8)
 member_sets = st.sets(st.sampled_from(MEMBERS), max_size=5).map(lambda ids: tuple(sorted(ids)))

@@ -16,6 +16,8 @@ from bitebyte.repository.postgres.quarantine import run_script
 from bitebyte_e2e.faults.disk_faults import file_of, rot, sql
 from bitebyte_e2e.nodes.database_template import make_data_dir
 
+pytestmark = pytest.mark.part("components")
+
 
 @pytest.fixture
 def pg_data(tmp_path: Path) -> Path:

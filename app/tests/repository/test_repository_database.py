@@ -33,7 +33,7 @@ from bitebyte.repository.write_guard import WriteGuard
 from bitebyte_e2e.manual.runbook_shell import of_message
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 WRITER = Path(__file__).with_name("log_writer_process.py")
 

@@ -24,7 +24,7 @@ from bitebyte.repository.postgres.settings import build_postgresql_conf
 from bitebyte_e2e.manual.runbook_shell import of_message
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 OWNER = Path(__file__).with_name("server_owner_process.py")
 

@@ -37,6 +37,7 @@ def test_changes_of_members_and_large_entries_have_rows_of_their_own() -> None:
     assert [row[-1] for row in rows] == [128, 72, *[1] * 40, 20, 20]
 
 
+@pytest.mark.part("components")
 @pytest.mark.parametrize("seed", range(4))
 async def test_the_log_is_a_list_wherever_it_is_cut_or_read(
     database: Database, postgres_dsn: str, seed: int

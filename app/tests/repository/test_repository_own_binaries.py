@@ -12,6 +12,8 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.postgres.launch import find_bin_dir
 from bitebyte.repository.postgres.own_binaries import BIN_DIR_VARIABLE, PROGRAMS
 
+pytestmark = pytest.mark.part("components")
+
 
 @pytest.fixture
 def bin_dir(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:

@@ -31,7 +31,7 @@ from bitebyte.repository.maintenance.recovery import inspect, recover
 from bitebyte.repository.migrations import load_migrations, migrate
 from bitebyte.repository.snapshot.stage import STAGING_SCHEMA
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 CHANGE = ConfChange((SingleChange(ChangeKind.ADD_VOTER, 14),), context=b"of its proposer")
 PENDING = (

@@ -19,7 +19,7 @@ from bitebyte.repository.errors import WriteFailed
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.repository.types import AppliedEntry, FlushBatch
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("fault-injection"), pytest.mark.anyio]
 
 OLD_HARD_STATE = HardState(2, 13, 2)
 NEW_HARD_STATE = HardState(5, 12, SNAPSHOT_INDEX)

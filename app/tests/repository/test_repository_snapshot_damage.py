@@ -22,7 +22,7 @@ from bitebyte.repository.snapshot.format import (
 from bitebyte.repository.snapshot.stage import PostgresSnapshotStage
 from bitebyte.repository.types import SnapshotMeta
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 Pieces = list[bytes]
 

@@ -40,7 +40,7 @@ from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import AppliedEntry, FlushBatch
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 HARD_STATE = HardState(5, 12, SNAPSHOT_INDEX)
 

@@ -19,7 +19,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.telemetry.logs import TEXT_CHARACTERS_MAX
 from bitebyte_e2e.manual.runbook_shell import of_message
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 
 @pytest.fixture

@@ -16,7 +16,7 @@ from bitebyte.repository.database import Database
 from bitebyte.repository.tables import TABLES
 from bitebyte.repository.types import AppliedEntry, FlushBatch
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 
 async def digests_of(database: Database) -> Mapping[str, bytes]:

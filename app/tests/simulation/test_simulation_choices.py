@@ -6,6 +6,9 @@ from bitebyte.domain.orders import line_pricing
 from bitebyte_simulation.plan_generation import RunOptions, expand
 from bitebyte_simulation.run import run_plan
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 PLANS = [expand(seed, RunOptions(has_choices=True)) for seed in range(6)]
 
 

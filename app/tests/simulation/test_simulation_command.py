@@ -13,6 +13,8 @@ from bitebyte_simulation.run import run_plan
 from bitebyte_simulation.scenario_file import read_scenario
 from bitebyte_simulation.trace import decode_transitions
 
+pytestmark = pytest.mark.part("components", order=2)
+
 
 def test_seeds_without_findings_end_well(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["--seeds", "2", "--first", "5"]) == 0

@@ -8,6 +8,9 @@ import pytest
 
 from bitebyte_simulation.__main__ import main
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 PAGE = (Path(__file__).parents[3] / "docs" / "internals" / "raft.md").read_text("utf-8")
 SECTION = PAGE.split("## The simulator's worlds")[1].split("\n## ")[0]
 

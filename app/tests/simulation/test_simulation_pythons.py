@@ -8,6 +8,9 @@ from shutil import which
 
 import pytest
 
+pytestmark = pytest.mark.part("search", order=2)
+
+
 ROOT = Path(__file__).resolve().parents[3]
 UV = Path(sys.executable).parent / "uv"
 NEEDED = ("cryptography", "msgspec", "prometheus-client", "structlog")

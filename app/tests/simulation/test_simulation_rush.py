@@ -9,6 +9,8 @@ from bitebyte_simulation.buggify import IS_RUSH
 from bitebyte_simulation.plan_generation import RunOptions, expand
 from bitebyte_simulation.run import run_plan
 
+pytestmark = pytest.mark.part("components", order=2)
+
 
 def test_a_rush_breaks_no_invariant_and_stops_no_progress(monkeypatch: pytest.MonkeyPatch) -> None:
     held, sizes, holds_back, propose_orders = [], [], Batcher.holds_back, Node.propose_orders

@@ -27,6 +27,7 @@ unmodified_run = functools.cache(run_seed)
 Plant = Callable[[pytest.MonkeyPatch], None]
 
 
+@pytest.mark.part("components", order=2)
 def test_the_same_seed_is_the_same_run_whatever_the_hash_seed() -> None:
     outputs = {
         subprocess.run(
@@ -41,6 +42,7 @@ def test_the_same_seed_is_the_same_run_whatever_the_hash_seed() -> None:
     assert outputs == {f"{[unmodified_run(seed).digest for seed in DETERMINISM_SEEDS]}\n"}
 
 
+@pytest.mark.part("components")
 def test_a_seed_is_a_real_run() -> None:
     outcomes = [unmodified_run(seed) for seed in range(10)]
     assert [outcome.violation for outcome in outcomes] == [None] * 10

@@ -13,6 +13,9 @@ from bitebyte_simulation.scenario_file import read_scenario
 from bitebyte_simulation.trace import Committed, Compacted, Stopped
 from bitebyte_simulation.trace_text import TraceText
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 _PRINT_DIGESTS = """
 from bitebyte_simulation.plan_generation import RunOptions
 from bitebyte_simulation.run import run_seed
@@ -27,6 +30,7 @@ at 2 client 0 order member=1
 """
 
 
+@pytest.mark.part("search", cases=["long"], order=4)
 @pytest.mark.parametrize("seeds", [range(15), range(15, 60)], ids=["short", "long"])
 def test_no_invariant_breaks_among_cores_and_few_nodes(seeds: range) -> None:
     outcomes = [run_seed(seed, RunOptions(world="mixed")) for seed in seeds]

@@ -39,6 +39,9 @@ from bitebyte_simulation.trace import (
 )
 from bitebyte_simulation.validation import BEGINNING
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 EARLY_CAMPAIGN_SEED = 39
 """A member campaigns as soon as a change of membership is applied."""
 VOTERS = ConfState((1, 2, 3))
@@ -67,6 +70,7 @@ def transitions() -> list[Transition]:
     return seeded_run(3)
 
 
+@pytest.mark.part("search", cases=["long"], order=3)
 @pytest.mark.parametrize(
     "seeds", [(*range(5), EARLY_CAMPAIGN_SEED), range(5, 29)], ids=["short", "long"]
 )

@@ -7,6 +7,9 @@ from bitebyte.domain.orders.amendments import Amendment
 from bitebyte_simulation.plan_generation import RunOptions
 from bitebyte_simulation.run import run_seed
 
+pytestmark = pytest.mark.part("components", order=2)
+
+
 WITH_TABS = RunOptions(has_tabs=True, voter_count=3, operation_count=120)
 
 

@@ -11,6 +11,9 @@ from bitebyte.telemetry.tracing import Span, SpanContext
 from bitebyte_e2e.monitoring.otlp_receiver import receiving
 from bitebyte_e2e.waiting import DEADLINE_S, NEVER_S, wait_until
 
+pytestmark = pytest.mark.part("components")
+
+
 RESOURCE = {"service.name": "bitebyte", "service.instance.id": "node-1"}
 
 

@@ -18,6 +18,9 @@ from bitebyte.telemetry.tracing import Sampler, Span, Tracer
 from bitebyte_e2e.monitoring.otlp_receiver import Receiver, receiving
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("components")
+
+
 NODE = {
     "name": "node-1",
     "cluster_id": 5,

@@ -4,7 +4,11 @@ import os
 import re
 import subprocess
 
+import pytest
+
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
+
+pytestmark = pytest.mark.part("search", order=6)
 
 
 def test_the_command_for_more_seeds_runs_one_of_the_last() -> None:

@@ -5,6 +5,7 @@ import os
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
 from bench import cluster_setup, cpu
 from bench.load import Target, allow_many_connections
 from bench.overload import crowd
@@ -12,6 +13,8 @@ from bench.overload_clients import RETRY_AFTER_S
 from bench.overload_cluster import filled_cluster
 
 from bitebyte_e2e.waiting import pause
+
+pytestmark = pytest.mark.part("load")
 
 
 def test_of_a_crowd_some_are_refused_and_all_who_were_confirmed_are_stored() -> None:

@@ -5,6 +5,9 @@ import pytest
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.orders.contended_stock import judge, rush
 
+pytestmark = pytest.mark.part("load")
+
+
 ATTEMPTS = 10_000
 SERVINGS = 100
 

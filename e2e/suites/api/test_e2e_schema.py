@@ -12,6 +12,9 @@ from bitebyte.api.openapi import openapi_document
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.nodes.cluster import Cluster
 
+pytestmark = pytest.mark.part("search", order=7)
+
+
 SCHEMATHESIS = Path(sys.executable).parent / "schemathesis"
 LEFT_OUT = "/events$|/live$|/sessions?$|/me/deletion$|/me/password$"
 """Streams, which never end, and what would sign the caller out."""

@@ -30,6 +30,9 @@ from bitebyte_operator.connection import ConnectionLoader, Login
 from bitebyte_operator.events import EventPoster
 from bitebyte_operator.kube import Kube
 
+pytestmark = pytest.mark.part("apiserver-and-tooling", order=2)
+
+
 OURS = "/apis/bitebyte.io/v1alpha1/namespaces/default"
 
 

@@ -6,6 +6,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 import httpx
+import pytest
 from test_apiserver_operator import CORE, change, create, delete, wait_until_ready
 from test_apiserver_remedies import typist
 
@@ -22,6 +23,9 @@ from bitebyte_e2e.orders import checks
 from bitebyte_e2e.orders.node_states import node_state
 from bitebyte_e2e.orders.workload import Workload
 from bitebyte_operator.certificates import make_authority, make_leaf
+
+pytestmark = pytest.mark.part("certificate-rotation")
+
 
 WAIT_S = 300.0
 

@@ -12,6 +12,9 @@ from bitebyte_e2e.apiserver.fake_kubelets import FakeKubelets
 from bitebyte_e2e.apiserver.operator_process import running_operator
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("apiserver-and-tooling", order=6)
+
+
 NAME = "mortal"
 IMAGE = "example.com/bitebyte-app:2"
 DEATHS_MIN = 3

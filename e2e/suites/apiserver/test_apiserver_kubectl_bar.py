@@ -32,6 +32,9 @@ from bitebyte_e2e.apiserver.operator_process import OperatorProcess, running_ope
 from bitebyte_e2e.k8s.recommended import WITH_THE_PLUGIN
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
+pytestmark = pytest.mark.part("apiserver-and-tooling", order=3)
+
+
 NAME = "typed"
 ALONE = "/apis/bitebyte.io/v1alpha1/namespaces/alone"
 MERGE = "application/merge-patch+json"

@@ -21,6 +21,9 @@ from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.panels import Panel
 from bitebyte_monitoring.rules import rules_document
 
+pytestmark = pytest.mark.part("apiserver-and-tooling", order=7)
+
+
 by_title = pytest.mark.parametrize("panel", OPERATOR.panels, ids=lambda panel: panel.title)
 
 

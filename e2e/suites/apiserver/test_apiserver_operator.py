@@ -13,6 +13,9 @@ from bitebyte_e2e.k8s.audit import AuditLog
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("apiserver-and-tooling", order=1)
+
+
 BARCLUSTERS = "/apis/bitebyte.io/v1alpha1/namespaces/default/barclusters"
 CORE = "/api/v1/namespaces/default"
 LEASE = "/apis/coordination.k8s.io/v1/namespaces/operators/leases/bitebyte-operator"
@@ -158,6 +161,7 @@ def test_a_changed_image_goes_round_and_a_bad_one_stops_at_the_first_pod(
         delete(api_server, "rolls")
 
 
+@pytest.mark.part("operator-restarts")
 def test_an_operator_that_is_killed_again_and_again_still_makes_one_cluster(
     api_server: ApiServer, operator_kubeconfig: Path, logs: Path
 ) -> None:

@@ -33,6 +33,9 @@ from bitebyte_operator.decide import remedies
 from bitebyte_operator.model import BarCluster
 from bitebyte_operator.parsing import read_cluster
 
+pytestmark = pytest.mark.part("apiserver-and-tooling", order=4)
+
+
 OWNER = "ann"
 TO_ADMIN = "rbac.authorization.k8s.io/aggregate-to-admin"
 RBAC = "/apis/rbac.authorization.k8s.io/v1"

@@ -24,7 +24,10 @@ from bitebyte_operator.decide import remedies
 from bitebyte_operator.model.admin_requests import FENCE
 from bitebyte_operator.model.quantities import GIB
 
-pytestmark = pytest.mark.usefixtures("operator_kubeconfig")
+pytestmark = [
+    pytest.mark.part("apiserver-and-tooling", order=5),
+    pytest.mark.usefixtures("operator_kubeconfig"),
+]
 
 NAME = "mended"
 MERGE = {"Content-Type": "application/merge-patch+json"}

@@ -18,6 +18,9 @@ from bitebyte_e2e.browser.site_steps import sign_in
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import DEADLINE_S
 
+pytestmark = pytest.mark.part("browser", order=2)
+
+
 NEW_PASSWORD = "juniper-and-lime-42"
 
 

@@ -4,6 +4,7 @@ import zipfile
 from contextlib import ExitStack, closing
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from bitebyte_e2e.api.bar import PASSWORD, open_bar
@@ -13,6 +14,9 @@ from bitebyte_e2e.browser.chromium import PHONE, Person
 from bitebyte_e2e.browser.site_steps import sign_in
 from bitebyte_e2e.browser.staff_steps import choose_action
 from bitebyte_e2e.nodes.cluster import Cluster
+
+pytestmark = pytest.mark.part("browser", order=4)
+
 
 SLUG = "cellar"
 

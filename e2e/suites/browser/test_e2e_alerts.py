@@ -5,6 +5,7 @@ import sys
 from contextlib import closing
 from pathlib import Path
 
+import pytest
 from playwright.sync_api import Browser, expect
 from smtp_server import SmtpServer, smtp_server
 
@@ -15,6 +16,8 @@ from bitebyte_e2e.browser.chromium import PHONE, Person
 from bitebyte_e2e.browser.site_steps import sign_in
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
+
+pytestmark = pytest.mark.part("browser", order=3)
 
 
 def sees(owner: Person, text: str, screenshot: str) -> None:

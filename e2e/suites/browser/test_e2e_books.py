@@ -64,6 +64,7 @@ def test_report_export_and_till_show_the_same_net_sales(evening: Evening) -> Non
     owner.shoot("books-activity")
 
 
+@pytest.mark.part("browser-variants", cases=["others"])
 @pytest.mark.parametrize("languages", [("de",), ("en", "es", "fr", "zh-CN")], ids=["de", "others"])
 def test_receipts_and_tickets_fit_the_paper_in_every_language(
     evening: Evening, languages: tuple[str, ...]

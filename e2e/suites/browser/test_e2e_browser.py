@@ -26,7 +26,7 @@ from bitebyte_e2e.browser.staff_steps import choose_action
 from bitebyte_e2e.browser.tab_steps import tap
 from bitebyte_e2e.nodes.cluster import Cluster
 
-pytestmark = pytest.mark.shared_cluster
+pytestmark = [pytest.mark.part("browser", order=8), pytest.mark.shared_cluster]
 
 
 @pytest.fixture(scope="module")
@@ -374,6 +374,7 @@ def merchant_pages(bar: Bar) -> dict[str, str]:
 PagesOf = Callable[[Bar], dict[str, str]]
 
 
+@pytest.mark.part("browser-variants", cases=["merchant"])
 @pytest.mark.parametrize(
     ("who", "pages"),
     [("nobody", public_pages), ("guest", guest_pages), ("merchant", merchant_pages)],

@@ -37,6 +37,9 @@ from bitebyte_e2e.nodes.home_network import (
 )
 from bitebyte_e2e.waiting import DEADLINE_S, wait_until
 
+pytestmark = pytest.mark.part("browser", order=1)
+
+
 OPEN: Final = "The bar is open"
 SLUG: Final = "night-owl"
 

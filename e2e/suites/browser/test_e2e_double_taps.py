@@ -59,6 +59,7 @@ window.fetch = (...request) => {
 };"""
 
 
+@pytest.mark.part("double-taps", cases=["mouse"])
 @pytest.mark.parametrize("pointer", SIZES)
 def test_a_double_tap_neither_settles_a_tab_nor_hides_the_change(
     pointer: Pointer, chromium: Browser, worker_cluster: Cluster, artifacts_dir: Path
@@ -136,6 +137,7 @@ def refuse_harmful_changes(route: Route) -> None:
         route.fulfill(status=409, json={"code": "conflict", "detail": "Refused by the test."})
 
 
+@pytest.mark.part("double-taps")
 @pytest.mark.parametrize("pointer", SIZES)
 @pytest.mark.parametrize(("who", "share"), WALKS.values(), ids=WALKS)
 def test_no_button_on_any_page_lets_a_second_tap_through(

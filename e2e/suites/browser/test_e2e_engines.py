@@ -14,7 +14,7 @@ from bitebyte_e2e.browser.chromium import DESKTOP, PHONE
 from bitebyte_e2e.browser.webdrivers import ENGINES, Device
 from bitebyte_e2e.nodes.cluster import Cluster
 
-pytestmark = pytest.mark.shared_cluster
+pytestmark = [pytest.mark.part("browser", order=10), pytest.mark.shared_cluster]
 
 TICKET = "//*[@data-testid='board-order']"
 

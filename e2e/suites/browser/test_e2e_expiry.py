@@ -5,6 +5,7 @@ from datetime import timedelta
 from pathlib import Path
 from typing import Final
 
+import pytest
 from playwright.sync_api import Browser, expect
 
 from bitebyte_e2e.api.bar import PASSWORD, IngredientPlan, ProductPlan
@@ -12,6 +13,9 @@ from bitebyte_e2e.browser.chromium import DESKTOP, PHONE, Person
 from bitebyte_e2e.browser.site_steps import open_session
 from bitebyte_soak.devices import new_key
 from bitebyte_soak.fast_cluster import fast_cluster
+
+pytestmark = pytest.mark.part("browser", order=6)
+
 
 ORDERS_COUNT: Final = 20
 GIN: Final = IngredientPlan("Gin", "ml", str(60 * ORDERS_COUNT), "1")

@@ -16,7 +16,7 @@ from bitebyte_e2e.browser.site_steps import add_to_order, open_session, sign_in,
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
-pytestmark = pytest.mark.shared_cluster
+pytestmark = [pytest.mark.part("browser", order=11), pytest.mark.shared_cluster]
 
 SLUG = "many-tongues"
 YELLOW = "#ffe600"

@@ -26,6 +26,9 @@ from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_e2e.ports import free_ports
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("browser", order=7)
+
+
 PAGE = REPOSITORY / "docs" / "installing" / "https.md"
 HOST = "bar.home"
 """For the browser this is a machine in the network. It is this one."""

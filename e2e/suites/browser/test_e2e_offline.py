@@ -16,7 +16,7 @@ from bitebyte_e2e.browser.site_steps import add_to_order, open_session, order_id
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
-pytestmark = pytest.mark.shared_cluster
+pytestmark = [pytest.mark.part("browser", order=13), pytest.mark.shared_cluster]
 
 SITE_IS_KEPT = """async () => {
   await navigator.serviceWorker.ready;

@@ -23,6 +23,9 @@ from bitebyte_e2e.browser.site_walk import COLOURS, PEOPLE, Walk, pages_of
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.servers.webhook_receiver import receiving
 
+pytestmark = pytest.mark.part("browser", order=5)
+
+
 MEASURED = ("en", "zh-CN")
 """Languages in which every rule is tried: the shortest words and the most are among them."""
 READ = ("de", "es", "fr", "en-XB")
@@ -63,6 +66,7 @@ def walk(
         yield Walk(person, pages_of(who, busy, site_dir), axe=axe)
 
 
+@pytest.mark.part("pages")
 @pytest.mark.parametrize("walk", PEOPLE, indirect=True)
 def test_every_page_is_for_everybody_in_every_language(walk: Walk) -> None:
     faults: list[str] = []
@@ -79,6 +83,7 @@ def test_every_page_is_for_everybody_in_every_language(walk: Walk) -> None:
     assert faults == [], "\n".join(faults)
 
 
+@pytest.mark.part("pages", cases=["all-owner"])
 @pytest.mark.parametrize("walk", ["owner"], indirect=True)
 @pytest.mark.parametrize(
     ("languages", "screens"),
@@ -125,6 +130,7 @@ def forced_colors(request: pytest.FixtureRequest) -> Literal["none", "active"]:
     return request.param
 
 
+@pytest.mark.part("browser-variants", cases=["our-colours-guest"])
 @pytest.mark.parametrize("walk", ["guest"], indirect=True)
 def test_a_drink_is_ordered_by_keyboard_with_the_focus_in_sight(
     walk: Walk, busy: BusyBar, forced_colors: Literal["none", "active"]
@@ -140,6 +146,7 @@ def test_a_drink_is_ordered_by_keyboard_with_the_focus_in_sight(
     expect_status(page, "placed")
 
 
+@pytest.mark.part("browser-variants", cases=["forced-colours-owner"])
 @pytest.mark.parametrize("walk", ["owner"], indirect=True)
 def test_a_bottle_is_counted_by_keyboard_with_the_focus_in_sight(
     walk: Walk, busy: BusyBar, forced_colors: Literal["none", "active"]

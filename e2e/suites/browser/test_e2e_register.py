@@ -21,7 +21,7 @@ from bitebyte_e2e.browser.tab_steps import (
 )
 from bitebyte_e2e.nodes.cluster import Cluster
 
-pytestmark = pytest.mark.shared_cluster
+pytestmark = [pytest.mark.part("browser", order=12), pytest.mark.shared_cluster]
 
 CONTROLS = "button:not([data-total]), nav a"
 """The board's all-day counts are one row that scrolls, or they would crowd out the orders."""
@@ -191,6 +191,7 @@ def test_a_bar_in_party_mode_has_no_money_pages(evening: Evening) -> None:
     expect_words(page.get_by_role("main"), "Everything here is free")
 
 
+@pytest.mark.part("register-rush")
 def test_a_rush_of_thirty_orders_adds_up(evening: Evening) -> None:
     owner = evening.device("owner", f"{evening.work}/register", TABLET, "light")
     page, sheet = owner.page, owner.page.get_by_role("dialog")

@@ -24,7 +24,7 @@ from bitebyte_e2e.browser.tab_steps import (
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
 
-pytestmark = pytest.mark.shared_cluster
+pytestmark = [pytest.mark.part("browser", order=9), pytest.mark.shared_cluster]
 
 TABS_ARE_KEPT = """async () => {
   const files = performance.getEntriesByType("resource").filter(({ name }) => /assets/.test(name));

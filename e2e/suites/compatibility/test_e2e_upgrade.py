@@ -15,6 +15,9 @@ from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_releases.programs import release_folders, release_id
 
+pytestmark = pytest.mark.part("other-upgrades")
+
+
 ORDERS_MIXED_S = 1.0
 """How long customers order at each mixture of versions, beside the time that starts take."""
 
@@ -36,6 +39,7 @@ def go_back(cluster: Cluster, name: str) -> None:
     member_commands.replace(cluster, name, joiner)
 
 
+@pytest.mark.part("cluster", cases=["oldest", "newest"], order=2)
 @pytest.mark.parametrize("release", release_folders(), ids=release_id)
 def test_a_release_is_upgraded_member_by_member_while_customers_order(
     release: Path, tmp_path: Path, seed: int, artifacts_dir: Path

@@ -70,6 +70,7 @@ def folder(request: pytest.FixtureRequest) -> Path:
     return request.param
 
 
+@pytest.mark.part("product", cases=["newest"], order=2)
 async def test_the_store_opens_whole_and_answers_the_same(
     server: EmbeddedPostgres, folder: Path, tmp_path: Path
 ) -> None:
@@ -140,6 +141,7 @@ async def test_retrying_an_order_that_the_rust_path_stored_returns_that_order(
             )
 
 
+@pytest.mark.part("product", cases=["newest"], order=2)
 async def test_each_command_computes_the_state_that_it_computed(
     server: EmbeddedPostgres, folder: Path, tmp_path: Path
 ) -> None:

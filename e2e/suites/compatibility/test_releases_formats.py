@@ -17,6 +17,9 @@ from bitebyte_releases.programs import RELEASES, REPOSITORY
 from bitebyte_releases.python_names import released_sources
 from bitebyte_releases.sample import read_sample, read_snapshot
 
+pytestmark = pytest.mark.part("product", order=4)
+
+
 APP = REPOSITORY / "app" / "bitebyte"
 REFUSING = re.compile(r"refuse|Refused|Refusal|FieldError|expect|_invalid\w*")
 

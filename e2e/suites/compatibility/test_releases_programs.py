@@ -11,6 +11,7 @@ from bitebyte_releases.programs import breaks, kept, release_folders, release_id
 current = functools.cache(today)
 
 
+@pytest.mark.part("product", cases=["newest"], order=3)
 @pytest.mark.parametrize("folder", release_folders(), ids=release_id)
 def test_a_program_written_against_a_release_misses_nothing(folder: Path) -> None:
     broken = uncorrected(int(folder.name), breaks(kept(folder), current()))

@@ -111,6 +111,7 @@ def test_a_volume_of_release_1_is_upgraded_whole(tmp_path: Path) -> None:
     assert "from PostgreSQL 17 to 18" in (tmp_path / "server.log").read_text()
 
 
+@pytest.mark.part("kubernetes-smoke", order=8)
 def test_a_volume_of_release_2_opens_unchanged_and_can_go_back(tmp_path: Path) -> None:
     run(
         *(sys.executable, "-m", "uv", "pip", "install", "--no-deps"),
@@ -124,6 +125,7 @@ def test_a_volume_of_release_2_opens_unchanged_and_can_go_back(tmp_path: Path) -
     assert report_after("", tmp_path, path=RELEASE_2_PATH) == written
 
 
+@pytest.mark.part("kubernetes-smoke", order=8)
 def test_the_image_lists_its_packages_and_has_their_licences() -> None:
     with mounted(IMAGE) as root:
         packages = read_image(root, REPOSITORY)

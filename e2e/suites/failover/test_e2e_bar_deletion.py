@@ -3,11 +3,15 @@
 import subprocess
 import sys
 
+import pytest
+
 from bitebyte_e2e.api.bar import PASSWORD, open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.browser.busy_bar import keep_tabs, promote
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("fault-injection")
 
 
 def test_the_next_leader_finishes_a_purge_and_all_members_hold_the_same(cluster: Cluster) -> None:

@@ -67,6 +67,7 @@ def judged_round(cluster: Cluster, slug: str, fault: Fault, chance: random.Rando
     return played
 
 
+@pytest.mark.part("product", order=1)
 @pytest.mark.timeout((2 + ROUNDS) * DEADLINE_S)
 def test_killing_the_leader_loses_doubles_and_oversells_nothing(
     cluster: Cluster, seed: int, artifacts_dir: Path

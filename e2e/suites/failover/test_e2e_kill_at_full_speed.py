@@ -18,6 +18,9 @@ from bitebyte_e2e.api.client import Client, Json
 from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.orders.database import read_rows
 
+pytestmark = pytest.mark.part("load")
+
+
 CONNECTIONS = 64
 ATTEMPTS = 6400
 SERVINGS = 6000

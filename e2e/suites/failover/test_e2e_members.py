@@ -20,6 +20,9 @@ from bitebyte_e2e.faults.member_rounds import (
 from bitebyte_e2e.faults.round_verdict import judged
 from bitebyte_e2e.nodes.cluster import Cluster, running_cluster
 
+pytestmark = pytest.mark.part("load")
+
+
 GAP_S_MAX = 10.0
 """Without an answer to an order: half a second where nothing else runs; the report has the figure.
 Nobody knows what else this machine does, so only what is far out of bounds fails."""

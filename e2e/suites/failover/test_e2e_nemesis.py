@@ -20,7 +20,7 @@ PAGE = REPOSITORY / "docs" / "internals" / "fault-injection.md"
 NEMESIS = (sys.executable, "-m", "bitebyte_nemesis")
 MAKE_FAILED = 2
 
-pytestmark = pytest.mark.timeout(900)
+pytestmark = [pytest.mark.part("fault-injection"), pytest.mark.timeout(900)]
 
 
 def make(command: str, *more: str) -> subprocess.CompletedProcess[str]:

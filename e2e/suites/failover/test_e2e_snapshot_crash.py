@@ -14,6 +14,9 @@ from bitebyte_e2e.nodes.node_process import NodeProcess
 from bitebyte_e2e.orders.database import staged_tables
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("fault-injection")
+
+
 PRODUCTS = 75
 """Their long descriptions make a snapshot of half a minute at the pace of the link. On a busy
 machine it takes eight seconds to see it under way and kill its sender."""

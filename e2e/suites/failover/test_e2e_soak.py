@@ -12,7 +12,7 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 PAGE = REPOSITORY / "docs" / "internals" / "soak.md"
 MAKE_FAILED = 2
 
-pytestmark = pytest.mark.timeout(3600)
+pytestmark = [pytest.mark.part("soak"), pytest.mark.timeout(3600)]
 
 
 def test_a_busy_bar_grows_only_what_is_expected() -> None:

@@ -15,6 +15,8 @@ from bitebyte_e2e.nodes.cluster import Cluster
 from bitebyte_e2e.orders.proxied_orders import order_in_rounds
 from bitebyte_e2e.servers.reverse_proxy import traefik
 
+pytestmark = pytest.mark.part("kubernetes-addons", order=1)
+
 
 @dataclass(frozen=True)
 class Scene:

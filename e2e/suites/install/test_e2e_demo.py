@@ -24,6 +24,9 @@ from bitebyte_e2e.ports import free_port_block
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_monitoring.alerts import ALERTS
 
+pytestmark = pytest.mark.part("cluster", order=4)
+
+
 REMOVED = "removed from the cluster"
 DEMO = REPOSITORY / "docs" / "installing" / "demo.md"
 API = REPOSITORY / "docs" / "reference" / "api.md"

@@ -16,6 +16,9 @@ from bitebyte_e2e.manual.runbook_shell import of_page, type_line
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.served_bar import ServedBar
 
+pytestmark = pytest.mark.part("cluster", order=5)
+
+
 README = REPOSITORY / "README.md"
 
 

@@ -25,6 +25,9 @@ from bitebyte_e2e.orders.node_states import node_state
 from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("home-network")
+
+
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 REPLACE = REPOSITORY / "docs" / "operating" / "replace-a-node.md"
 SCALING = REPOSITORY / "docs" / "operating" / "scaling.md"

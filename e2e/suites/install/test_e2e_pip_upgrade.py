@@ -20,6 +20,9 @@ from bitebyte_e2e.nodes.served_bar import ServedBar
 from bitebyte_e2e.project_files import project_files
 from bitebyte_e2e.scratch_git import commit_all, git
 
+pytestmark = pytest.mark.part("cluster", order=1)
+
+
 UPGRADES = REPOSITORY / "docs" / "operating" / "upgrades.md"
 RELEASING = REPOSITORY / "docs" / "internals" / "releasing.md"
 UV = Path(sys.executable).with_name("uv")

@@ -14,6 +14,9 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.home_network import NETWORK, HomeNetwork, Machine, running_home_network
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("home-network")
+
+
 AT_HOME = REPOSITORY / "docs" / "installing" / "at-home.md"
 
 SHARED = f"{NETWORK}.50"

@@ -19,7 +19,7 @@ from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_e2e.nodes.served_bar import ServedBar
 
-pytestmark = pytest.mark.timeout(900)
+pytestmark = [pytest.mark.part("version-ranges"), pytest.mark.timeout(900)]
 
 UV = Path(sys.executable).with_name("uv")
 EACH_END = pytest.mark.parametrize(

@@ -3,12 +3,16 @@
 import time
 from pathlib import Path
 
+import pytest
+
 from bitebyte_cluster.machines import container_pids
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-failover", order=8)
 
 
 def test_orders_survive_the_deletion_of_every_pod(night_owl: BarCluster, figures: Figures) -> None:

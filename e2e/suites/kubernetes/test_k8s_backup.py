@@ -5,6 +5,7 @@ import base64
 import time
 
 import pyotp
+import pytest
 
 from bitebyte_cluster.network import IPV4
 from bitebyte_e2e.api.bar import PASSWORD
@@ -20,6 +21,8 @@ from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.orders import checks
 from bitebyte_e2e.orders.node_states import node_state
 from bitebyte_e2e.servers.fake_s3 import running_fake_s3
+
+pytestmark = pytest.mark.part("kubernetes-storage", order=5)
 
 
 def test_a_lost_bar_comes_back_with_every_order(

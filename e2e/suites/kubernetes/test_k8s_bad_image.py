@@ -1,10 +1,15 @@
 """An image that does not exist stops the rollout at the first pod."""
 
+import pytest
+
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=11)
+
 
 BAD_IMAGE = "localhost/bitebyte-app:no-such-tag"
 

@@ -2,12 +2,16 @@
 
 import time
 
+import pytest
+
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_operator.rotation.rotator import ROTATE, ROTATED
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=1)
 
 
 def test_a_rotation_restarts_no_pod_and_fails_no_request(

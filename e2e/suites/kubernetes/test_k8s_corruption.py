@@ -14,6 +14,9 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 
+pytestmark = pytest.mark.part("kubernetes-storage", order=1)
+
+
 HEALED_S_MAX = 420.0
 """Until all pages are read again, and PostgreSQL's first start on a busy machine."""
 

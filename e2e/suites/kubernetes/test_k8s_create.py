@@ -19,10 +19,14 @@ from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("kubernetes-operations", order=16)
+
+
 ADMINISTRATOR = {"email": "ada@example.org", "password": PASSWORD}
 FORMATS = ("JPEG", "PNG", "WEBP")
 
 
+@pytest.mark.part("kubernetes-smoke", cases=["3-members"], order=1)
 @pytest.mark.parametrize("replicas", [1, 3, 5], ids=lambda n: f"{n}-members")
 def test_a_new_cluster_becomes_ready_and_says_so(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, replicas: int

@@ -10,6 +10,8 @@ from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("kubernetes-storage", order=7)
+
 
 @pytest.mark.parametrize("policy", ["Retain", "Delete"])
 def test_deleting_a_cluster_treats_the_data_as_told(
@@ -38,6 +40,7 @@ def test_deleting_a_cluster_treats_the_data_as_told(
     figures.record(f"deletion, {policy}", claims_kept=kept)
 
 
+@pytest.mark.part("kubernetes", order=2)
 def test_a_cluster_deleted_without_an_operator_goes_when_it_is_back(
     new_cluster: NewCluster, operator: OperatorInstall, figures: Figures
 ) -> None:

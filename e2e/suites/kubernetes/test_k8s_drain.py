@@ -2,12 +2,16 @@
 
 import time
 
+import pytest
+
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-failover", order=7)
 
 
 def test_draining_the_leaders_machine_fails_no_request(

@@ -37,6 +37,9 @@ from bitebyte_e2e.manual.walkthrough import blocks
 from bitebyte_e2e.orders.order_follower import OrderFollower
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("kubernetes-addons", order=3)
+
+
 HOSTS = {"gateway": "bar.example.com", "ingress": "order.example.com"}
 URLS = {route: f"https://{host}" for route, host in HOSTS.items()}
 ROLES = ("peer", "admin")

@@ -4,6 +4,8 @@ import re
 import sys
 from pathlib import Path
 
+import pytest
+
 from bitebyte_e2e.api.bar import open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -14,6 +16,9 @@ from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.parsing import read_cluster
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=9)
+
 
 PLANT = "ALTER TABLE ingredients ADD CONSTRAINT planted CHECK (name NOT LIKE 'Poison%')"
 

@@ -3,12 +3,17 @@
 import os
 import time
 
+import pytest
+
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time, percentile
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-failover", order=2)
+
 
 HAND_OVERS = int(os.environ.get("BITEBYTE_K8S_HAND_OVERS") or 9)
 GAP_S_MAX = 0.3

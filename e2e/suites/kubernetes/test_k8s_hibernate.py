@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
@@ -10,6 +12,8 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=14)
 
 
 def test_a_bar_wakes_with_every_order(

@@ -12,6 +12,9 @@ from bitebyte_e2e.k8s.session import INGRESS_HOST, Kubernetes
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
 
+pytestmark = pytest.mark.part("kubernetes-failover", order=1)
+
+
 WATCHED_S = float(os.environ.get("BITEBYTE_K8S_IDLE_S") or 45)
 """Three times the operator's longest pause between two looks."""
 WATCHES_MAX = 5

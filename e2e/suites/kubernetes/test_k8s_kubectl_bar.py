@@ -5,6 +5,8 @@ import sys
 import zipfile
 from pathlib import Path
 
+import pytest
+
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
@@ -14,6 +16,8 @@ from bitebyte_kubectl.advice import ADVICE
 from bitebyte_kubectl.cluster import parse_cluster_state
 from bitebyte_kubectl.explain import commands_of
 from bitebyte_kubectl.kubectl import Kubectl
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=3)
 
 
 def test_orders_of_the_plugin_are_carried_out_and_no_guests_order_is_lost(

@@ -2,6 +2,8 @@
 
 import time
 
+import pytest
+
 from bitebyte_cluster.network import CONTROL_PLANE
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -10,6 +12,8 @@ from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-failover", order=6)
 
 
 def test_a_leader_without_peers_gives_the_service_away(

@@ -2,11 +2,16 @@
 
 import time
 
+import pytest
+
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-failover", order=3)
+
 
 GAP_S_MAX = 0.3
 

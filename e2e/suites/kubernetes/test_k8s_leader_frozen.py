@@ -3,12 +3,16 @@
 import signal
 import time
 
+import pytest
+
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-failover", order=4)
 
 
 def test_a_leader_that_wakes_up_confirms_nothing_by_itself(

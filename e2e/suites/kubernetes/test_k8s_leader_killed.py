@@ -5,6 +5,8 @@ Kills: BITEBYTE_K8S_KILLS (default 5) for the timed test, which needs an idle ma
 
 import os
 
+import pytest
+
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time, percentile
@@ -13,10 +15,14 @@ from bitebyte_e2e.k8s.operator_install import OperatorInstall
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.steps import say, step
 
+pytestmark = pytest.mark.part("kubernetes-failover", order=5)
+
+
 KILLS = int(os.environ.get("BITEBYTE_K8S_KILLS") or 5)
 RECOVERY_P99_S_MAX = 2.0
 
 
+@pytest.mark.part("kubernetes-smoke", order=2)
 def test_customers_order_on_when_the_leader_is_killed_without_an_operator(
     night_owl: BarCluster, operator: OperatorInstall
 ) -> None:

@@ -3,12 +3,16 @@
 import time
 from pathlib import Path
 
+import pytest
+
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-smoke", order=3)
 
 
 def test_a_deleted_volume_heals_and_no_order_is_lost(

@@ -2,6 +2,8 @@
 
 from pathlib import Path
 
+import pytest
+
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -12,6 +14,9 @@ from bitebyte_e2e.k8s.operator_install import OperatorInstall
 from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, volume_names, wait_replaced
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-machine-loss", order=2)
+
 
 PATIENCE = {"machineAwaySeconds": 20}
 

@@ -2,11 +2,16 @@
 
 from pathlib import Path
 
+import pytest
+
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.namespace_user import NamespaceUser
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=6)
+
 
 HOST, PASSWORD = "smtp.example.com", "only-the-secret-has-this"
 

@@ -28,6 +28,9 @@ from bitebyte_e2e.k8s.session import REPOSITORY, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.manual.walkthrough import blocks
 
+pytestmark = pytest.mark.part("kubernetes-addons", order=2)
+
+
 COLLECTOR = f"http://collector.{MONITORING}:4318"
 WAIT_S = 180.0
 INGREDIENTS = (

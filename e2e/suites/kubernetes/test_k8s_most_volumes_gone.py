@@ -5,6 +5,8 @@ import json
 import re
 from pathlib import Path
 
+import pytest
+
 from bitebyte_e2e.api.bar import open_bar
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -15,6 +17,9 @@ from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator.decide import remedies
+
+pytestmark = pytest.mark.part("kubernetes-storage", order=4)
+
 
 NAMESPACE, NAME = "bar", "night-owl"
 INSTALL = (

@@ -1,5 +1,7 @@
 """Strangers reach the bar, and nothing else of it."""
 
+import pytest
+
 from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_cluster.machines import container_pids
 from bitebyte_cluster.services import INFRA_IMAGE
@@ -9,6 +11,9 @@ from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-smoke", order=4)
+
 
 STRANGER = {
     "apiVersion": "v1",

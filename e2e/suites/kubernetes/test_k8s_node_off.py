@@ -17,6 +17,9 @@ from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import ARTIFACTS, INGRESS_HOST, Kubernetes
 from bitebyte_e2e.k8s.steps import step
 
+pytestmark = pytest.mark.part("kubernetes-machine-loss", order=1)
+
+
 RECOVERY_TIMEOUT_MS = 60_000
 
 

@@ -24,6 +24,9 @@ from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
 
+pytestmark = pytest.mark.part("operator-killed")
+
+
 CRASH_POINTS = os.environ.get("BITEBYTE_K8S_CRASH_POINTS") or "1"
 WRITES_MAX = 60
 NEXT_IMAGE = "localhost/bitebyte-app:next"

@@ -1,9 +1,13 @@
 """A pod's number comes back, with the volume that it had: it is another member."""
 
+import pytest
+
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=8)
 
 
 def test_a_returning_ordinal_is_a_new_member(new_cluster: NewCluster, figures: Figures) -> None:

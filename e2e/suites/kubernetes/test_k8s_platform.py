@@ -4,6 +4,7 @@ import base64
 import ssl
 from pathlib import Path
 
+import pytest
 from test_k8s_backup import make, wait_complete
 
 from bitebyte_cluster import lifecycle
@@ -15,6 +16,9 @@ from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=10)
+
 
 HOST = IPV4.address_of("host")
 EMAIL = "ada@example.org"

@@ -3,6 +3,8 @@
 import json
 from ipaddress import ip_network
 
+import pytest
+
 from bitebyte_cluster.commands import ClusterError, run
 from bitebyte_e2e.k8s.api import Refused
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -10,6 +12,8 @@ from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.operator_install import NAMESPACE, OperatorInstall
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import say, step
+
+pytestmark = pytest.mark.part("kubernetes-smoke", order=5)
 
 
 def test_pods_are_restricted_and_their_rights_are_one_object(

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import httpx
+import pytest
 
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -13,6 +14,8 @@ from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, volume_n
 from bitebyte_e2e.k8s.session import INGRESS_HOST, Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-machine-loss", order=3)
 
 
 def test_the_bar_is_rebuilt_from_its_survivor_and_the_others_stay_out(
@@ -51,6 +54,7 @@ def test_the_bar_is_rebuilt_from_its_survivor_and_the_others_stay_out(
     guests.judge(pods=3)
 
 
+@pytest.mark.part("kubernetes-storage", order=6)
 def test_a_survivor_whose_peers_came_back_empty_is_enough(
     kubernetes: Kubernetes, new_cluster: NewCluster, figures: Figures, tmp_path: Path
 ) -> None:

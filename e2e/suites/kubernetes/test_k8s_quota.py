@@ -1,7 +1,11 @@
 """The real StatefulSet controller and kubelet fail to start a cluster, and the status says why."""
 
+import pytest
+
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=17)
 
 
 def test_a_quota_and_then_a_wrong_image_are_named(

@@ -17,6 +17,9 @@ from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
 
+pytestmark = pytest.mark.part("kubernetes-operations", order=2)
+
+
 EDITS = int(os.environ.get("BITEBYTE_K8S_EDITS") or 15)
 _WATCH_S_MAX = 6.0
 

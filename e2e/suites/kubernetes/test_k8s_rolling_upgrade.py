@@ -2,6 +2,8 @@
 
 import time
 
+import pytest
+
 from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
@@ -11,6 +13,9 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import DEADLINE_S
+
+pytestmark = pytest.mark.part("kubernetes-smoke", order=7)
+
 
 NEXT_IMAGE = "localhost/bitebyte-app:next"
 

@@ -18,6 +18,9 @@ from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.servers.fake_s3 import running_fake_s3
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("kubernetes-operations", order=4)
+
+
 NEEDS_BACKUPS = "bitebyte backup list"
 OR_NO_MATCH = " || test $? = 1"
 
@@ -41,6 +44,7 @@ def check_diagnostic(on_call: OnCall, command: str, pod: str) -> None:
     assert re.search(pattern, on_call.type(command, POD=pod)), f"{command}: expected {pattern}"
 
 
+@pytest.mark.part("kubernetes-smoke", order=6)
 def test_every_diagnostic_command_prints_what_its_runbook_needs(
     night_owl: BarCluster, on_call: OnCall
 ) -> None:
@@ -75,6 +79,7 @@ def test_evidence_is_collected_and_the_database_is_maintained(
     assert "not_halted" in on_call.type(f"! {runbooks.VOID} 2>&1")
 
 
+@pytest.mark.part("kubernetes", order=1)
 def test_members_and_the_operator_are_repaired(
     night_owl: BarCluster, on_call: OnCall, operator: OperatorInstall
 ) -> None:

@@ -2,10 +2,15 @@
 
 import time
 
+import pytest
+
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=5)
+
 
 SIZES = (1, 3, 5, 3)
 """`test_k8s_scale_down_leader.py` covers the step from three members to one."""

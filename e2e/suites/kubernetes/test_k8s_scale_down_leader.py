@@ -2,6 +2,8 @@
 
 import time
 
+import pytest
+
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.figures import Figures, check_time
@@ -9,6 +11,9 @@ from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-failover", order=9)
+
 
 GAP_S_MAX = 1.0
 _KILLS_MAX = 30

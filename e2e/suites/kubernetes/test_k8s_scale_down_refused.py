@@ -2,11 +2,15 @@
 
 import signal
 
+import pytest
+
 from bitebyte_e2e.k8s import faults
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import say, step
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=7)
 
 
 def test_a_sick_voter_holds_a_scale_down_up(new_cluster: NewCluster, figures: Figures) -> None:

@@ -1,10 +1,14 @@
 """A scale-up is taken back before its members vote."""
 
+import pytest
+
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=15)
 
 
 def test_a_scale_up_can_be_taken_back(new_cluster: NewCluster, figures: Figures) -> None:

@@ -3,6 +3,8 @@
 import sys
 from pathlib import Path
 
+import pytest
+
 from bitebyte_e2e.api.client import Client
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
 from bitebyte_e2e.k8s.guests import Guests
@@ -11,6 +13,8 @@ from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.recommended import GIVE_SEALING_KEYS
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-storage", order=3)
 
 
 def test_a_table_keeps_its_code_when_it_is_sealed(

@@ -1,10 +1,15 @@
 """The first member's disk is empty when it starts again: it must not begin a second cluster."""
 
+import pytest
+
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.session import NewCluster
 from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.waiting import pause
+
+pytestmark = pytest.mark.part("kubernetes-storage", order=9)
+
 
 WATCHED_S = 30
 

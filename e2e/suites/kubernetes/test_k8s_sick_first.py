@@ -1,5 +1,7 @@
 """An upgrade begins with the pod that is broken anyhow."""
 
+import pytest
+
 from bitebyte_cluster import images
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import APP_IMAGE, BarCluster
@@ -8,6 +10,9 @@ from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.polling import poll_until
 from bitebyte_e2e.k8s.session import Kubernetes
 from bitebyte_e2e.k8s.steps import say, step
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=18)
+
 
 BAD_IMAGE = "localhost/bitebyte-app:no-such-tag"
 NEXT_IMAGE = "localhost/bitebyte-app:next"

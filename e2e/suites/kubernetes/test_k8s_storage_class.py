@@ -1,10 +1,14 @@
 """A bar's volumes cannot grow, so it moves to larger ones of another class while it is open."""
 
+import pytest
+
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.repairs import healing, member_ids, told_to_type, wait_replaced
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-storage", order=2)
 
 
 def test_one_member_after_the_other_moves_and_all_old_volumes_are_kept(

@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import httpx
+import pytest
 
 from bitebyte_cluster.commands import run
 from bitebyte_e2e.k8s.bar_cluster import BarCluster
@@ -13,6 +14,9 @@ from bitebyte_e2e.k8s.steps import step
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_operator.decide import remedies
 from bitebyte_operator.parsing import read_cluster
+
+pytestmark = pytest.mark.part("kubernetes-operations", order=13)
+
 
 STRANGER = "4711"
 ADD_STRANGER = f"""

@@ -4,12 +4,17 @@ import random
 import threading
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from bitebyte_e2e.k8s.figures import Figures
 from bitebyte_e2e.k8s.guests import Guests
 from bitebyte_e2e.k8s.operator_install import NAMESPACE, OperatorInstall
 from bitebyte_e2e.k8s.repairs import healing, member_ids, wait_replaced
 from bitebyte_e2e.k8s.session import Kubernetes, NewCluster
 from bitebyte_e2e.k8s.steps import step
+
+pytestmark = pytest.mark.part("kubernetes-machine-loss", order=4)
+
 
 LIFE_S = (2, 15)
 """From getting the Lease to being killed."""

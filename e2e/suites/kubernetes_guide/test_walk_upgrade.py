@@ -20,6 +20,9 @@ from bitebyte_e2e.k8s.steps import say, step
 from bitebyte_e2e.k8s.user_shell import UserShell
 from bitebyte_e2e.manual.walkthrough import REPOSITORY, commands
 
+pytestmark = pytest.mark.part("kubernetes-upgrade")
+
+
 UPGRADES = REPOSITORY / "docs" / "operating" / "upgrades.md"
 PRINT_PASSWORD = (
     "kubectl --namespace bar get secret night-owl-administrator"

@@ -22,6 +22,9 @@ from bitebyte_monitoring.faults import Fault
 from bitebyte_monitoring.panels import Panel, Query
 from bitebyte_monitoring.rules import Recording
 
+pytestmark = pytest.mark.part("cluster", order=3)
+
+
 ONLY_WHEN_TOLD = ("bitebyte member replace", "bitebyte recover")
 """Change who belongs to the bar: typed by `e2e/suites/monitoring/test_e2e_told_to_type.py`."""
 PAGES = sorted(RUNBOOKS.glob("*.md"))

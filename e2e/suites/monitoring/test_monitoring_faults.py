@@ -23,7 +23,7 @@ CALM_S = 2 * database_probe.INTERVAL_S + 1
 """PostgreSQL's counters are sampled less often than this Prometheus's rate window is long. Their
 rates are therefore a sawtooth, all of which the calm period must see."""
 
-pytestmark = pytest.mark.timeout(600)
+pytestmark = [pytest.mark.part("monitoring-faults"), pytest.mark.timeout(600)]
 """The first test also waits for the bar to open, each for the alerts of the one before to end."""
 
 

@@ -71,6 +71,7 @@ def test_what_is_restored_is_right(owner: Owner, lost: LostCluster) -> None:
     assert len(lost_orders(lost, state)) < len(lost.history.confirmed)
 
 
+@pytest.mark.part("load")
 def test_ten_seconds_are_lost_at_most(owner: Owner, lost: LostCluster) -> None:
     """A measurement, for the full tier: it needs an idle machine."""
     told = owner.type(RESTORE, "--json", folder="data/measured")

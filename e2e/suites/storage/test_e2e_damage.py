@@ -17,6 +17,8 @@ from bitebyte_e2e.nodes.earlier_postgres import DatabaseContainer, socket_folder
 from bitebyte_e2e.nodes.node_process import NodeProcess
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("fault-injection")
+
 
 def take_back(cluster: Cluster, node: NodeProcess, *, said: str) -> None:
     began_s = time.monotonic()

@@ -20,6 +20,9 @@ from bitebyte_e2e.nodes.earlier_postgres import DatabaseContainer, socket_folder
 from bitebyte_e2e.orders.workload import Workload
 from bitebyte_e2e.waiting import wait_until
 
+pytestmark = pytest.mark.part("fault-injection")
+
+
 TIMEOUT_S = 60.0
 
 

@@ -22,6 +22,9 @@ from bitebyte_e2e.nodes.home_network import (
 from bitebyte_e2e.waiting import wait_until
 from bitebyte_simulation.mutation import Edit, mutated_copy
 
+pytestmark = pytest.mark.part("fault-injection")
+
+
 RUNBOOK = REPOSITORY / "docs" / "runbooks" / "MemberHalted.md"
 OPEN = "The bar is open"
 SECRETS = {"BITEBYTE_PASSWORD": PASSWORD, "BITEBYTE_BACKUP_PASSWORD": "four horses in a barn"}

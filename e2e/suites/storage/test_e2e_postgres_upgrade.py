@@ -33,6 +33,9 @@ from bitebyte_e2e.waiting import wait_until
 from bitebyte_releases.programs import RELEASES
 from bitebyte_releases.sample import read_store
 
+pytestmark = pytest.mark.part("fault-injection")
+
+
 OWNER = Path(__file__).parents[3] / "app" / "tests" / "repository" / "server_owner_process.py"
 AS_17_12_NOTES_IT = """
     UPDATE pg_attribute SET attoptions = '{pg_attver=28954808}'

@@ -16,6 +16,9 @@ from bitebyte_e2e.manual.walkthrough import REPOSITORY
 from bitebyte_supply.audit import require_advisories, scan
 from bitebyte_supply.model import Package, SupplyError
 
+pytestmark = pytest.mark.part("audit")
+
+
 PAGE = REPOSITORY / "docs" / "internals" / "supply-chain.md"
 SCANNER = REPOSITORY / ".venv" / "bin" / "osv-scanner"
 MAKE_FAILED = 2

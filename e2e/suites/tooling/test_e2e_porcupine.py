@@ -19,6 +19,9 @@ from bitebyte_simulation.history import Operation, read_history, write_history
 from bitebyte_simulation.linearizability import Verdict, check_history
 from bitebyte_simulation.models import MODELS
 
+pytestmark = pytest.mark.part("search", order=8)
+
+
 PROGRAM = Path(__file__).resolve().parents[2] / "tools" / "porcupine"
 
 HISTORIES = 3_000

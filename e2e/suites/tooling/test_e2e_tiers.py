@@ -13,7 +13,7 @@ DECLARATION = """
 [[part]]
 name = "unit"
 tier = "quick"
-tests = ["tests"]
+folders = ["tests"]
 
 [[part]]
 name = "lint"
@@ -23,7 +23,6 @@ command = "echo lint >> ran.log"
 [[part]]
 name = "slow"
 tier = "full"
-tests = ["tests/test_one.py::test_size[a/large]"]
 """
 # The two parts open a named pipe, so each blocks unless the other runs at the same time.
 BESIDE = f"""
@@ -32,6 +31,7 @@ name = "build"
 tier = "integration"
 beside = "waiting"
 needs = ["image"]
+is_build = true
 
 [[part]]
 name = "waiting"
@@ -49,9 +49,12 @@ MAKEFILE = f"""
 pipe: ; mkfifo pipe
 image: ; timeout {DEADLINE_S} sh -c 'echo image-at-$$(nice) > pipe'
 """
-TESTS = """
+# Written in full, the markers below would count as this file's own.
+PART = "pytest.mark.part"
+TESTS = f"""
 import pytest
 
+@{PART}("slow", cases=["a/large"])
 @pytest.mark.parametrize("size", ["small", "a/large"])
 def test_size(size):
     with open("ran.log", "a") as log:
@@ -72,7 +75,7 @@ def run(tmp_path, monkeypatch):
             "tests/test_one.py": TESTS,
         }
         for name, text in (project | (files or {})).items():
-            (tmp_path / name).parent.mkdir(exist_ok=True)
+            (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
             (tmp_path / name).write_text(text)
         subprocess.run("git init -q && git add pytest.ini", shell=True, cwd=tmp_path, check=True)
         command = [sys.executable, "-m", "bitebyte_tiers", *arguments]
@@ -86,10 +89,32 @@ def run(tmp_path, monkeypatch):
     return run
 
 
-def test_a_test_runs_in_the_part_with_the_most_specific_selector_and_in_no_other(run):
+def test_a_test_runs_in_the_part_of_its_marker_or_else_of_its_folder(run):
     assert run("quick")[:2] == (0, ["small", "lint"])
     assert run("full")[:2] == (0, ["a/large"])
     assert run("quick", "lint")[:2] == (0, ["lint"])
+
+
+def test_the_most_specific_marker_decides_the_part_and_the_order(run):
+    source = f"""
+import pytest
+pytestmark = {PART}("slow", order=1)
+
+def log(name): open("ran.log", "a").write(name + " ")
+
+def test_file(): log("file")
+
+@{PART}("unit", order=1)
+def test_function(): log("function")
+"""
+    files = {"tests/test_two.py": source}
+    assert run("quick", "unit", files=files)[:2] == (0, ["function", "small"])
+    assert run("full", files=files)[:2] == (0, ["file", "a/large"])
+
+
+def test_a_part_does_not_import_the_files_of_other_parts(run):
+    source = f'import pytest\npytestmark = [{PART}("slow")]\nraise ImportError'
+    assert run("quick", "unit", files={"tests/test_two.py": source})[:2] == (0, ["small"])
 
 
 @pytest.mark.parametrize(
@@ -111,11 +136,18 @@ def test_a_failure_a_skip_or_a_written_file_fails_the_tier_and_the_rest_runs(run
 @pytest.mark.parametrize(
     ("files", "message"),
     [
-        ({"tests_more/test_new.py": TESTS}, "tests_more/test_new.py is in no tier"),
-        ({"tests/test_one.py": TESTS.replace("test_size", "test_renamed")}, "selects no test"),
-        ({"tests/test_one.py": TESTS.replace("a/large", "huge")}, "selects no test"),
+        ({"tests_more/test_new.py": "def test_it(): pass"}, "tests_more/test_new.py is in no tier"),
+        ({"tests_more/test_new.py": TESTS}, "test_size[small] would run in no part"),
+        ({"tests/test_one.py": "def test_it(): pass"}, "slow selects no test"),
+        ({"tests/test_one.py": TESTS.replace("a/large", "huge", 1)}, "[huge] selects no test"),
+        ({"tests/test_one.py": TESTS.replace("slow", "lint")}, "has no pytest part lint"),
+        (
+            {"tests/test_one.py": TESTS + f'@{PART}("slow")\n@{PART}("unit")\ndef test_it(): pass'},
+            "test_it is in both unit and slow",
+        ),
+        ({"e2e/tiers.toml": DECLARATION + 'folders = ["gone"]'}, "gone selects no test"),
         ({"pytest.ini": "[pytest]\naddopts = -k small"}, "runs whole"),
-        ({"e2e/tiers.toml": DECLARATION.replace(']"]', ']", "tests"]')}, "in both unit and slow"),
+        ({"e2e/tiers.toml": DECLARATION + 'folders = ["tests"]'}, "in both unit and slow"),
         ({"e2e/tiers.toml": DECLARATION + 'beside = "lint"'}, "a part of the same tier"),
         ({"e2e/tiers.toml": DECLARATION + 'beside = "slow"'}, "no `beside` itself"),
         ({"e2e/tiers.toml": DECLARATION.replace('"full"', '"weekly"')}, "part[2].tier"),

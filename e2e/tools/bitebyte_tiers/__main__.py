@@ -15,8 +15,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Final, NamedTuple, TextIO, get_args
 
-from bitebyte_e2e.project_files import project_files
-from bitebyte_tiers.declaration import DECLARATION, Part, Tier, TierError, Tiers, load
+from bitebyte_tiers.declaration import Part, Tier, TierError, load
 from bitebyte_tiers.junit import cost_lines, failed_tests, failure_lines
 
 _MAKE_TARGETS: Final = {"quick": "test", "integration": "test-integration", "full": "test-full"}
@@ -26,19 +25,6 @@ class _Result(NamedTuple):
     part: Part
     passed: bool
     duration_s: float
-
-
-def _check_membership(tiers: Tiers, root: Path) -> None:
-    """Every test file is in a tier, and every selector names something that exists."""
-    for file in project_files(root):
-        if file.match("test_*.py") and tiers.part_of(file.as_posix()) is None:
-            raise TierError(f"{file} is in no tier: add it, or its folder, to {DECLARATION}")
-    for part in tiers.parts.values():
-        for selector in part.tests:
-            path, _, test = selector.partition("[")[0].partition("::")
-            file = root / path
-            if not file.exists() or (test and f"def {test}(" not in file.read_text("utf-8")):
-                raise TierError(f"{DECLARATION}: {selector} selects no test")
 
 
 def _report(part: Part) -> Path:
@@ -189,7 +175,7 @@ def main() -> int:
     options, root = parser.parse_args(), Path.cwd()
     try:
         tiers = load(root)
-        _check_membership(tiers, root)
+        tiers.test_files()  # Fails before any part runs if a test is in none.
         parts = tiers.select(options.tier, options.parts)
     except TierError as error:
         print(error, file=sys.stderr)

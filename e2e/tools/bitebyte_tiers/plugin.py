@@ -1,11 +1,12 @@
 """pytest's `--part NAME`: runs the tests of one part, and fails unless every one of them runs."""
 
+import math
 from collections.abc import Generator
 from pathlib import Path
 
 import pytest
 
-from bitebyte_tiers.declaration import DECLARATION, Part, Tiers, enclosing, load
+from bitebyte_tiers.declaration import DECLARATION, Part, TierError, Tiers, load
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -14,31 +15,53 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     if name := config.getoption("part"):
-        tiers = load(config.rootpath)
-        config.pluginmanager.register(_Selection(tiers, tiers.parts[name]))
+        try:
+            tiers = load(config.rootpath)
+            config.pluginmanager.register(_Selection(tiers, tiers.parts[name], config.rootpath))
+        except TierError as error:
+            raise pytest.UsageError(error) from error
 
 
 class _Selection:
-    def __init__(self, tiers: Tiers, part: Part) -> None:
-        self._tiers, self._part = tiers, part
-        self._containers = {path for selector in part.tests for path in enclosing(selector)}
+    def __init__(self, tiers: Tiers, part: Part, root: Path) -> None:
+        self._tiers, self._part, self._root = tiers, part, root
+        self._files = {
+            root / file: names for file, names in tiers.test_files().items() if part.name in names
+        }
+        self._folders = {folder for file in self._files for folder in file.parents}
 
-    def pytest_ignore_collect(self, collection_path: Path, config: pytest.Config) -> bool | None:
+    def pytest_ignore_collect(self, collection_path: Path) -> bool | None:
         """Files of other parts are not even imported."""
-        path = collection_path.relative_to(config.rootpath).as_posix()
-        return None if path in self._containers or self._tiers.part_of(path) is self._part else True
+        return None if collection_path in self._files or collection_path in self._folders else True
 
     @pytest.hookimpl(wrapper=True)
-    def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> Generator[None]:
-        """In the order of the selectors, so that a part can start its longest files first."""
-        found: dict[str | None, list[pytest.Item]] = {one: [] for one in self._part.tests}
-        for item in items:
-            found.get(self._tiers.selector_of(item.nodeid), []).append(item)
-        for selector, selected in found.items():
-            if not selected:
-                raise pytest.UsageError(f"{DECLARATION}: {selector} selects no test")
-        items[:] = [item for selected in found.values() for item in selected]
+    def pytest_collection_modifyitems(
+        self, session: pytest.Session, items: list[pytest.Item]
+    ) -> Generator[None]:
+        """Keeps this part's tests, sorted by their markers' `order` and then by folder."""
+        _check_cases(items)
+        positions = {item: at for item in items if (at := self._position(item)) is not None}
+        empty = sorted(self._files.keys() - {item.path for item in positions})
+        if empty and not session.testsfailed:  # A failed import has its own, better message.
+            raise pytest.UsageError(f"part {self._part.name} selects no test of {empty[0]}")
+        items[:] = sorted(positions, key=positions.__getitem__)
         return (yield)
+
+    def _position(self, item: pytest.Item) -> tuple[float, float] | None:
+        """The test's sort key, or None if it belongs to another part."""
+        folder = self._tiers.folder_of(item.path.relative_to(self._root))
+        marker = _deciding_marker(item)
+        name = marker.args[0] if marker else self._tiers.part_by_folder.get(folder)
+        if name not in self._files[item.path]:
+            raise pytest.UsageError(
+                f"{item.nodeid} would run in no part: give its file a part, and write each"
+                " marker as pytest.mark.part with the name in quotes"
+            )
+        if name != self._part.name:
+            return None
+        order = marker.kwargs.get("order", math.inf) if marker else math.inf
+        folders = self._part.folders
+        return order, folders.index(folder) if folder in folders else math.inf
 
     def pytest_deselected(self, items: list[pytest.Item]) -> None:
         if items:
@@ -57,6 +80,35 @@ class _Selection:
         report = yield
         _fail_if_skipped(report)
         return report
+
+
+def _case_id(item: pytest.Item) -> str:
+    """The text between the brackets of a parametrized test's name."""
+    return item.name.partition("[")[2].removesuffix("]")
+
+
+def _deciding_marker(item: pytest.Item) -> pytest.Mark | None:
+    """The most specific `part` marker: for the test's case, else its function, else its file."""
+    for node in item.iter_parents():
+        markers = [marker for marker in node.own_markers if marker.name == "part"]
+        for_case = [one for one in markers if _case_id(item) in one.kwargs.get("cases", ())]
+        found = for_case or [one for one in markers if "cases" not in one.kwargs]
+        if len(found) > 1:
+            first, second = (one.args[0] for one in found[:2])
+            raise pytest.UsageError(f"{item.nodeid} is in both {first} and {second}")
+        if found:
+            return found[0]
+    return None
+
+
+def _check_cases(items: list[pytest.Item]) -> None:
+    """Fails if a marker names a case that its test does not have."""
+    collected = {item.nodeid for item in items}
+    for item in items:
+        for marker in item.iter_markers("part"):
+            for case in marker.kwargs.get("cases", ()):
+                if (node_id := f"{item.nodeid.partition('[')[0]}[{case}]") not in collected:
+                    raise pytest.UsageError(f"the marker for {node_id} selects no test")
 
 
 def _fail_if_skipped(report: pytest.TestReport | pytest.CollectReport) -> None:

@@ -35,7 +35,7 @@ from bitebyte.service.admin import bar_export, bar_purge, policies
 from bitebyte.service.bars import quotas
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
 
 BAR = {"name": "Night Owl", "currency": "EUR", "timezone": "UTC"}
 AS_RELEASED = {

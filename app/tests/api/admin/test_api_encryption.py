@@ -27,7 +27,7 @@ from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 from bitebyte.service.admin import key_rotation
 from bitebyte.service.kernel.encryption_keys import SealingKey, SealingKeys, format_keys
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 OLD, NEW, OTHER = (SealingKey(letter * 32) for letter in (b"a", b"b", b"c"))
 MISSING = (503, "sealing_key_missing")

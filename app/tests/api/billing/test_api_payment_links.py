@@ -23,7 +23,7 @@ from bitebyte.service.kernel.ids import Uuid7Source
 from bitebyte.service.kernel.reads import ReadIntent
 from bitebyte.service.outbound.public_client import PublicClient
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 
 @pytest.fixture(scope="module")

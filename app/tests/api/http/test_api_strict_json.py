@@ -18,6 +18,7 @@ VALUES = st.recursive(
 )
 
 
+@pytest.mark.part("components")
 @given(VALUES)
 def test_plain_values_come_through_as_they_are(value: Any) -> None:
     assert parse_json(json.dumps(value).encode()) == value

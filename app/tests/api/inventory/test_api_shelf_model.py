@@ -255,6 +255,7 @@ async def test_the_model_drives_every_route_that_can_change_stock(member: OpenMe
     assert driven <= found, f"the search in stock_routes.py has missed {sorted(driven - found)}"
 
 
+@pytest.mark.part("search", cases=["long"], order=5)
 @pytest.mark.parametrize("seeds", [range(3), range(3, 150)], ids=["short", "long"])
 async def test_outcomes_match_some_order_of_events(
     seeds: range, http: Http, member: OpenMember, clock: NightClock

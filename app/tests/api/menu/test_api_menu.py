@@ -217,6 +217,7 @@ async def test_the_preview_counts_what_the_commit_makes_and_tells_what_refuses_i
     assert error["message"] == refused["detail"]
 
 
+@pytest.mark.part("components")
 async def test_a_collection_of_hundreds_of_recipes_is_previewed_committed_and_exported(
     http: Http,
 ) -> None:

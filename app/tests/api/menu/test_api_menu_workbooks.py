@@ -14,7 +14,7 @@ from api_scene import BarScene
 from bitebyte.service.file_io import workbook_process, workbooks
 from bitebyte.service.file_io.workbooks import WorkbookRefused, plain_cells
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 FILES = Path(__file__).parent / "workbooks"
 """One menu below a title, with columns called Category, Drink and Qty, saved by LibreOffice."""

@@ -32,7 +32,7 @@ from bitebyte.service.notifications.mail_quota import ATTEMPTS_PER_MAIL, OWN_MAI
 from bitebyte.transport.frames import BackupReport
 from bitebyte_e2e.waiting import DEADLINE_S
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
 
 KEY = SealingKey(bytes(range(100, 132)))
 KEYS = SealingKeys((KEY,), KEY)

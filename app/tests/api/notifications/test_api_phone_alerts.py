@@ -11,7 +11,7 @@ from webhook_receiver import FAST, Receiver, receiving
 from bitebyte.main import OpenMember
 from bitebyte.repository.postgres.embedded import EmbeddedPostgres
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
 
 
 @pytest.fixture(scope="module")

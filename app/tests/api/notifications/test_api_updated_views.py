@@ -37,7 +37,7 @@ from bitebyte.service.menu.menu import Menus
 from bitebyte.service.menu.menu_cache import MenuCache
 from bitebyte.service.menu.menu_search import MenuSearch
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components"), pytest.mark.anyio]
 
 SEED = 1
 STEPS = 80

@@ -17,7 +17,7 @@ from tab_counter import Counter
 
 __all__ = ["clock", "member_at_night"]
 
-pytestmark = pytest.mark.anyio
+pytestmark = [pytest.mark.part("components", order=2), pytest.mark.anyio]
 
 TALLIED = (
     *("gross_sales", "discounts", "comps", "voids", "write_offs", "refunds", "net_sales"),

@@ -5,6 +5,7 @@ from fractions import Fraction
 from math import floor
 from random import Random
 
+import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from tab_scene import TabScene
@@ -16,6 +17,9 @@ from bitebyte.domain.billing.settings import Deposit
 from bitebyte.domain.billing.tab import Tab
 from bitebyte.domain.billing.tab_commands import MoveTabLines
 from bitebyte.domain.kernel.currencies import EXPONENTS, format_signed
+
+pytestmark = pytest.mark.part("components")
+
 
 rates = st.lists(
     st.sampled_from([0, 50_000, 81_000, 88_750, 99_750, 190_000, 200_000]) | st.integers(0, PPM),

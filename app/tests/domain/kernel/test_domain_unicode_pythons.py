@@ -6,6 +6,9 @@ from pathlib import Path
 import pytest
 import unicode_log
 
+pytestmark = pytest.mark.part("pythons")
+
+
 ROOT = Path(__file__).resolve().parents[4]
 OLDEST, NEWEST = "3.11", "3.15"
 

@@ -17,6 +17,9 @@ from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.domain.menu.variants import Recipe, recipe_with
 from bitebyte.domain.orders import line_pricing
 
+pytestmark = pytest.mark.part("components")
+
+
 Poured = list[tuple[str, int]]
 
 

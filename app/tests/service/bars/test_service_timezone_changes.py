@@ -25,6 +25,8 @@ def moved(days: BusinessDays, old: str, new: str, at_ms: int) -> BusinessDays:
     return days.leaving_timezone(old, at_ms, from_day.isoformat())
 
 
+@pytest.mark.part("components")
+@pytest.mark.part("product", cases=["Europe/Paris-Pacific/Kiritimati"], order=7)
 @pytest.mark.parametrize(("old", "new"), list(permutations(ZONES, 2)))
 def test_past_days_and_hours_stay_and_later_days_follow_the_new_zone(old: str, new: str) -> None:
     for now_ms in range(START_MS, START_MS + 24 * HOUR_MS, HOUR_MS):

@@ -25,6 +25,8 @@ def photograph(name: str, size: tuple[int, int] = (1_600, 900), *, turned: bool 
     return file.getvalue()
 
 
+@pytest.mark.part("components")
+@pytest.mark.part("product", cases=["JPEG"], order=8)
 @pytest.mark.parametrize("name", ["JPEG", "PNG", "WEBP"])
 def test_a_photograph_becomes_three_small_pictures_that_tell_nothing(name: str) -> None:
     picture = make_picture(photograph(name))
