@@ -5,7 +5,7 @@ import time
 from pathlib import Path
 
 from decide_looks import NOW_S, bar, decided, look, pod, remembered, settled
-from test_charts_documentation import rows_of_the_page
+from test_operator_documentation import rows_of_the_page
 
 from bitebyte_operator.metrics import Metrics, Outcome
 from bitebyte_operator.metrics.catalogue import CATALOGUE, PHASES

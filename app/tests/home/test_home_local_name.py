@@ -1,5 +1,5 @@
 """What a bar at home is called. The responder is tested in network namespaces, in
-`e2e/suites/browser/test_e2e_dead_machine.py`."""
+`e2e/suites/browser/test_e2e_machine_failure.py`."""
 
 import re
 from pathlib import Path

@@ -50,7 +50,7 @@ REMEDIES: Final[dict[Callable[..., str], str]] = {
     remedies.cancel_request: "e2e/suites/apiserver/test_apiserver_repairs.py",
     remedies.resize_volumes: "e2e/suites/apiserver/test_apiserver_repairs.py",
     remedies.wake: "e2e/suites/apiserver/test_apiserver_repairs.py",
-    remedies.remove_member: "e2e/suites/kubernetes/test_k8s_told_to_type.py",
+    remedies.remove_member: "e2e/suites/kubernetes/test_k8s_recommended_commands.py",
     remedies.void_entry: "e2e/suites/kubernetes/test_k8s_halted.py",
 }
 """Where each is typed. The file names the function."""
@@ -64,7 +64,7 @@ ON_A_CLUSTER: Final = (
     "kubectl --namespace bar logs -l app.kubernetes.io/name=bitebyte -c node --tail=-1"
     " | grep 4bf92f3577b34da6a3ce929d0e0e4736",
 )
-"""Typed one by one by `e2e/suites/kubernetes/test_k8s_told_to_type.py`."""
+"""Typed one by one by `e2e/suites/kubernetes/test_k8s_recommended_commands.py`."""
 
 IN_A_POD: Final = (
     "kubectl --namespace bar exec statefulset/night-owl -- bitebyte verify",
@@ -73,7 +73,7 @@ IN_A_POD: Final = (
     " rm -r /var/lib/bitebyte/postgres.damaged-000001",
     "kubectl --namespace bar exec --stdin statefulset/night-owl -- bitebyte clock reset",
 )
-"""Maintenance commands, typed by `e2e/suites/kubernetes/test_k8s_told_to_type.py`."""
+"""Maintenance commands, typed by `e2e/suites/kubernetes/test_k8s_recommended_commands.py`."""
 
 WITHOUT_AN_OPERATOR: Final = (
     "kubectl --namespace bar patch barcluster night-owl --type merge"
@@ -101,7 +101,7 @@ GIVE_SEALING_KEYS: Final = (
     "kubectl --namespace bar create secret generic night-owl-sealing --from-file=sealing-keys"
     " --dry-run=client -o yaml | kubectl apply --server-side -f -"
 )
-"""Typed by `e2e/suites/kubernetes/test_k8s_sealing.py`."""
+"""Typed by `e2e/suites/kubernetes/test_k8s_encryption.py`."""
 
 REPLACE_TRIAL_CERTIFICATE: Final = (
     "helm upgrade night-owl charts/bitebyte --namespace bar --reset-then-reuse-values"

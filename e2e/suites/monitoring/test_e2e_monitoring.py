@@ -26,7 +26,7 @@ pytestmark = pytest.mark.part("cluster", order=3)
 
 
 ONLY_WHEN_TOLD = ("bitebyte member replace", "bitebyte recover")
-"""Change who belongs to the bar: typed by `e2e/suites/monitoring/test_e2e_told_to_type.py`."""
+"""These change the cluster's membership, so `test_e2e_recommended_commands.py` runs them."""
 PAGES = sorted(RUNBOOKS.glob("*.md"))
 COMMANDS = dict.fromkeys(
     command
