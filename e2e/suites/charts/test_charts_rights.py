@@ -4,12 +4,15 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
+import pytest
 import yaml
 
 from bitebyte_operator.model import BarCluster, BarClusterSpec
 from bitebyte_operator.resources import OperatorEnvironment, owned_kinds, owned_objects
 
-RULES = Path(__file__).resolve().parents[2] / "charts/bitebyte-operator/templates/_rules.tpl"
+pytestmark = pytest.mark.part("product")
+
+RULES = Path(__file__).resolve().parents[3] / "charts/bitebyte-operator/templates/_rules.tpl"
 
 KEEPING = {"get", "list", "watch", "create", "patch"}
 """Compare, be woken by a change, and apply, which creates too."""

@@ -1,6 +1,6 @@
 """The charts' values: each is described, bounded and documented, and versions move together.
 
-Nothing here needs Helm. What the templates make of the values is tested in `e2e/suites/charts`.
+Nothing here needs Helm, so the quick tier runs it. The other files here test the templates.
 """
 
 import json
@@ -13,7 +13,9 @@ import yaml
 from jsonschema import Draft7Validator
 from source_version import UNKNOWN
 
-ROOT = Path(__file__).resolve().parents[2]
+pytestmark = pytest.mark.part("product")
+
+ROOT = Path(__file__).resolve().parents[3]
 CHARTS = sorted(path.parent for path in (ROOT / "charts").glob("*/Chart.yaml"))
 
 WITHOUT_A_DEFAULT = {"global", "cpu", "ephemeral-storage"}
