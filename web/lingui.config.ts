@@ -11,17 +11,17 @@ const FIRST = [
   "app/routes/{home,menu}-route.tsx",
   "components/!(amount-check|copy-button|kind-choice).{ts,tsx}",
   "lib/!(order-status|quantity|sales-figures|stock-doubts|stock-levels|substitutions).ts",
-  "features/menu/**",
-  "features/{inbox/bell,ordering/cart-bar}.tsx",
+  "features/menu/guest-menu/**",
+  "features/{notifications/inbox/bell,orders/ordering/cart-bar}.tsx",
 ].map(inSource);
 
 /** What ordering and one's own orders need, on the guest's side and behind the bar. */
 const ORDER = [
   "app/require-session.tsx",
   "app/routes/{cart,notifications,orders,short-link}-route.tsx",
-  "features/inbox/!(bell).{ts,tsx}",
-  "features/ordering/!(cart-bar).{ts,tsx}",
-  "features/tabs/ordering-hints.tsx",
+  "features/notifications/inbox/!(bell).{ts,tsx}",
+  "features/orders/ordering/!(cart-bar).{ts,tsx}",
+  "features/billing/tabs/ordering-hints.tsx",
   "lib/{order-status,quantity,stock-levels,substitutions}.ts",
 ].map(inSource);
 

@@ -41,7 +41,7 @@ export default defineConfig({
             { name: "early", tags: ["$initial"], test: (id) => !id.includes("/src/worker/"), priority: 1 },
             { name: "base", test: /src.app.start\.tsx/ },
             { name: "dialog", test: /src.components.dialog-sheet/ },
-            { name: "drink", test: /src.features.menu.(drink-sheet|found)\.tsx/ },
+            { name: "drink", test: /src.features.menu.guest-menu.(drink-sheet|found)\.tsx/ },
           ],
         },
       },

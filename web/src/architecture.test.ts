@@ -27,14 +27,19 @@ function listImports(): Import[] {
 
 const imports = listImports();
 const layerOf = (path: string) => path.split("/")[0] ?? "";
-const featureOf = (path: string) => path.split("/").slice(0, 2).join("/");
+const featureOf = (path: string) => path.split("/").slice(0, 3).join("/");
 
 describe("the map of the site", () => {
   it("is read from files that do import each other", () => {
     expect(imports.length).toBeGreaterThan(50);
   });
 
-  it("lets no feature import another", () => {
+  it("groups its features under the names of the server's", () => {
+    const serverFolders = readdirSync(join(root, "../../app/bitebyte/domain"));
+    expect(readdirSync(join(root, "features")).filter((group) => !serverFolders.includes(group))).toEqual([]);
+  });
+
+  it("lets no feature import another, even in the same group", () => {
     const crossing = imports.filter(
       ({ from, to }) => layerOf(from) === "features" && layerOf(to) === "features" && featureOf(from) !== featureOf(to),
     );
@@ -45,7 +50,7 @@ describe("the map of the site", () => {
     const users = imports.filter(({ from, to }) => to === "lib/link-origin" && !from.includes(".test."));
     expect(users.map(({ from }) => from).toSorted()).toEqual([
       "components/staff/shared-link.tsx",
-      "features/notifications/mail-settings.tsx", // It has a field for the origin, with its own warning.
+      "features/notifications/destinations/mail-settings.tsx", // It has a field for the origin, with its own warning.
     ]);
     const pages = new Set(imports.map(({ from }) => from).filter((from) => /^(app|features)\//.test(from)));
     expect([...pages].filter((page) => readFileSync(join(root, page), "utf8").includes("location.origin"))).toEqual([]);

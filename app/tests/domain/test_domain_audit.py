@@ -14,7 +14,7 @@ from bitebyte.domain.menu.product_commands import UpdateProduct
 from bitebyte.files.menus.table_menu import parse_csv
 from bitebyte.read_models.audit_topics import TARGET_KINDS
 
-SITE_WORDS = Path(__file__).parents[3] / "web/src/features/staff/audit-words.ts"
+SITE_WORDS = Path(__file__).parents[3] / "web/src/features/bars/staff/audit-words.ts"
 
 
 @pytest.fixture

@@ -5,21 +5,21 @@ import { lazy, Suspense, useEffect, type ComponentType } from "react";
 import { Toasts } from "~/components/toasts";
 import { SiteHeader } from "~/app/site-header";
 import { Tabs } from "~/app/tabs";
-import { waitingBar } from "~/features/ordering/waiting-bar";
+import { waitingBar } from "~/features/orders/ordering/waiting-bar";
 import { useAccount, useProfile } from "~/lib/session";
 import { withWords } from "~/lib/language";
 import { useStore } from "~/lib/store";
 
 // Without a network only the service worker has it. Where there is none, the cart's page says the same.
 const WaitingStrip = lazy(() =>
-  withWords(() => import("~/features/ordering/waiting-strip"), ["order"])().then(
+  withWords(() => import("~/features/orders/ordering/waiting-strip"), ["order"])().then(
     ({ WaitingStrip }) => ({ default: WaitingStrip }),
     () => ({ default: () => null }),
   ),
 );
 
 const ReadyBanner = lazy<ComponentType>(() =>
-  withWords(() => import("~/features/ordering/ready-banner"), ["order"])().then(
+  withWords(() => import("~/features/orders/ordering/ready-banner"), ["order"])().then(
     (module) => ({ default: module.ReadyBanner }),
     () => ({ default: () => null }),
   ),
@@ -43,7 +43,7 @@ function useFavouritesMove(): void {
   const queryClient = useQueryClient();
   useEffect(() => {
     if (accountId === undefined) return;
-    void import("~/features/menu/mark-favourite")
+    void import("~/features/menu/guest-menu/mark-favourite")
       .then(({ moveFavourites }) => moveFavourites(queryClient))
       .catch(() => undefined); // With the next page that is loaded.
   }, [accountId, queryClient]);

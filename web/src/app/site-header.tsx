@@ -11,7 +11,7 @@ import { useDestinations } from "~/app/use-destinations";
 import styles from "./site-header.module.css";
 
 // Of no use to a guest who looks at the menu, so not in what they load.
-const Bell = lazy(async () => ({ default: (await import("~/features/inbox/bell")).Bell }));
+const Bell = lazy(async () => ({ default: (await import("~/features/notifications/inbox/bell")).Bell }));
 
 export function SiteHeader() {
   const destinations = useDestinations();

@@ -4,7 +4,7 @@ import { createRoot } from "react-dom/client";
 import { App, createQueryClient } from "~/app/app";
 import { router } from "~/app/router";
 import { prepareDialogs } from "~/components/dialog";
-import { awaitEarlyMenu } from "~/features/menu/api";
+import { awaitEarlyMenu } from "~/features/menu/guest-menu/api";
 import { hasUnknownSession } from "~/lib/account-store";
 import { configureClient } from "~/lib/api";
 import { followNetwork } from "~/lib/connection";
@@ -25,7 +25,7 @@ export async function startSite(): Promise<void> {
   const root = document.getElementById("root");
   if (root === null) throw new Error("index.html has no #root");
   if (hasUnknownSession())
-    await import("~/features/ordering/recover-session")
+    await import("~/features/orders/ordering/recover-session")
       .then(({ recoverSession }) => recoverSession())
       .catch(() => undefined); // At the next start.
   const queryClient = createQueryClient();
@@ -61,11 +61,13 @@ function prepareRest(): void {
   void loadWords("order").catch(() => undefined); // Whoever orders asks again.
   prepareProblems();
   if (readStored("sign-out", Boolean))
-    void import("~/features/account/sign-out").then(({ finishSignOut }) => finishSignOut()).catch(() => undefined); // At the next visit.
+    void import("~/features/accounts/account/sign-out")
+      .then(({ finishSignOut }) => finishSignOut())
+      .catch(() => undefined); // At the next visit.
 }
 
 function prepareProblems(): void {
-  void withWords(() => import("~/features/problems/words"))()
+  void withWords(() => import("~/features/kernel/problems/words"))()
     .then(({ tellProblemsInOwnWords }) => tellProblemsInOwnWords())
     .catch(() => undefined); // Errors then show the server's text.
 }

@@ -7,16 +7,16 @@ import { RequireSession } from "~/app/require-session";
 import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
 import { StaffPage } from "~/components/staff/staff-page";
-import { ConfirmEmailView } from "~/features/account/confirm-email-view";
-import { ForgotPasswordForm } from "~/features/account/forgot-password-form";
-import { ResetPasswordForm } from "~/features/account/reset-password-form";
-import { ProfileForm } from "~/features/account/profile-form";
-import { SecurityView } from "~/features/account/security-view";
-import { RegisterForm } from "~/features/account/register-form";
-import { SignInForm } from "~/features/account/sign-in-form";
+import { ConfirmEmailView } from "~/features/accounts/account/confirm-email-view";
+import { ForgotPasswordForm } from "~/features/accounts/account/forgot-password-form";
+import { ResetPasswordForm } from "~/features/accounts/account/reset-password-form";
+import { ProfileForm } from "~/features/accounts/account/profile-form";
+import { SecurityView } from "~/features/accounts/account/security-view";
+import { RegisterForm } from "~/features/accounts/account/register-form";
+import { SignInForm } from "~/features/accounts/account/sign-in-form";
 import { useBarName } from "~/lib/bar";
 import { useAccount, useProfile } from "~/lib/session";
-import { tellProblemsInOwnWords } from "~/features/problems/words";
+import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 
 tellProblemsInOwnWords();
 

@@ -4,12 +4,12 @@ import { AtOwnBar } from "~/app/staff/at-own-bar";
 import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
 import { StaffPage } from "~/components/staff/staff-page";
-import { AdminView } from "~/features/admin/admin-view";
-import { InvitationView } from "~/features/admin/invitation-view";
-import { CreateBarForm } from "~/features/bar-setup/create-bar-form";
-import { MailSettings } from "~/features/notifications/mail-settings";
-import { ServiceSettings } from "~/features/notifications/service-settings";
-import { tellProblemsInOwnWords } from "~/features/problems/words";
+import { AdminView } from "~/features/admin/administration/admin-view";
+import { InvitationView } from "~/features/admin/administration/invitation-view";
+import { CreateBarForm } from "~/features/bars/setup/create-bar-form";
+import { MailSettings } from "~/features/notifications/destinations/mail-settings";
+import { ServiceSettings } from "~/features/notifications/destinations/service-settings";
+import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 import { invitationCode } from "~/lib/policies";
 import { useAccount } from "~/lib/session";
 

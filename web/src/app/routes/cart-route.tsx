@@ -3,11 +3,11 @@ import { getRouteApi, Link } from "@tanstack/react-router";
 import { useMemo } from "react";
 import { Page } from "~/components/page";
 import { ErrorState, Skeleton } from "~/components/states";
-import { useMenu } from "~/features/menu/api";
+import { useMenu } from "~/features/menu/guest-menu/api";
 import { useBarLook } from "~/lib/bar-look";
 import { orderNamesOf } from "~/lib/order-names";
-import { CartView } from "~/features/ordering/cart-view";
-import { CartHints } from "~/features/tabs/ordering-hints";
+import { CartView } from "~/features/orders/ordering/cart-view";
+import { CartHints } from "~/features/billing/tabs/ordering-hints";
 
 const route = getRouteApi("/bars/$bar/cart");
 

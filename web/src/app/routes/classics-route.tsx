@@ -2,12 +2,12 @@ import { t } from "@lingui/core/macro";
 import { getRouteApi, useNavigate } from "@tanstack/react-router";
 import { ButtonLink } from "~/components/button";
 import { StaffPage } from "~/components/staff/staff-page";
-import { Corrections } from "~/features/alerts/corrections";
-import { ShelfLevels } from "~/features/bar-setup/shelf-levels";
-import { ShelfView } from "~/features/bar-setup/shelf-view";
-import { useHasDrinks } from "~/features/drinks/api";
-import { BarcodeEntry } from "~/features/stock/barcode-entry";
-import { tellProblemsInOwnWords } from "~/features/problems/words";
+import { Corrections } from "~/features/inventory/alerts/corrections";
+import { ShelfLevels } from "~/features/bars/setup/shelf-levels";
+import { ShelfView } from "~/features/bars/setup/shelf-view";
+import { useHasDrinks } from "~/features/menu/drinks/api";
+import { BarcodeEntry } from "~/features/inventory/stock/barcode-entry";
+import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 import { useIsOwner } from "~/lib/session";
 
 tellProblemsInOwnWords();

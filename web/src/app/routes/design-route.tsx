@@ -1,5 +1,5 @@
 import { Page } from "~/components/page";
-import { DesignView } from "~/features/design/design-view";
+import { DesignView } from "~/features/kernel/design/design-view";
 
 export function DesignRoute() {
   return (

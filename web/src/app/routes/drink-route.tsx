@@ -3,10 +3,10 @@ import { getRouteApi, useNavigate } from "@tanstack/react-router";
 import type { ReactNode } from "react";
 import { OwnersOnly } from "~/app/owners-only";
 import { StaffPage } from "~/components/staff/staff-page";
-import { ArrangeView } from "~/features/drinks/arrange-view";
-import { DrinkEditor } from "~/features/drinks/editor-view";
-import { ChoicesView } from "~/features/drinks/choices-view";
-import { PricesView } from "~/features/drinks/prices-view";
+import { ArrangeView } from "~/features/menu/drinks/arrange-view";
+import { DrinkEditor } from "~/features/menu/drinks/editor-view";
+import { ChoicesView } from "~/features/menu/drinks/choices-view";
+import { PricesView } from "~/features/menu/drinks/prices-view";
 
 const barRoute = getRouteApi("/work/$bar");
 const choicesRoute = getRouteApi("/work/$bar/drinks/$productId/choices");

@@ -3,10 +3,10 @@ import { getRouteApi } from "@tanstack/react-router";
 import { ButtonLink } from "~/components/button";
 import type { Actions } from "~/components/staff/actions";
 import { StaffPage } from "~/components/staff/staff-page";
-import { EmptyBar } from "~/features/bar-setup/empty-bar";
-import { UncountedStock } from "~/features/bar-setup/uncounted-stock";
-import { useHasDrinks } from "~/features/drinks/api";
-import { DrinksView } from "~/features/drinks/drinks-view";
+import { EmptyBar } from "~/features/bars/setup/empty-bar";
+import { UncountedStock } from "~/features/bars/setup/uncounted-stock";
+import { useHasDrinks } from "~/features/menu/drinks/api";
+import { DrinksView } from "~/features/menu/drinks/drinks-view";
 import { usePartyMode } from "~/lib/bar";
 import { useIsOwner } from "~/lib/session";
 

@@ -1,5 +1,5 @@
 import { Redirect } from "~/components/redirect";
-import { BarList } from "~/features/menu/bar-list";
+import { BarList } from "~/features/menu/guest-menu/bar-list";
 import { useAccount } from "~/lib/session";
 import { lastScan } from "~/lib/visit";
 

@@ -2,14 +2,14 @@ import { useParams } from "@tanstack/react-router";
 import { useCallback, useEffect, useSyncExternalStore } from "react";
 import { Icon } from "~/components/icon";
 import { Main } from "~/components/page";
-import { useMenu, useTableName, type Drink } from "~/features/menu/api";
-import type { InCartProps } from "~/features/menu/drink-row";
-import { MenuView } from "~/features/menu/menu-view";
+import { useMenu, useTableName, type Drink } from "~/features/menu/guest-menu/api";
+import type { InCartProps } from "~/features/menu/guest-menu/drink-row";
+import { MenuView } from "~/features/menu/guest-menu/menu-view";
 import type { Wanted } from "~/lib/choices";
 import { useBarLook } from "~/lib/bar-look";
 import { rememberMenu, rememberScan } from "~/lib/visit";
-import { addToCart, cartOf } from "~/features/ordering/cart";
-import { CartBar } from "~/features/ordering/cart-bar";
+import { addToCart, cartOf } from "~/features/orders/ordering/cart";
+import { CartBar } from "~/features/orders/ordering/cart-bar";
 
 /** How many of a drink are in the cart, or a plus. */
 function InCart({ barId, productId }: InCartProps) {

@@ -1,8 +1,8 @@
 import { t } from "@lingui/core/macro";
 import { AtOwnBar } from "~/app/staff/at-own-bar";
 import { StaffPage } from "~/components/staff/staff-page";
-import { DestinationsView } from "~/features/notifications/destinations-view";
-import { tellProblemsInOwnWords } from "~/features/problems/words";
+import { DestinationsView } from "~/features/notifications/destinations/destinations-view";
+import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 
 tellProblemsInOwnWords();
 

@@ -3,7 +3,7 @@ import { AnnouncerIfStaff } from "~/app/announcer-if-staff";
 import { RequireSession } from "~/app/require-session";
 import { ButtonLink } from "~/components/button";
 import { Page } from "~/components/page";
-import { InboxView } from "~/features/inbox/inbox-view";
+import { InboxView } from "~/features/notifications/inbox/inbox-view";
 
 export function NotificationsRoute() {
   return (

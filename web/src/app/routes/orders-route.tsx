@@ -4,9 +4,9 @@ import { lazy, Suspense } from "react";
 import { RequireSession } from "~/app/require-session";
 import { Glass } from "~/components/glass";
 import { Main, Page } from "~/components/page";
-import { HistoryView } from "~/features/ordering/history-view";
-import { TrackingView } from "~/features/ordering/tracking-view";
-import { OwnTabLink } from "~/features/tabs/ordering-hints";
+import { HistoryView } from "~/features/orders/ordering/history-view";
+import { TrackingView } from "~/features/orders/ordering/tracking-view";
+import { OwnTabLink } from "~/features/billing/tabs/ordering-hints";
 import { withWords } from "~/lib/language";
 import { useSeenMenu } from "~/lib/seen-menu";
 
@@ -15,7 +15,7 @@ const NOTHING: readonly string[] = [];
 
 // With words of its own; nobody misses it where it can't be loaded.
 const PushOffer = lazy(() =>
-  withWords(() => import("~/features/push/push-offer"))().then(
+  withWords(() => import("~/features/notifications/push/push-offer"))().then(
     ({ PushOffer }) => ({ default: PushOffer }),
     () => ({ default: () => null }),
   ),

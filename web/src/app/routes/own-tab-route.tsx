@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { getRouteApi, Link } from "@tanstack/react-router";
 import { RequireSession } from "~/app/require-session";
 import { Page } from "~/components/page";
-import { GuestView } from "~/features/tabs/guest-view";
+import { GuestView } from "~/features/billing/tabs/guest-view";
 import { useBar } from "~/lib/bar";
 import { useBarLook } from "~/lib/bar-look";
 

@@ -1,5 +1,5 @@
 import { getRouteApi } from "@tanstack/react-router";
-import { PickupView } from "~/features/pickup/pickup-view";
+import { PickupView } from "~/features/orders/pickup/pickup-view";
 
 const route = getRouteApi("/bars/$bar/pickup");
 

@@ -4,10 +4,10 @@ import { NoCharges } from "~/app/staff/no-charges";
 import { RegisterChoices } from "~/app/staff/register-choices";
 import { Main, useDocumentTitle } from "~/components/page";
 import { Loaded } from "~/components/staff/section";
-import { SwitchStaff } from "~/features/staff/switch-staff";
-import { useCounterMenu } from "~/features/tabs/register/api";
-import { NeedsConnection } from "~/features/tabs/register/needs-connection";
-import { RegisterView } from "~/features/tabs/register/register-view";
+import { SwitchStaff } from "~/features/bars/staff/switch-staff";
+import { useCounterMenu } from "~/features/billing/tabs/register/api";
+import { NeedsConnection } from "~/features/billing/tabs/register/needs-connection";
+import { RegisterView } from "~/features/billing/tabs/register/register-view";
 import { useCharges } from "~/lib/charging";
 import { useIsOnline } from "~/lib/connection";
 

@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { getRouteApi } from "@tanstack/react-router";
 import { OwnersOnly } from "~/app/owners-only";
 import { StaffPage } from "~/components/staff/staff-page";
-import { ReportsView } from "~/features/reports/reports-view";
+import { ReportsView } from "~/features/sales/reports/reports-view";
 
 const route = getRouteApi("/work/$bar");
 

@@ -2,13 +2,13 @@ import { t } from "@lingui/core/macro";
 import { getRouteApi } from "@tanstack/react-router";
 import { OwnersOnly } from "~/app/owners-only";
 import { StaffPage } from "~/components/staff/staff-page";
-import { TranslationsView } from "~/features/bar-settings/translations-view";
-import { DetailsForm } from "~/features/bar-settings/details-form";
-import { RulesView } from "~/features/bar-settings/rules-view";
-import { LookView } from "~/features/bar-settings/look-view";
-import { SettingsView } from "~/features/bar-settings/settings-view";
-import { ClockLine } from "~/features/cluster/clock-line";
-import { ClusterPanel } from "~/features/cluster/cluster-panel";
+import { TranslationsView } from "~/features/bars/settings/translations-view";
+import { DetailsForm } from "~/features/bars/settings/details-form";
+import { RulesView } from "~/features/bars/settings/rules-view";
+import { LookView } from "~/features/bars/settings/look-view";
+import { SettingsView } from "~/features/bars/settings/settings-view";
+import { ClockLine } from "~/features/cluster/status/clock-line";
+import { ClusterPanel } from "~/features/cluster/status/cluster-panel";
 
 const route = getRouteApi("/work/$bar");
 

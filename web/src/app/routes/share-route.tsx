@@ -1,7 +1,7 @@
 import { getRouteApi } from "@tanstack/react-router";
-import { PhoneAlerts } from "~/features/notifications/phone-alerts";
-import { ShareView } from "~/features/tables/share-view";
-import { tellProblemsInOwnWords } from "~/features/problems/words";
+import { PhoneAlerts } from "~/features/notifications/destinations/phone-alerts";
+import { ShareView } from "~/features/bars/tables/share-view";
+import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 
 tellProblemsInOwnWords();
 

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useLocation } from "@tanstack/react-router";
 import { Page } from "~/components/page";
-import { ShortLink } from "~/features/ordering/short-link";
+import { ShortLink } from "~/features/orders/ordering/short-link";
 
 /** The code is in the fragment, which keeps it out of server logs and link previews. */
 export function ShortLinkRoute() {

@@ -1,8 +1,8 @@
 import { t } from "@lingui/core/macro";
 import { getRouteApi } from "@tanstack/react-router";
 import { StaffPage } from "~/components/staff/staff-page";
-import { StockUploadView } from "~/features/menu-upload/stock-upload-view";
-import { useIngredients } from "~/features/stock/api";
+import { StockUploadView } from "~/features/menu/upload/stock-upload-view";
+import { useIngredients } from "~/features/inventory/stock/api";
 
 const route = getRouteApi("/work/$bar/import/$kind");
 

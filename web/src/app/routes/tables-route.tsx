@@ -1,7 +1,7 @@
 import { getRouteApi } from "@tanstack/react-router";
-import { TablesView } from "~/features/tables/tables-view";
+import { TablesView } from "~/features/bars/tables/tables-view";
 import { useIsOwner } from "~/lib/session";
-import { tellProblemsInOwnWords } from "~/features/problems/words";
+import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 
 tellProblemsInOwnWords();
 

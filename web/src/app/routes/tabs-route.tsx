@@ -4,10 +4,10 @@ import { OwnersOnly } from "~/app/owners-only";
 import { NoCharges } from "~/app/staff/no-charges";
 import { Loaded } from "~/components/staff/section";
 import { StaffPage } from "~/components/staff/staff-page";
-import { useLiveBooks, useOpenTabs } from "~/features/tabs/api";
-import { TabSettingsView } from "~/features/tabs/settings/settings-view";
-import { TabsView } from "~/features/tabs/tabs-view";
-import { TillView } from "~/features/tabs/till/till-view";
+import { useLiveBooks, useOpenTabs } from "~/features/billing/tabs/api";
+import { TabSettingsView } from "~/features/billing/tabs/settings/settings-view";
+import { TabsView } from "~/features/billing/tabs/tabs-view";
+import { TillView } from "~/features/billing/tabs/till/till-view";
 import { useBar } from "~/lib/bar";
 import { useCharges } from "~/lib/charging";
 

@@ -2,7 +2,7 @@ import { t } from "@lingui/core/macro";
 import { getRouteApi } from "@tanstack/react-router";
 import { OwnersOnly } from "~/app/owners-only";
 import { StaffPage } from "~/components/staff/staff-page";
-import { WebhooksView } from "~/features/webhooks/webhooks-view";
+import { WebhooksView } from "~/features/notifications/webhooks/webhooks-view";
 import { useIsOwner } from "~/lib/session";
 
 const route = getRouteApi("/work/$bar");

@@ -11,29 +11,29 @@ import { Page } from "~/components/page";
 import { Redirect } from "~/components/redirect";
 import { EmptyState, ErrorState, Skeleton } from "~/components/states";
 import { Button, ButtonLink } from "~/components/button";
-import { useSignOut } from "~/features/account/api";
-import { LowStockStrip } from "~/features/alerts/low-stock-strip";
-import { CreateBarForm } from "~/features/bar-setup/create-bar-form";
-import { BoardView } from "~/features/board/board-view";
-import { ClockLine } from "~/features/cluster/clock-line";
-import { ClusterLine } from "~/features/cluster/cluster-panel";
-import { BarsToday } from "~/features/own-bars/bars-today";
-import { IdleLock } from "~/features/staff/idle-lock";
-import { BillRequestLinks } from "~/features/tabs/bill-requests";
-import { OutboxStrip } from "~/features/tabs/paying/outbox-strip";
-import { PourButton } from "~/features/tabs/register/pour";
-import { UnsentStrip } from "~/features/tabs/register/unsent-strip";
+import { useSignOut } from "~/features/accounts/account/api";
+import { LowStockStrip } from "~/features/inventory/alerts/low-stock-strip";
+import { CreateBarForm } from "~/features/bars/setup/create-bar-form";
+import { BoardView } from "~/features/orders/board/board-view";
+import { ClockLine } from "~/features/cluster/status/clock-line";
+import { ClusterLine } from "~/features/cluster/status/cluster-panel";
+import { BarsToday } from "~/features/bars/own-bars/bars-today";
+import { IdleLock } from "~/features/bars/staff/idle-lock";
+import { BillRequestLinks } from "~/features/billing/tabs/bill-requests";
+import { OutboxStrip } from "~/features/billing/tabs/paying/outbox-strip";
+import { PourButton } from "~/features/billing/tabs/register/pour";
+import { UnsentStrip } from "~/features/billing/tabs/register/unsent-strip";
 import { useBar } from "~/lib/bar";
 import { useBarTimezone } from "~/lib/bar-timezone";
 import { useIsOwner, useProfile } from "~/lib/session";
-import { tellProblemsInOwnWords } from "~/features/problems/words";
+import { tellProblemsInOwnWords } from "~/features/kernel/problems/words";
 
 export { OwnBarAnnouncer };
 
 tellProblemsInOwnWords();
 
 const route = getRouteApi("/work/$bar");
-const BarSwitch = lazy(() => import("~/features/own-bars/bar-switch")); // Few people have two bars.
+const BarSwitch = lazy(() => import("~/features/bars/own-bars/bar-switch")); // Few people have two bars.
 
 /** The bars that a merchant runs; straight in where there is one, and a first one where none is. */
 export function WorkRoute() {

@@ -3,7 +3,7 @@ import { useMatchRoute } from "@tanstack/react-router";
 import { useEffect } from "react";
 import { createPortal } from "react-dom";
 import { decorateTitle } from "~/components/page";
-import { useLiveOrders, useWorkingOrders } from "~/features/board/api";
+import { useLiveOrders, useWorkingOrders } from "~/features/orders/board/api";
 import { useIsConnectionLost } from "~/lib/connection";
 import { useAccount } from "~/lib/session";
 import styles from "./announcer.module.css";

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { createPortal } from "react-dom";
 import { Dialog } from "~/components/dialog";
 import { Icon } from "~/components/icon";
-import { useOpenTabs, useTerms } from "~/features/tabs/api";
+import { useOpenTabs, useTerms } from "~/features/billing/tabs/api";
 import { useIsHome } from "~/lib/bar-kind";
 import { useCharges } from "~/lib/charging";
 import { useIsOwner, useProfile } from "~/lib/session";

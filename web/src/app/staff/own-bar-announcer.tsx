@@ -1,5 +1,5 @@
 import { ButtonLink } from "~/components/button";
-import { WhileUnlocked } from "~/features/staff/idle-lock";
+import { WhileUnlocked } from "~/features/bars/staff/idle-lock";
 import { useProfile } from "~/lib/session";
 import { Announcer } from "./announcer";
 import styles from "./announcer.module.css";

@@ -1,10 +1,10 @@
 import { t } from "@lingui/core/macro";
 import { useState } from "react";
 import { Button } from "~/components/button";
-import { ChoiceGroup } from "~/features/menu/choice-group";
-import { useChoosing } from "~/features/menu/use-choosing";
-import { TextField } from "~/features/tabs/parts/fields";
-import type { ChoicesProps } from "~/features/tabs/register/register-view";
+import { ChoiceGroup } from "~/features/menu/guest-menu/choice-group";
+import { useChoosing } from "~/features/menu/guest-menu/use-choosing";
+import { TextField } from "~/features/billing/tabs/parts/fields";
+import type { ChoicesProps } from "~/features/billing/tabs/register/register-view";
 import { isOffered } from "~/lib/choices";
 
 /** The menu's choices, for a line of the register's ticket. */

@@ -1,7 +1,7 @@
 import { t } from "@lingui/core/macro";
 import { useEffect } from "react";
 import { showToast } from "~/components/toasts";
-import { useDeviceSettings } from "~/features/board/device-settings";
+import { useDeviceSettings } from "~/features/orders/board/device-settings";
 import { playChime, prepareChime, useIsChimeMuted } from "~/lib/chime";
 import { readStored, writeStored } from "~/lib/storage";
 

@@ -1,7 +1,7 @@
 import { plural } from "@lingui/core/macro";
-import { useWorkingOrders, type Order } from "~/features/board/api";
-import { isNew } from "~/features/board/columns";
-import { useOpenTabs, type Tab } from "~/features/tabs/api";
+import { useWorkingOrders, type Order } from "~/features/orders/board/api";
+import { isNew } from "~/features/orders/board/columns";
+import { useOpenTabs, type Tab } from "~/features/billing/tabs/api";
 
 /** The new orders, and the tabs whose bill is requested. Each is undefined until it has loaded. */
 export interface Waiting {
