@@ -341,7 +341,7 @@ class NodeConfig(BaseSettings):
     """
 
     ntfy_server: str = "https://ntfy.sh"
-    """The ntfy server behind "Alert my phone", or `off` to disable that feature.
+    """The ntfy server behind "Alert my phone", or "off" to disable that feature.
 
     Nothing is sent until a staff member [sets it up](../running-a-bar/alerts.md#alert-my-phone).
     Phones that are already set up keep their server.

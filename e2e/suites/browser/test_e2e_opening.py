@@ -303,11 +303,12 @@ def shop_and_pour(host: Person) -> None:
 
 
 def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> None:
+    slug = "a-ming-de-jiu-ba"
     grow_menu(url)
     page, thumb = host.page, Thumb(host.page)
     page.add_init_script(WITHOUT_HTTPS)
     page.set_viewport_size(ViewportSize(width=PHONE[0], height=PHONE[1]))
-    page.goto("/work/a-ming-de-jiu-ba")
+    page.goto(f"/work/{slug}")
     plan_party(host, thumb)
     print(f"{thumb.taps} taps to the party")
     assert thumb.taps <= PARTY_TAPS_MAX
@@ -319,7 +320,7 @@ def throw_party(host: Person, guest: Person, url: str, artifacts_dir: Path) -> N
     shop_and_pour(host)
 
     page.set_viewport_size(TABLET)
-    page.goto("/work/a-ming-de-jiu-ba/shopping")
+    page.goto(f"/work/{slug}/shopping")
     expect(page.get_by_test_id("party-size")).to_be_visible()
     photograph(host, "party-5-tablet")
     choose_action(page, "Change drinks")

@@ -321,7 +321,6 @@ paperwork("arrange_menu", body={"sections": [{"name": "Fizzy", "product_ids": ["
 paperwork("commit_menu_import", "price list")
 paperwork("create_ingredient", body={"name": "Bitters {call}", "unit": "ml"})
 paperwork("create_product", body={"name": "Nuts {call}", "section": "Food", "price_minor": 1})
-paperwork("fill_in_classic_details")
 paperwork("quote_sale", body={"lines": [{"product_id": "{snack}", "quantity": 1}]})
 paperwork("remove_batch_recipe", "soda")
 paperwork("remove_ingredient", "unused")
