@@ -1,4 +1,4 @@
-"""Following the links that are mailed to an account."""
+"""Helpers that follow the links in account emails."""
 
 import asyncio
 
@@ -7,7 +7,7 @@ from smtp_server import SmtpServer
 
 
 async def mailed_link(smtp: SmtpServer, to: str, page: str) -> str:
-    """The newest link to that page of the site."""
+    """Waits for an email to `to` that links to the given page of the site, and returns the link."""
     return (await asyncio.to_thread(smtp.wait_for, to, f"/{page}#")).get_content().split()[-1]
 
 
@@ -16,7 +16,7 @@ def token_of(link: str) -> str:
 
 
 async def verify_address(user: Http, smtp: SmtpServer) -> None:
-    """As its holder does on the profile page."""
+    """Verifies the user's email address with the same requests that the profile page sends."""
     assert (await user.send("POST", "/me/email/verification")).status_code == 204
     link = await mailed_link(smtp, user.account["email"], "confirm-email")
     await user.post("/me/email/confirmation", {"token": token_of(link)}, status=200)

@@ -9,7 +9,7 @@ from bitebyte.service.accounts.administrators import OPERATOR
 
 
 async def new_administrator(member: OpenMember, http: Http) -> Http:
-    """A merchant, appointed as from the command line."""
+    """Signs up a merchant and makes them an administrator, as the command line would."""
     person = await sign_up(http, "merchant")
     moderation = member.app.services.moderation
     await moderation.change_account(OPERATOR, person.account["email"], is_administrator=True)
@@ -17,7 +17,7 @@ async def new_administrator(member: OpenMember, http: Http) -> Http:
 
 
 async def outcome(who: Http, target: str, body: Any = None, **options: Any) -> str:
-    """`ok`, or the problem's code. `target` is a method and a path."""
+    """Sends a request and returns `ok` or the error code. `target` is a method and a path."""
     method, path = target.split(" ")
     response = await who.send(method, path, body, **options)
     return "ok" if response.is_success else response.json()["code"]

@@ -1,4 +1,4 @@
-"""A real member with real PostgreSQL behind a real HTTP server."""
+"""Runs a real cluster member on PostgreSQL behind a real HTTP server."""
 
 import asyncio
 import contextlib
@@ -36,7 +36,7 @@ async def only_member(
     webhook_pace: RetryPolicy | None = None,
     **settings: Any,
 ) -> AsyncGenerator[OpenMember]:
-    """The only voter of its cluster, leading, with a database of its own that goes with it."""
+    """Starts the leader of a single-node cluster, with a database that is dropped afterwards."""
     dsn = await create_database(postgres_server, DATABASE, migrated=True)
     try:
         async with _open(dsn, folder, clock, webhook_pace, settings) as opened:
@@ -104,7 +104,7 @@ def _site(folder: Path) -> Path:
 
 
 def _with_device_addresses(app: ASGIApp) -> ASGIApp:
-    """Makes each request of an `api_scene.device` come from that device's address."""
+    """Wraps the app so that requests from an `api_scene.device` have that device's IP address."""
 
     async def serve(scope: Scope, receive: Receive, send: Send) -> None:
         if address := dict(scope["headers"]).get(ADDRESS_HEADER.encode()):
@@ -116,7 +116,7 @@ def _with_device_addresses(app: ASGIApp) -> ASGIApp:
 
 @contextlib.asynccontextmanager
 async def serving(member: OpenMember) -> AsyncGenerator[str]:
-    """Where the member is served, for the length of a `with`."""
+    """Serves the member over HTTP and yields its base URL."""
     server = uvicorn.Server(
         uvicorn.Config(
             _with_device_addresses(member.app),

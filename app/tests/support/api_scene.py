@@ -10,32 +10,32 @@ import httpx
 
 PASSWORD = "a long enough pass phrase"
 ADDRESS_HEADER = "x-test-device-address"
-"""`api_member.serving` takes this header for the connection's address. Real source addresses
-would not work on macOS, whose loopback interface has only 127.0.0.1."""
+"""`api_member.serving` uses this header as the client's IP address. Real source addresses would
+not work on macOS, whose loopback interface has only 127.0.0.1."""
 
 _numbers = itertools.count(1)
 
 
 def new_number() -> int:
-    """A number that no other test has."""
+    """Returns a number that no other test uses."""
     return next(_numbers)
 
 
 def new_address() -> str:
-    """A loopback address that no other test has."""
+    """Returns a loopback address that no other test uses."""
     number = new_number()
     return f"127.1.{number // 250 % 250}.{number % 250 + 1}"
 
 
 def device(base_url: str, *, address: str | None = None) -> httpx.AsyncClient:
-    """A client with an address of its own, so that one test's failed sign-ins do not throttle the
-    next test."""
+    """Creates a client with its own IP address, so that one test's failed sign-ins do not
+    throttle the next test."""
     headers = {ADDRESS_HEADER: address or new_address()}
     return httpx.AsyncClient(base_url=base_url, headers=headers, trust_env=False)
 
 
 class Http:
-    """An HTTP client that may carry a session."""
+    """An API client with an optional session token."""
 
     def __init__(self, client: httpx.AsyncClient, token: str | None = None) -> None:
         self.client = client
@@ -51,7 +51,7 @@ class Http:
         headers: dict[str, str] | None = None,
         **options: Any,
     ) -> httpx.Response:
-        """The answer to one request below `/api/v1`."""
+        """Sends a request to a path under `/api/v1`."""
         sent = dict(headers or {})
         if self.token is not None:
             sent.setdefault("Authorization", f"Bearer {self.token}")
@@ -60,13 +60,13 @@ class Http:
         return await self.client.request(method, f"/api/v1{path}", headers=sent, **options)
 
     async def get(self, path: str, **options: Any) -> Any:
-        """The body of a GET that must succeed."""
+        """Sends a GET, asserts status 200 and returns the JSON body."""
         answer = await self.send("GET", path, **options)
         assert answer.status_code == 200, answer.text
         return answer.json()
 
     async def post(self, path: str, json: Any = None, *, status: int = 201, **options: Any) -> Any:
-        """The body of a POST that must give that status."""
+        """Sends a POST, asserts the given status and returns the JSON body."""
         answer = await self.send("POST", path, json, **options)
         assert answer.status_code == status, answer.text
         return answer.json()
@@ -74,7 +74,7 @@ class Http:
 
 @dataclass
 class Bar:
-    """A bar with a stocked gin, an ample tonic and two drinks."""
+    """The IDs of a test bar with two drinks, gin (stock is tracked) and tonic (never runs out)."""
 
     id: str
     slug: str
@@ -86,7 +86,7 @@ class Bar:
 
 @dataclass
 class BarScene:
-    """The shared people and bars."""
+    """The bars and signed-in users that API tests share."""
 
     bar: Bar
     other_bar: Bar
@@ -95,13 +95,13 @@ class BarScene:
     customer: Http
     other_customer: Http
     bartender: Http
-    """On the staff of `bar`, which `merchant` owns."""
+    """A staff member of `bar`, which `merchant` owns."""
     guest: Http
-    """At a table of `bar`, without an account."""
+    """A guest without an account, seated at a table of `bar`."""
 
 
 async def sign_up(http: Http, role: str) -> Http:
-    """Somebody new, signed in."""
+    """Creates an account and returns a client that is signed in to it."""
     email = f"{role}-{new_number()}@example.org"
     account = await http.post(
         "/accounts",
@@ -113,7 +113,7 @@ async def sign_up(http: Http, role: str) -> Http:
 
 
 async def sign_in(http: Http, email: str, password: str = PASSWORD, **fields: str) -> Http:
-    """The same person at one more device."""
+    """Returns a client with a new session for an existing account."""
     session = await http.post("/session", {"email": email, "password": password, **fields})
     signed_in = Http(http.client, session["token"])
     signed_in.account = session["account"]
@@ -121,7 +121,7 @@ async def sign_in(http: Http, email: str, password: str = PASSWORD, **fields: st
 
 
 async def open_bar(merchant: Http, *, gin_ml: int = 10_000) -> Bar:
-    """A bar of that merchant: 50 ml of gin a gin and tonic, 60 ml a martini."""
+    """Creates a bar with two drinks: a gin and tonic (50 ml of gin) and a martini (60 ml)."""
     slug = f"bar-{new_number()}"
     bar = await merchant.post(
         "/bars", {"name": "Night Owl", "slug": slug, "currency": "EUR", "timezone": "Europe/Paris"}
@@ -168,18 +168,18 @@ async def open_bar(merchant: Http, *, gin_ml: int = 10_000) -> Bar:
 
 
 async def hire(owner: Http, bar: str, somebody: Http, role: str = "bartender") -> None:
-    """Somebody joins the staff."""
+    """Adds `somebody` to the bar's staff through an invitation."""
     invitation = await owner.post(f"/bars/{bar}/invitations", {"role": role})
     await somebody.post(f"/bars/{bar}/staff", {"code": invitation["code"]})
 
 
 async def set_up_table(owner: Http, bar: str) -> Any:
-    """A new table, with its code."""
+    """Creates a table and returns it, including the code that guests join with."""
     return await owner.post(f"/bars/{bar}/tables", {"name": f"Table {new_number()}"})
 
 
 async def sit_down(http: Http, bar: str, table: Any) -> Http:
-    """Somebody new at that table."""
+    """Seats a new guest at the table and returns a client with the guest's session."""
     seated = await http.post(
         f"/bars/{bar}/tables/{table['id']}/guests", {"code": table["code"], "display_name": "Ada"}
     )
@@ -189,7 +189,7 @@ async def sit_down(http: Http, bar: str, table: Any) -> Http:
 
 
 async def receive(merchant: Http, bar: str, ingredient_id: str, amount_ml: int) -> Any:
-    """A delivery."""
+    """Records a stock delivery."""
     return await merchant.post(
         f"/bars/{bar}/stock-movements",
         {
@@ -205,7 +205,7 @@ async def receive(merchant: Http, bar: str, ingredient_id: str, amount_ml: int) 
 async def order(
     customer: Http, bar: str, product_id: str, quantity: int = 1, *, key: str | None = None
 ) -> Any:
-    """An order that must be accepted."""
+    """Places an order and asserts that it is accepted."""
     return await customer.post(
         f"/bars/{bar}/orders",
         {"lines": [{"product_id": product_id, "quantity": quantity, "note": "cold please"}]},
@@ -215,8 +215,8 @@ async def order(
 
 @contextlib.asynccontextmanager
 async def stocked(base_url: str) -> AsyncGenerator[BarScene]:
-    """A stocked bar with its merchant, a bartender and a guest at a table; another merchant with a
-    bar; two customers."""
+    """Creates a stocked bar with a merchant, a bartender and a seated guest, a second merchant
+    with another bar, and two customers."""
     async with device(base_url) as client:
         http = Http(client)
         merchant = await sign_up(http, "merchant")

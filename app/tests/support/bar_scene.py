@@ -1,8 +1,8 @@
-"""A bar with a merchant and guests, to which tests say what happens.
+"""An in-memory bar with a merchant and two customers, to which domain tests apply commands.
 
-Whatever a test does, the scene holds it against what must hold for every command: it survives
-the log, a second replica comes to the same hash, a replica that loads only what `needs` names
-comes to the same answer, and the invariants hold afterwards.
+Every command is also checked for four properties: it round-trips through the log codec, a second
+replica reaches the same state hash, a replica that loads only the rows named by `needs` gets the
+same result, and the domain invariants hold afterwards.
 """
 
 from typing import Any
@@ -39,16 +39,16 @@ START_MS = 1_764_000_000_000
 DAY = "2025-11-24"
 LOAD_ROUNDS_MAX = 6
 WHOLE_TAB_ROUNDS_MAX = 3
-"""More, if a tab's summary shows that all of it is needed: its row, its rounds and their orders."""
+"""Extra load rounds for commands that need a whole tab: its row, its rounds and their orders."""
 
 
 def numbered_id(n: int) -> str:
-    """A UUIDv7 that says which it is."""
+    """Returns a UUIDv7 that ends in `n`."""
     return f"0199c82c-c000-7000-8000-{n:012x}"
 
 
 class ColdView:
-    """A view of a state into which rows must be loaded first."""
+    """A state view that raises `NotLoaded` for any row that has not been loaded explicitly."""
 
     def __init__(self, state: MemoryState) -> None:
         self._state = state
@@ -58,7 +58,8 @@ class ColdView:
         self._loaded |= keys
 
     def rounds_max(self) -> int:
-        """A tab with payments may be set off, and an edit may put a free order on a tab."""
+        """Returns the limit on load rounds. It is higher when the whole tab may be needed: to
+        offset a tab's payments, or when an edit puts a free order on a tab."""
         may_need_whole_tab = any(
             (isinstance(row, TabSummary) and row.payment_count)
             or (isinstance(row, Order) and not row.total_minor)
@@ -76,7 +77,7 @@ class ColdView:
 
 
 def apply_cold(state: MemoryState, command: AnyCommand) -> Applied:
-    """Applies over a view into which exactly what `needs` asks for is loaded."""
+    """Applies the command to a view that holds only the rows that `needs` requests."""
     view = ColdView(state)
     rounds = 0
     while (rounds := rounds + 1) <= view.rounds_max():
@@ -118,7 +119,7 @@ class BarScene:
         return numbered_id(self._n)
 
     def do(self, command: AnyCommand) -> Applied:
-        """Applies the command, with all that must hold for any."""
+        """Applies the command and runs the checks that the module docstring lists."""
         assert decode_command(encode_command(command)) == command
         before = self.state.fork()
         cold = apply_cold(before, command)
@@ -133,7 +134,7 @@ class BarScene:
         return applied
 
     def upgrade(self, level: int = LEVEL_NEWEST) -> None:
-        """A scene starts at the first command level."""
+        """Raises the cluster's command level. A new scene starts at the first level."""
         self.accepted(self.say(SetClusterVersion, level=level))
 
     def accepted(self, command: AnyCommand) -> Accepted:
@@ -147,7 +148,7 @@ class BarScene:
         return result
 
     def say(self, command_type: Any, /, *, actor_id: str = "", **fields: Any) -> Any:
-        """A command of that kind, by the merchant unless said otherwise."""
+        """Builds a command without applying it. The actor defaults to the merchant."""
         self.at_ms += 1_000
         return command_type(
             id=self.new_id(),
@@ -268,12 +269,12 @@ class BarScene:
         return command
 
     def move(self, order_id: str, *path: str) -> Order:
-        """The merchant moves the order along the path."""
+        """Moves the order through the given statuses as the merchant."""
         for to in path:
             self.accepted(self.moving(order_id, to))
         return self.the_order(order_id)
 
-    # What is there now
+    # Reading the state
 
     def the_ingredient(self, ingredient_id: str) -> Ingredient:
         row = self.state.rows[Ingredient.at(ingredient_id)]
@@ -281,7 +282,7 @@ class BarScene:
         return row
 
     def stock(self, ingredient_id: str) -> tuple[int, int]:
-        """(on_hand, reserved) in whole units of a thousand base units."""
+        """Returns (on_hand, reserved) in thousands of base units, which is ml for a liquid."""
         ingredient = self.the_ingredient(ingredient_id)
         assert ingredient.on_hand % 1000 == ingredient.reserved % 1000 == 0
         return ingredient.on_hand // 1000, ingredient.reserved // 1000
@@ -297,7 +298,7 @@ class BarScene:
         return row
 
     def the_alert(self, ingredient_id: str) -> Alert | None:
-        """The alert of the ingredient that is not resolved."""
+        """Returns the ingredient's unresolved stock alert, if it has one."""
         alert_id = self.the_ingredient(ingredient_id).open_alert_id
         if alert_id is None:
             return None
@@ -318,7 +319,7 @@ def takes(
     is_optional: bool = False,
     or_else: tuple[str, ...] = (),
 ) -> RecipeLineInput:
-    """A recipe line."""
+    """Builds a recipe line."""
     quantity = parse_quantity(amount, unit)
     return RecipeLineInput(
         ingredient_id=ingredient_id,
@@ -332,12 +333,12 @@ def takes(
 
 
 def kinds(applied: Applied) -> list[str]:
-    """The events, by kind."""
+    """Returns the kinds of the events that a command emitted."""
     return [event.kind for event in applied.events]
 
 
 def take_over(scene: BarScene, parsed: ParsedMenu) -> None:
-    """The merchant uploads the file and takes it over."""
+    """Uploads a parsed menu file as the merchant and commits the import."""
     upload = scene.say(
         CreateMenuImport,
         bar_id=scene.bar_id,
@@ -351,7 +352,7 @@ def take_over(scene: BarScene, parsed: ParsedMenu) -> None:
 
 
 def contents(scene: BarScene) -> tuple[Bar, list[Product], list[Ingredient]]:
-    """What a menu file is written from."""
+    """Returns the bar, its products and its ingredients, which are the input of a menu export."""
     bar = scene.state.rows[Bar.at(scene.bar_id)]
     assert isinstance(bar, Bar)
     rows = scene.state.rows.values()

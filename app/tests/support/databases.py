@@ -1,4 +1,4 @@
-"""Databases on the shared server of a test run."""
+"""Creates and drops databases on the PostgreSQL server that a test run shares."""
 
 import asyncpg
 
@@ -10,8 +10,8 @@ _TEMPLATE = "migrated_template"
 
 
 async def create_database(server: EmbeddedPostgres, name: str, *, migrated: bool = False) -> str:
-    """Returns its DSN. `migrated`: with the current schema, copied from a template, which is much
-    quicker than running every migration again."""
+    """Creates a database and returns its DSN. With `migrated`, the current schema is copied from
+    a template, which is much faster than running every migration."""
     if migrated and not await _query(
         server, f"SELECT true FROM pg_database WHERE datname = '{_TEMPLATE}'"
     ):

@@ -1,4 +1,5 @@
-"""An API server of one EndpointSlice, over HTTPS: resourceVersions, merge patches, tokens."""
+"""A fake Kubernetes API server for one EndpointSlice, with HTTPS, bearer tokens, merge patches
+and resourceVersions."""
 
 import asyncio
 import contextlib
@@ -19,18 +20,18 @@ PATH = "/apis/discovery.k8s.io/v1/namespaces/bar/endpointslices/night-owl-leader
 
 
 class SliceServer:
-    """What a test looks at, and what it may do to whoever calls."""
+    """Serves the EndpointSlice, records the requests, and lets a test inject concurrent writes."""
 
     def __init__(self, folder: Path) -> None:
         self.folder = folder
-        """Token and CA, as the kubelet mounts them."""
+        """The folder with the token and the CA certificate, laid out as the kubelet mounts them."""
         self.port = free_ports(1)[0]
         self.version = 1
         self.token = "first"
         self.writes: list[dict[str, Any]] = []
         self.looks = 0
         self.before_write: Callable[[], Awaitable[None]] | None = None
-        """Something that happens between a look and a write."""
+        """A hook that runs once before the next patch is applied, to simulate a race."""
         self.stored: dict[str, Any] | None = {
             "apiVersion": "discovery.k8s.io/v1",
             "kind": "EndpointSlice",
@@ -50,12 +51,12 @@ class SliceServer:
         self.give_token("first")
 
     def give_token(self, token: str) -> None:
-        """The kubelet replaces the token."""
+        """Replaces the token file, as the kubelet does when it rotates the token."""
         self.folder.joinpath("token").write_text(token)
 
     @property
     def addresses(self) -> list[str]:
-        """Where requests to the Service go."""
+        """The addresses to which the Service routes requests."""
         assert self.stored is not None
         return [a for endpoint in self.stored["endpoints"] or [] for a in endpoint["addresses"]]
 
@@ -65,7 +66,7 @@ class SliceServer:
         return self.stored["metadata"].get("annotations", {})
 
     def write(self, patch: dict[str, Any]) -> None:
-        """Somebody writes."""
+        """Applies a merge patch and increments the resourceVersion."""
         assert self.stored is not None
         self.stored = _merge(self.stored, patch)
         self.version += 1
@@ -100,7 +101,7 @@ class SliceServer:
 
     @contextlib.asynccontextmanager
     async def serving(self) -> AsyncGenerator[None]:
-        """Answers for the length of the context, on `port`."""
+        """Serves on `port` until the context exits."""
         context = self.tls.server_context()
         context.verify_mode = 0  # pyright: ignore - clients show a token, no certificate
         config = uvicorn.Config(
@@ -130,7 +131,7 @@ def _status(code: int, message: str) -> Response:
 
 
 def _merge(old: Any, patch: Any) -> Any:
-    """RFC 7386."""
+    """Applies a JSON merge patch (RFC 7386)."""
     if not isinstance(patch, dict):
         return patch
     merged = dict(old) if isinstance(old, dict) else {}

@@ -1,7 +1,7 @@
 """Corrupts valid input at random. A seed gives the same result on every machine.
 
-A parser rejects random bytes at its first line, while a valid file with a few faults reaches its
-last.
+A parser rejects random bytes immediately, while a valid file with a few faults exercises all of
+its code.
 """
 
 import json
@@ -17,7 +17,7 @@ RUNS: Final = (
     "\u0301\u0316".encode(),
     *(b"\xe9", b"\x91", b"1 ", b"1,", b"a ", b"a\xe9", b'"",', b"<a ", b"<!--", b"/*", b"&#"),
 )
-"""What somebody may write any number of times."""
+"""Byte sequences that are repeated to build very long input."""
 
 PIECES: Final = (
     *RUNS,
@@ -33,14 +33,14 @@ VALUES: Final = (
     *([], {}, [[]], [None], [{}], ["\ud800"], {"\ud800": 1}, {"name": {"name": []}}),
     json.loads("[" * 600 + "]" * 600),
 )
-"""What may stand in the place of any value of a document."""
+"""Replacement values for any field of a JSON or msgpack document."""
 
 EDITS_MAX: Final = 4
 _WORD: Final = re.compile(rb"\w+")
 
 
 def damaged(samples: Sequence[bytes], chance: random.Random) -> bytes:
-    """One of the samples with a few faults."""
+    """Returns a random sample with a few random faults."""
     data = chance.choice(samples)
     if chance.random() < 0.4 and (other := _with_another_value(data, chance)):
         return other
@@ -60,7 +60,8 @@ def _new_piece(samples: Sequence[bytes], chance: random.Random) -> bytes:
 
 
 def _with_another_value(data: bytes, chance: random.Random) -> bytes | None:
-    """None: it is neither JSON nor msgpack with anything inside."""
+    """Replaces one value in a JSON or msgpack document. Returns None for other data and for an
+    empty document."""
     for decode, encode in (
         (msgspec.json.decode, lambda value: json.dumps(value).encode()),
         (msgspec.msgpack.decode, msgspec.msgpack.encode),
@@ -85,7 +86,8 @@ def _places(value: Any) -> Iterator[tuple[Any, Any]]:
 
 
 def stretched(samples: Sequence[bytes], chance: random.Random) -> tuple[bytes, bytes, bytes]:
-    """A head, something to repeat, and a tail: how input grows that is not simply more rows."""
+    """Returns a head, a piece to repeat and a tail, for building input that grows inside a field
+    instead of by adding rows."""
     data = chance.choice(samples)
     edges = [0, len(data), *(edge for word in _WORD.finditer(data) for edge in word.span())]
     at = chance.choice(edges)

@@ -8,7 +8,7 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 
 async def until(condition: Callable[[], bool], what: str) -> None:
-    """Waits for a condition, and says what was waited for if it does not come."""
+    """Waits for the condition. On timeout, the failure message includes `what`."""
     deadline = time.monotonic() + DEADLINE_S
     while not condition():
         assert time.monotonic() < deadline, f"waited {DEADLINE_S:g} s for {what}"

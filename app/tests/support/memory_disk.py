@@ -1,4 +1,4 @@
-"""A disk for tests: a write is durable when the test says so, and a crash loses what is not."""
+"""An in-memory Raft disk. The test decides when a write is durable; a crash loses the rest."""
 
 from collections import deque
 from collections.abc import Sequence
@@ -21,11 +21,11 @@ from bitebyte.raft.messages import PeerMessage, StorageAppend, StorageAppendResp
 
 
 class MemoryDisk:
-    """Log, hard state and applied state of one member. Writes to the log wait to become durable;
-    what is applied is durable at once.
+    """The log, hard state and applied state of one member. Log writes stay pending until
+    `finish_write`; applied state is durable immediately.
 
-    `entries` begin at `first_index`; `base_term` is the term of the entry before it, which is
-    compacted or came with a snapshot.
+    `entries` begin at `first_index`. `base_term` is the term of the preceding entry, which was
+    compacted or covered by a snapshot.
     """
 
     def __init__(self, conf_state: ConfState | None = None) -> None:
@@ -43,7 +43,7 @@ class MemoryDisk:
         return self.first_index - 1 + len(self.entries)
 
     def term(self, index: int) -> int:
-        """Of an entry that is stored, or of the one before the first."""
+        """Returns the term of a stored entry, or of the entry just before `first_index`."""
         if index == self.first_index - 1:
             return self.base_term
         return self.entries[index - self.first_index].term
@@ -88,7 +88,7 @@ class MemoryDisk:
         self.conf_state = snapshot.conf_state
 
     def apply(self, entries: Sequence[Entry]) -> None:
-        """What a driver's state machine does: it keeps the configuration of what is applied."""
+        """Applies entries as a state machine would, tracking only the index and configuration."""
         for entry in entries:
             assert entry.index == self.applied_index + 1, "a gap in what is applied"
             if entry.kind == EntryKind.CONF_CHANGE:
@@ -99,37 +99,37 @@ class MemoryDisk:
         try:
             self.conf_state = apply_change(self.conf_state, change)
         except ConfChangeRefused:
-            # Not possible from here, on no member: it has its place in the log and no effect.
+            # Every member refuses an invalid change, so it stays in the log with no effect.
             return
 
     def compact(self, through_index: int) -> None:
-        """Forgets entries that the applied state reflects."""
+        """Discards the log entries up to `through_index`, which must already be applied."""
         assert through_index <= self.applied_index, "what is not applied is compacted"
         if through_index >= self.first_index:
             self.base_term = self.term(through_index)
             del self.entries[: through_index - self.first_index + 1]
             self.first_index = through_index + 1
 
-    # Losing.
+    # Faults.
 
     def crash(self) -> None:
-        """Everything that is not durable is gone."""
+        """Drops all pending writes."""
         self.pending.clear()
 
     def lose_from(self, index: int) -> None:
-        """The disk goes back to a time before `index` was written, though it was durable."""
+        """Simulates a disk that loses durable entries, from `index` onwards."""
         assert self.applied_index < index, "the state is younger than the log"
         del self.entries[max(index - self.first_index, 0) :]
 
     # Reading.
 
     def snapshot(self) -> Snapshot:
-        """What the applied state amounts to."""
+        """Returns a snapshot of the applied state."""
         index = self.applied_index
         return Snapshot(index, self.term(index), self.conf_state)
 
     def read(self, fetch: StorageFetch) -> tuple[Entry, ...]:
-        """What a StorageFetch asks for, within its bounds; nothing if it is compacted."""
+        """Returns the requested entries up to the size limit, or none if they are compacted."""
         if fetch.low < self.first_index:
             return ()
         found: list[Entry] = []
@@ -160,7 +160,7 @@ class MemoryDisk:
         applied_index: int | None = None,
         node_class: type[RawNode] = RawNode,
     ) -> RawNode:
-        """Starts a member from what is stored here, or as if only so much were applied."""
+        """Starts a member from this disk. `applied_index` overrides the stored applied index."""
         if applied_index is None:
             applied_index = self.applied_index
         return node_class(

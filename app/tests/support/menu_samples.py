@@ -1,4 +1,4 @@
-"""A small menu in each form that can be uploaded, with every field that the form has."""
+"""A small menu in each upload format, using every field of that format."""
 
 import io
 import json
@@ -106,7 +106,7 @@ MARKED_PAGE: Final = (
 
 
 def archive(files: Mapping[str, bytes], compression: int = zipfile.ZIP_DEFLATED) -> bytes:
-    """A ZIP archive; the same bytes whenever it is made."""
+    """Builds a reproducible ZIP archive."""
     packed = io.BytesIO()
     with zipfile.ZipFile(packed, "w") as writing:
         for name, content in files.items():

@@ -14,7 +14,7 @@ PASSWORD = "a long enough pass phrase"
 
 
 class Client:
-    """Talks to every member of the cluster, without a network between."""
+    """Calls each member's ASGI app directly, without a network. `door` is the member's index."""
 
     def __init__(self, cluster: Cluster) -> None:
         self._cluster = cluster
@@ -40,7 +40,7 @@ class Client:
         return await client.request(method, f"/api/v1{path}", json=json, headers=headers)
 
     def forget_devices(self) -> None:
-        """From now on it is a stranger's: nobody has signed in with it before."""
+        """Clears all cookies, so that later requests come from an unknown device."""
         for door in self._doors:
             door.cookies.clear()
 
@@ -50,22 +50,22 @@ class Client:
         return answer.json()
 
     async def statuses(self, path: str, token: str) -> list[int]:
-        """What each member says to that token."""
+        """Returns each member's HTTP status for a GET with this token."""
         return [
             (await self.send(door, "GET", path, token=token)).status_code
             for door in range(self.door_count)
         ]
 
     async def until_all_say(self, status: int, path: str, token: str) -> None:
-        """Until every member answers so."""
+        """Waits until every member responds with `status`."""
         deadline_s = time.monotonic() + DEADLINE_S
         while (seen := await self.statuses(path, token)) != [status] * self.door_count:
             assert time.monotonic() < deadline_s, f"some member goes on believing: {seen}"
-            # Nothing in here waits for a network, so the members would get no turn of the loop.
+            # These requests never block on I/O, so yield to let the members run.
             await asyncio.sleep(0.01)
 
     async def until_all_know(self) -> None:
-        """Until every member has applied what the leader has."""
+        """Waits until every member has reached the leader's applied index."""
         index = self._cluster.leader.applied_index
         nodes = self._cluster.nodes
         await until(lambda: all(node.applied_index >= index for node in nodes), "all to know")
@@ -75,7 +75,7 @@ class Client:
         return await self.send(door, "POST", "/session", body)
 
     async def register(self, door: int, name: str, role: str) -> tuple[str, str]:
-        """E-mail address and token of somebody new."""
+        """Creates an account, signs in, and returns the email address and the session token."""
         email = f"{name}@example.org"
         person = {"email": email, "password": PASSWORD, "display_name": name, "role": role}
         await self.post(door, "/accounts", person)

@@ -32,7 +32,7 @@ class Cluster:
         self._stacks: dict[int, contextlib.AsyncExitStack] = {}
 
     def config(self, number: int, *, bootstrap: bool, **changes: object) -> NodeConfig:
-        """The options of member `number`, which counts from 1."""
+        """Returns the configuration of member `number`, counting from 1."""
         options: dict[str, object] = {
             "name": f"node-{number}",
             "cluster_id": CLUSTER_ID,
@@ -53,7 +53,7 @@ class Cluster:
         options: NodeOptions | None = None,
         **changes: object,
     ) -> Node:
-        """Numbers above the size are those of members that join."""
+        """Starts member `number`. A number above the cluster's size starts a joining member."""
         stack = contextlib.AsyncExitStack()
         if number > self.size:
             changes |= {"join": True, "member": []}
@@ -83,12 +83,11 @@ class Cluster:
         await until(lambda: all(node.is_caught_up for node in self.nodes), "all caught up")
 
     def address(self, number: int) -> str:
-        """Where member `number` listens for its peers."""
+        """Returns the peer address of member `number`."""
         return f"127.0.0.1:{self.ports[number - 1]}"
 
     @property
     def leader(self) -> Node:
-        """The node that leads now."""
         return self.members[self.number_of_leader()].node
 
     @property
@@ -109,8 +108,8 @@ def run_cluster(
     options: NodeOptions | None = None,
     **changes: object,
 ) -> None:
-    """Plays the scenario on a bootstrapped cluster, on the loop that nodes really run on.
-    `changes`: to the configuration of its first members."""
+    """Runs the scenario against a bootstrapped cluster on uvloop, as in production. `changes`
+    overrides the configuration of the initial members."""
 
     async def whole() -> None:
         cluster = Cluster(folder, size, options)

@@ -21,7 +21,7 @@ CLUSTER_ID = 4242
 
 
 class ServedNode:
-    """A node that runs, and where to reach it."""
+    """A running node, with clients for its public and admin APIs."""
 
     def __init__(self, config: NodeConfig) -> None:
         assert config.admin_listen is not None
@@ -31,7 +31,7 @@ class ServedNode:
         self.http = httpx.AsyncClient(base_url=f"http://{config.http_listen}")
 
     async def answer(self, method: str, path: str, body: object = None) -> httpx.Response:
-        """Of the admin API, which a node that starts may not have yet."""
+        """Sends a request to the admin API, retrying until the starting node is listening."""
         async with asyncio.timeout(DEADLINE_S):
             while True:
                 try:
@@ -40,14 +40,14 @@ class ServedNode:
                     await asyncio.sleep(0.01)
 
     async def identity(self) -> dict[str, str]:
-        """Who it is, once it knows."""
+        """Waits until the node has an identity, and returns it."""
         async with asyncio.timeout(DEADLINE_S):
             while (answer := await self.answer("GET", "/identity")).status_code != 200:
                 await asyncio.sleep(0.01)
         return answer.json()
 
     async def order(self, cluster_id: object, member_id: object) -> httpx.Response:
-        """The order to found a cluster."""
+        """Sends the admin request that bootstraps a cluster."""
         body = {"cluster_id": str(cluster_id), "member_id": str(member_id)}
         return await self.answer("POST", "/bootstrap", body)
 
@@ -61,7 +61,7 @@ class ServedNode:
 
 
 def joining(folder: Path, name: str, dsn: str, **changes: object) -> dict[str, Any]:
-    """The options of a node that waits to be added, with addresses of its own."""
+    """Returns the options for a node that waits to join a cluster, with free ports."""
     folder.mkdir(parents=True, exist_ok=True)
     dsn_file = folder / f"{name}.dsn"
     dsn_file.write_text(dsn)
@@ -82,7 +82,7 @@ def joining(folder: Path, name: str, dsn: str, **changes: object) -> dict[str, A
 async def serving(
     *, ends_with: int = 0, certificates_every_s: float = LOOK_EVERY_S, **options: object
 ) -> AsyncGenerator[ServedNode]:
-    """A node for the length of the context; it must end by itself with that exit code."""
+    """Runs a node until the context exits, then asserts that its exit code is `ends_with`."""
     config = load_node_config(**options)
     node = ServedNode(config)
     process = NodeProcess(config, node.stop, certificates_every_s=certificates_every_s)
@@ -98,7 +98,7 @@ async def serving(
 
 
 def command_line(options: dict[str, Any]) -> list[str]:
-    """The options as `bitebyte node` takes them."""
+    """Converts the options to the arguments of `bitebyte node`."""
 
     def flags() -> Iterator[str]:
         for key, value in options.items():
@@ -111,5 +111,5 @@ def command_line(options: dict[str, Any]) -> list[str]:
 def start_process(
     arguments: Sequence[str], log_file: Path, program: Sequence[str] = ("-m", "bitebyte")
 ) -> WatchedProcess:
-    """A real process; its lines go to `log_file`."""
+    """Starts the node as a subprocess that logs to `log_file`."""
     return WatchedProcess([sys.executable, *program, *arguments], name="the node", output=log_file)

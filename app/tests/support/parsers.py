@@ -1,6 +1,6 @@
-"""Every parser of the node that reads what somebody else wrote, with good input and its refusals.
+"""Lists every parser of untrusted input in the node, with valid samples and its expected errors.
 
-A new one gets a line in PARSERS, and is then tried with damaged input and with input that is long.
+Add each new parser to PARSERS. The fuzz tests then run it on corrupted and on very long input.
 """
 
 import json
@@ -68,7 +68,8 @@ ID: Final = "01890000-0000-7000-8000-000000000000"
 
 @dataclass(frozen=True)
 class Parser:
-    """`read` returns, or raises one of `refusals`, for anything of up to `bytes_max`."""
+    """A parser under test. For any input up to `bytes_max`, `read` must return a value or raise
+    one of `refusals`."""
 
     read: Callable[[bytes], Any]
     samples: tuple[bytes, ...]
@@ -76,7 +77,7 @@ class Parser:
     bytes_max: int = MENU_FILE_BYTES_MAX
 
     def outcome(self, data: bytes) -> Any:
-        """What was read, or the refusal, whose text can be sent."""
+        """Returns the parsed value or the expected error, whose message must encode as UTF-8."""
         try:
             return self.read(data)
         except self.refusals as refusal:
@@ -104,7 +105,8 @@ def _encoded(*samples: Any) -> tuple[bytes, ...]:
 
 
 def read_menu(data: bytes) -> ParsedMenu:
-    """As an upload is read. What it says can be written to the log, and read from there."""
+    """Parses a menu like an upload, and checks that the result round-trips through the log
+    codec."""
     parsed = choose_format(data).parse(data, currency="EUR", options=ReadOptions())
     assert parsed.products or parsed.errors
     msgspec.msgpack.decode(msgspec.msgpack.encode(parsed), type=ParsedMenu)
@@ -196,7 +198,7 @@ PARSERS: Final[dict[str, Parser]] = {
     "iban": _of_field(clean_iban, "DE89 3704 0044 0532 0130 00", refusal=ValueError),
     "search": _of_field(search_words, "Piña colada 莫吉托"),
     "url": _of_field(
-        PublicClient().parse,  # looks at the form only, and calls nobody
+        PublicClient().parse,  # only checks the syntax and opens no connection
         *("https://example.org:8443/a?b=c", "https://[::1]/"),
         refusal=AddressForbidden,
     ),
@@ -217,7 +219,7 @@ PARSERS: Final[dict[str, Parser]] = {
     ),
     "idempotency_key": _of_header(parse_idempotency_key, ID),
     "cookie": _of_header(_read_cookies, f"bitebyte_index=1.17; bitebyte_device={'a' * 64}"),
-    # Between members, and from disks
+    # Peer messages and stored data
     "peer_address": _of_field(_read_address, "node-1:7000", "[::1]:1", refusal=ValueError),
     "peer_frame": Parser(
         _read_frame,

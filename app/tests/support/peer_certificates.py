@@ -1,4 +1,4 @@
-"""Certificates for the tests of mutual TLS: a CA and leaves, made on the spot."""
+"""Generates a CA and leaf certificates for mutual TLS tests."""
 
 import datetime
 from pathlib import Path
@@ -12,10 +12,10 @@ from bitebyte.transport import PeerTls
 
 
 class Authority:
-    """A CA that lives in a folder."""
+    """A certificate authority that writes its files to a folder."""
 
     def __init__(self, folder: Path, *, has_key_usage: bool = True) -> None:
-        """`openssl req -x509` makes a CA without a key usage."""
+        """`has_key_usage=False` imitates `openssl req -x509`, which omits that extension."""
         folder.mkdir(parents=True, exist_ok=True)
         self.folder = folder
         self.key = ec.generate_private_key(ec.SECP256R1())
@@ -46,7 +46,7 @@ class Authority:
         (folder / "ca.crt").write_bytes(certificate.public_bytes(serialization.Encoding.PEM))
 
     def issue(self, name: str) -> PeerTls:
-        """Files of a member with that name."""
+        """Issues a certificate and a key for `name`, and returns their paths."""
         key = ec.generate_private_key(ec.SECP256R1())
         subject = x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, name)])
         certificate = (

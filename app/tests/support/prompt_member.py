@@ -40,8 +40,8 @@ M = TypeVar("M")
 
 
 class PromptMember:
-    """A member that owes nothing: after each input all its work is done, and `sent` holds what
-    it would have put on the network."""
+    """A Raft member that finishes all storage and apply work synchronously after each input.
+    `sent` collects its outgoing messages."""
 
     def __init__(
         self,
@@ -55,7 +55,8 @@ class PromptMember:
         seed: int = 0,
         **options: int,
     ) -> None:
-        """`after` is (index, term) of a snapshot that the log of `terms` follows."""
+        """`terms` has one term per log entry. `after` is the (index, term) of a snapshot that
+        precedes those entries."""
         self.disk = MemoryDisk(ConfState(tuple(voters), tuple(learners)))
         self.disk.applied_index, self.disk.base_term = after
         self.disk.first_index = self.disk.applied_index + 1
@@ -80,7 +81,7 @@ class PromptMember:
 
     @property
     def conf_state(self) -> ConfState:
-        """What its state machine knows; the core agrees."""
+        """The applied configuration, checked against the one in the Raft core."""
         assert self.node.conf_state == self.disk.conf_state
         return self.disk.conf_state
 
@@ -116,7 +117,7 @@ class PromptMember:
     def propose_change(
         self, *parts: SingleChange, transition: Transition = Transition.AUTO
     ) -> list[PeerMessage]:
-        """Without parts it leaves a joint configuration."""
+        """Proposes a configuration change. An empty change leaves a joint configuration."""
         self.node.propose_conf_change(ConfChange(parts, transition))
         return self.work()
 
@@ -133,7 +134,7 @@ class PromptMember:
         return self.work()
 
     def work(self) -> list[PeerMessage]:
-        """Does everything that is due and returns what was sent meanwhile."""
+        """Finishes all pending work and returns the messages sent."""
         self._do_all()
         return self.take_sent()
 
@@ -183,14 +184,14 @@ class PromptMember:
 
     @property
     def payloads(self) -> list[bytes]:
-        """The commands that were applied."""
+        """The payloads of the applied commands."""
         return [
             entry.data for entry in self.applied if entry.data and entry.kind == EntryKind.NORMAL
         ]
 
 
 def only(messages: Iterable[PeerMessage], kind: type[M], to: int | None = None) -> list[M]:
-    """The messages of that kind, to that member."""
+    """Filters messages by type and, optionally, by recipient."""
     return [
         message
         for message in messages
@@ -199,7 +200,7 @@ def only(messages: Iterable[PeerMessage], kind: type[M], to: int | None = None) 
 
 
 class Group:
-    """Members joined by a perfect network, except for what `is_lost` says."""
+    """Members on a network that delivers every message in order, unless `is_lost` drops it."""
 
     def __init__(self, *members: PromptMember) -> None:
         self.members = {member.node.id: member for member in members}
@@ -209,7 +210,7 @@ class Group:
         return self.members[member_id]
 
     def deliver(self, messages: Iterable[PeerMessage]) -> None:
-        """Delivers these and everything that follows from them."""
+        """Delivers the messages, and any that they cause, until none are left."""
         queue = list(messages)
         while queue:
             message = queue.pop(0)
@@ -221,7 +222,7 @@ class Group:
                 queue.extend(self._end_snapshot(message, is_failed=is_lost))
 
     def _snapshots_of(self, member_id: int) -> list[PeerMessage]:
-        """What the member was asked to stream."""
+        """Turns the member's pending snapshot requests into messages."""
         member = self[member_id]
         requests, member.snapshot_requests = member.snapshot_requests, []
         return [
@@ -235,7 +236,7 @@ class Group:
         ]
 
     def _end_snapshot(self, message: MsgSnap, *, is_failed: bool) -> list[PeerMessage]:
-        """Tells the sender how its stream has ended."""
+        """Reports the result of a snapshot transfer to its sender."""
         return self[message.sender].step(
             SnapshotStatus(
                 to=message.sender,
@@ -265,7 +266,7 @@ class Group:
             self.deliver([*self[member_id].tick(), *self._snapshots_of(member_id)])
 
     def isolate(self, *member_ids: int) -> None:
-        """Nothing reaches these members any more, nor leaves them."""
+        """Drops all further messages to and from these members."""
         cut = set(member_ids)
         self.is_lost = lambda message: bool(cut & {message.to, message.sender})
 
@@ -274,7 +275,7 @@ class Group:
 
 
 def three(**options: int) -> Group:
-    """Three fresh members."""
+    """Creates a group of three new members."""
     return Group(*(PromptMember(member_id, seed=member_id, **options) for member_id in (1, 2, 3)))
 
 
@@ -308,7 +309,8 @@ def request_append(
 
 
 def elected_leader(**options: int) -> PromptMember:
-    """Member 1, elected in term 1 by the vote of member 2, its no-op committed by both others."""
+    """Returns member 1 as the leader of term 1, elected with member 2's vote. Both followers
+    have acknowledged its no-op entry."""
     member = PromptMember(1, **options)
     member.campaign()
     for is_pre in (True, False):

@@ -1,4 +1,4 @@
-"""A browser that reads what it is pushed, written from the standards and not from our own code."""
+"""A fake browser that decrypts Web Push messages. It follows the RFCs, not BiteByte's code."""
 
 import json
 import os
@@ -15,7 +15,7 @@ from bitebyte.service.notifications.push_keys import to_text
 
 
 class Browser:
-    """It has subscribed at a push service, which is a receiver of the test's own."""
+    """A browser with a push subscription. The test's `Receiver` acts as the push service."""
 
     def __init__(self, receiver: Receiver) -> None:
         self.receiver = receiver
@@ -27,7 +27,7 @@ class Browser:
 
     @property
     def subscription(self) -> dict[str, Any]:
-        """What `PushSubscription.toJSON()` says."""
+        """The subscription in the format of `PushSubscription.toJSON()`."""
         return {
             "endpoint": self.receiver.url,
             "expirationTime": None,
@@ -36,16 +36,16 @@ class Browser:
 
     @property
     def messages(self) -> list[dict[str, Any]]:
-        """All that arrived at the push service, in order."""
-        return [self._opened(body) for _, body in self.receiver.received]
+        """The decrypted messages that the push service received, oldest first."""
+        return [self._decrypt(body) for _, body in self.receiver.received]
 
     @property
     def statuses(self) -> list[str]:
-        """Of the orders in them."""
+        """The order status in each message."""
         return [message["status"] for message in self.messages]
 
-    def _opened(self, body: bytes) -> dict[str, Any]:
-        """RFC 8188 §2.1, RFC 8291 §3.4."""
+    def _decrypt(self, body: bytes) -> dict[str, Any]:
+        """Decrypts a message as in RFC 8188 §2.1 and RFC 8291 §3.4."""
         salt, length = body[:16], body[20]
         sender, sealed = body[21 : 21 + length], body[21 + length :]
         assert int.from_bytes(body[16:20]) >= len(sealed), "one record"

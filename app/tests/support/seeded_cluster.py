@@ -1,8 +1,9 @@
-"""A cluster in memory whose every move comes from one seed, and the judge that watches it.
+"""A deterministic in-memory Raft cluster driven by one seed, and its safety checker.
 
-Messages are dropped, repeated and reordered, links are cut, clocks run at different speeds, writes
-and applies finish late, members crash and lose what was not durable. After every move the judge
-checks the properties of figure 3 of the paper, durability and the freshness of reads.
+Messages are dropped, duplicated and reordered, links are cut, clocks run at different speeds,
+writes and applies finish late, and members crash and lose their pending writes. After every
+step, the checker verifies the properties in figure 3 of the Raft paper, durability, and that no
+read is stale.
 """
 
 import hashlib
@@ -37,12 +38,13 @@ from bitebyte_simulation.trace import Durable, Sent, Stopped, Transition
 from bitebyte_simulation.transition_observer import TracedRawNode
 
 FAULT_END_CHANCE = 0.2
-"""Per occasion to end a cut or a freeze: long enough for others to elect a new leader."""
+"""The chance per attempt that a partition or freeze ends. It is low enough for the other members
+to elect a new leader first."""
 
 
 @dataclass
 class Member:
-    """A member with its disk, its state machine and what waits in between."""
+    """A member with its disk, its state machine and its pending work."""
 
     id: int
     config: RaftConfig
@@ -53,18 +55,18 @@ class Member:
     applies: list[tuple[Entry, ...]] = field(default_factory=list)
     fetches: list[StorageFetch] = field(default_factory=list)
     reads: dict[int, int] = field(default_factory=dict)
-    """Per request id, the newest commit index anywhere when it was asked."""
+    """Maps a read's request ID to the cluster's highest commit index when the read began."""
 
     def log(self) -> list[Entry]:
-        """The whole log as the core sees it: what left memory comes from the disk."""
+        """Returns the whole log as the core sees it, reading evicted entries from the disk."""
         assert self.node is not None
         log = self.node.core.log
         in_memory = log.slice(log.window_first, 2**40)
         return [*self.disk.entries[: log.window_first - 1], *in_memory]
 
 
-class Judge:
-    """Knows everything that ever happened and raises AssertionError when it may not happen."""
+class SafetyChecker:
+    """Records the cluster's history and raises AssertionError when a safety property is broken."""
 
     def __init__(self, quorum: Quorum) -> None:
         self._quorum = quorum
@@ -78,7 +80,7 @@ class Judge:
         self.reads_judged = 0
 
     def watch(self, member: Member) -> None:
-        """Looks at a member that has just moved."""
+        """Checks a member's log and role after it has taken a step."""
         node = member.node
         if node is None:
             self._seen.pop(member.id, None)
@@ -123,21 +125,21 @@ class Judge:
         self.committed.extend(entries[len(self.committed) : commit_index])
 
     def check_durable(self, members: list[Member]) -> None:
-        """What is committed anywhere is on the disks of a quorum."""
+        """Checks that the last committed entry is on the disks of a quorum."""
         if self.committed:
             last = self.committed[-1]
             holders = [m.id for m in members if m.disk.has(last.index, last.term)]
             assert self._quorum.is_reached_by(holders), f"{last.index} is on no quorum of disks"
 
     def check_applied(self, batch: tuple[Entry, ...], applied: list[Entry]) -> None:
-        """State Machine Safety: the same entries, in order, none twice."""
+        """Checks State Machine Safety: members apply the same entries, in order, once each."""
         for entry in batch:
             assert entry.index == len(applied) + 1, "applied out of order"
             assert entry == self.committed[entry.index - 1], "State Machine Safety broken"
             applied.append(entry)
 
     def check_sent(self, member: Member, message: PeerMessage) -> None:
-        """Promises that leave a member are backed by its disk."""
+        """Checks that a vote, vote request or acknowledgement is durable before it is sent."""
         stored = member.disk.hard_state
         if isinstance(message, MsgVoteResp) and not message.is_pre and not message.is_rejected:
             # A later term on the disk rules out a second vote just as well.
@@ -153,13 +155,13 @@ class Judge:
             assert member.disk.last_index >= message.last_index, "boasts of entries not durable"
 
     def check_read(self, asked_at: int, index: int) -> None:
-        """A read sees everything that was committed anywhere before it was asked."""
+        """Checks that a read sees every entry that was committed before the read began."""
         self.reads_judged += 1
         assert index >= asked_at, f"stale read: {index} is before {asked_at}"
 
 
 class SeededCluster:
-    """`size` voters. Equal seeds give equal traces, byte for byte."""
+    """A cluster of `size` voters. The same seed always produces the same trace."""
 
     def __init__(self, seed: int, size: int = 3) -> None:
         self.random = Random(seed)
@@ -167,8 +169,8 @@ class SeededCluster:
         self.conf_state = ConfState(voters)
         self.specification = Specification(self.conf_state)
         self.transitions: list[Transition] = []
-        self.judge = Judge(Quorum(self.conf_state))
-        # Small bounds make rare paths common; each seed draws its own.
+        self.judge = SafetyChecker(Quorum(self.conf_state))
+        # Small limits make rare code paths common. Each seed picks its own limits.
         self.options = {
             "election_ticks": self.random.choice([6, 10]),
             "heartbeat_ticks": self.random.choice([1, 2]),
@@ -182,8 +184,8 @@ class SeededCluster:
         self.loss = self.random.choice([0.0, 0.05, 0.3])
         self.members = [Member(id, RaftConfig(id=id, **self.options)) for id in voters]
         self.frozen: set[int] = set()
-        """Members whose clock stands still and who hear nothing, as after a long pause, but who
-        go on with what they believe."""
+        """The IDs of paused members. They get no ticks or messages, but keep acting on their
+        stale state."""
         self.network: list[PeerMessage] = []
         self.cut: set[tuple[int, int]] = set()
         self.trace = hashlib.blake2b()
@@ -192,10 +194,10 @@ class SeededCluster:
         for member in self.members:
             self._start(member)
 
-    # Moves.
+    # Random steps.
 
     def move(self) -> None:
-        """One random move, then the judgement."""
+        """Takes one random step, then runs the safety checks."""
         member = self.random.choice(self.members)
         action = self.random.choices(
             [
@@ -225,7 +227,7 @@ class SeededCluster:
             self._deliver_one()
 
     def _deliver_one(self) -> None:
-        # Mostly in order, as TCP does within a link, but not always.
+        # Delivery is mostly in order, as on a TCP connection, but sometimes reordered.
         open_places = [
             place for place, message in enumerate(self.network) if message.to not in self.frozen
         ]
@@ -391,10 +393,10 @@ class SeededCluster:
             other = self.random.choice(others)
             self.cut.update([(member.id, other), (other, member.id)])
 
-    # The end: no more faults, and progress is demanded.
+    # Liveness after the faults end.
 
     def recover(self) -> None:
-        """Heals everything and demands that all members agree, and serve, within bounds."""
+        """Ends all faults and asserts that the members converge and serve reads in bounded time."""
         self.cut.clear()
         self.loss = 0.0
         self.frozen.clear()
@@ -428,7 +430,7 @@ class SeededCluster:
         return True
 
     def _settle(self) -> None:
-        """Runs everything that is due, in order, without faults."""
+        """Runs all pending work in order, without faults."""
         for _round in range(12):
             for member in self.members:
                 self._take_ready(member)

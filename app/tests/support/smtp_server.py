@@ -1,4 +1,4 @@
-"""A real SMTP server on loopback that insists on TLS and authentication."""
+"""A real SMTP server on loopback that requires TLS and authentication."""
 
 import contextlib
 import email
@@ -19,14 +19,14 @@ from bitebyte_e2e.waiting import DEADLINE_S
 
 
 class SmtpServer:
-    """What arrived, and what is replied next. May be used from any thread."""
+    """Records received emails and can simulate failures. It may be used from any thread."""
 
     def __init__(self, security: str, ca_certificate: str) -> None:
         self.port = 0
         self.password = secrets.token_hex(8)
         self.messages: list[EmailMessage] = []
         self.recipients: list[str] = []
-        """Of the envelopes."""
+        """The envelope recipients of the received emails."""
         self.failed_count = 0
         self._security = security
         self._ca_certificate = ca_certificate
@@ -35,7 +35,7 @@ class SmtpServer:
         self._changed = threading.Condition()
 
     def settings(self, site_url: str = "https://bar.example.org") -> dict[str, Any]:
-        """The body of `PUT /admin/mail`."""
+        """Returns the body for `PUT /admin/mail` that selects this server."""
         return {
             "host": "localhost",
             "port": self.port,
@@ -48,11 +48,11 @@ class SmtpServer:
         }
 
     def fail_next(self, count: int, code: int = 451) -> None:
-        """So many messages get that reply code, by default a temporary failure."""
+        """Rejects the next `count` emails with `code`, by default a temporary failure."""
         self._failures_left, self._failure_code = count, code
 
     def sent_to(self, to: str, containing: str = "") -> list[EmailMessage]:
-        """Those with that text in their subject or body."""
+        """Returns the emails to `to` whose subject or body contains the text."""
         return [
             one
             for one in self.messages
@@ -60,7 +60,7 @@ class SmtpServer:
         ]
 
     def wait_for(self, to: str, containing: str = "", *, count: int = 1) -> EmailMessage:
-        """Blocks until there are `count` such messages, and returns the newest."""
+        """Blocks until `count` matching emails have arrived, and returns the newest."""
         with self._changed:
             found = self._changed.wait_for(
                 lambda: self.sent_to(to, containing)[count - 1 :], DEADLINE_S
@@ -71,12 +71,12 @@ class SmtpServer:
     def authenticate(
         self, server: SMTP, session: Session, envelope: Envelope, mechanism: str, given: object
     ) -> AuthResult:
-        """For aiosmtpd."""
+        """Checks the login. aiosmtpd calls this hook."""
         expected = LoginPassword(b"bar", self.password.encode())
         return AuthResult(success=given == expected, handled=False)
 
     async def handle_DATA(self, server: SMTP, session: Session, envelope: Envelope) -> str:
-        """For aiosmtpd."""
+        """Stores or rejects an email. aiosmtpd calls this hook."""
         if not session.authenticated:
             return "530 5.7.0 Authentication required"
         if self._failures_left:
@@ -94,7 +94,7 @@ class SmtpServer:
 
 @contextlib.contextmanager
 def smtp_server(folder: Path, security: str = "starttls") -> Generator[SmtpServer]:
-    """Runs in a thread. `security`: `starttls`, `tls` or `none`."""
+    """Runs an SMTP server in a thread. `security` is `starttls`, `tls` or `none`."""
     authority = Authority(folder / "smtp", has_key_usage=False)
     authority.issue("localhost")
     context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH)

@@ -1,4 +1,4 @@
-"""Checkout Sessions as Stripe's API reference describes them, on loopback."""
+"""A fake of Stripe's Checkout Sessions API on loopback, written from Stripe's API reference."""
 
 import asyncio
 import json
@@ -20,7 +20,7 @@ _REQUIRED = {
 
 
 class StripeDouble:
-    """Tests play the guest with `pay`."""
+    """Stores checkout sessions. A test calls `pay` to simulate the guest's payment."""
 
     def __init__(self) -> None:
         self.url = ""
@@ -29,7 +29,7 @@ class StripeDouble:
         """The method and path of each request."""
 
     def pay(self) -> None:
-        """The newest session."""
+        """Marks the newest session as paid."""
         self.sessions[-1].update(
             status="complete", payment_status="paid", payment_intent="pi_1", url=None
         )
@@ -83,7 +83,7 @@ class StripeDouble:
 
 @asynccontextmanager
 async def stripe_double() -> AsyncIterator[StripeDouble]:
-    """On a port of its own."""
+    """Serves a `StripeDouble` on a free port."""
     double = StripeDouble()
     async with await asyncio.start_server(double.answer, "127.0.0.1", 0) as server:
         double.url = f"http://127.0.0.1:{server.sockets[0].getsockname()[1]}"

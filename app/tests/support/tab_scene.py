@@ -1,4 +1,4 @@
-"""The bar of `bar_scene`, with tabs."""
+"""Extends `BarScene` with tabs and payments."""
 
 from typing import Any
 
@@ -22,7 +22,8 @@ from bitebyte.domain.orders.order import Order
 
 
 class TabScene(BarScene):
-    """Tabs go by their numbers. What is asked for returns its row, or the code of its refusal."""
+    """A bar with tabs turned on. Methods take a tab's number, starting at 1, and return the
+    command's resulting row or its refusal code."""
 
     def __init__(self, *rates_ppm: int, level: int = LEVEL_NEWEST, **terms: Any) -> None:
         super().__init__()

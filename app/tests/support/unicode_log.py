@@ -1,7 +1,7 @@
-"""A log full of text on which Pythons disagree. It runs under interpreters that have only msgspec.
+"""A command log with text that Python versions treat differently. It needs only msgspec to run.
 
-`python unicode_log.py write FILE` records it; `replay FILE` prints the state hash that it leads to;
-`compare` checks `pinned_unicode` against the interpreter's own tables.
+`python unicode_log.py write FILE` records the log, and `replay FILE` prints its final state
+hash. `compare` checks `pinned_unicode` against the interpreter's own Unicode tables.
 """
 
 import random
@@ -28,11 +28,11 @@ NAMES = (
     "\u2ffc \U0002ebf0",  # 15.1
     "Beet \U0001fadc",  # 16.0
     "Orca \U0001facd \u20c1",  # 17.0
-    "\ua7cb sour",  # a capital of 16.0, and its older small letter
+    "\ua7cb sour",  # a capital letter added in 16.0; its older lowercase form follows
     "\u0264 sour",
     "\U00010d50 \ua7d2",
     "\U00010d70 \ua7d3",
-    "a\U0001e08f\u0323",  # a mark of 15.0, which an older one passes
+    "a\U0001e08f\u0323",  # a combining mark added in 15.0, which is reordered with an older one
     "\U000105d2\u0307",  # composes since 16.0
     "\U000105c9",
     "a\U00013439",  # invisible since 15.0
@@ -40,11 +40,12 @@ NAMES = (
     "\"Straße\" '1'",
 )
 RELEASED_HASH = "37418d67edaa143700f69dc8f90db35661c9fb38e59183384dfae4699fda3da2"
-"""What release 2 makes of the log under Python 3.15, which knows all of its characters."""
+"""The state hash of this log in release 2 on Python 3.15, which knows all of its characters."""
 
 
 def commands() -> Iterator[AnyCommand]:
-    """Each name twice, so that it is accepted, compared and quoted in a refusal."""
+    """Yields commands that use each name twice, so that it is stored, compared and then quoted
+    in a refusal."""
     ids = (f"0199c82c-c000-7000-8000-{n:012x}" for n in range(10_000))
     owner, bar, gin = next(ids), next(ids), next(ids)
     yield RegisterAccount(
@@ -73,7 +74,8 @@ def hash_after(entries: Iterable[bytes]) -> str:
 
 
 def differences() -> Iterator[str]:
-    """Texts of characters that this interpreter knows, for which it gives another result."""
+    """Yields the strings on which `pinned_unicode` and this interpreter disagree, using only
+    characters that the interpreter knows."""
     known = [c for c in map(chr, range(0x20000)) if unicodedata.category(c) != "Cn"]
     composed = [c for c in known if unicodedata.normalize("NFD", c) != c and not "가" < c < "힣"]
     parts = [unicodedata.normalize("NFD", c) for c in composed]

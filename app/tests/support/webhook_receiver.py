@@ -1,4 +1,4 @@
-"""A webhook receiver that verifies signatures as the standard specifies."""
+"""A webhook receiver that verifies signatures as Standard Webhooks specifies."""
 
 import asyncio
 import base64
@@ -20,28 +20,28 @@ FAST = RetryPolicy(
 
 
 class Receiver:
-    """What arrived, and what is answered next."""
+    """Records webhook requests and sends the responses that the test configures."""
 
     def __init__(self) -> None:
         self.url = ""
         self.received: list[tuple[dict[str, str], bytes]] = []
         self.statuses: list[int] = []
-        """One for each request to come; after them it is `status`."""
+        """The statuses of the next responses. When the list is empty, `status` is used."""
         self.status = 204
         self.more_headers = ""
         self.body = b""
 
     @property
     def events(self) -> list[dict[str, Any]]:
-        """The bodies, in the order of their arrival."""
+        """The JSON bodies of the received requests, oldest first."""
         return [json.loads(body) for _, body in self.received]
 
     async def until_count(self, count: int) -> None:
-        """Until so many requests came."""
+        """Waits until `count` requests have arrived."""
         await until(lambda: len(self.received) >= count, f"{count} deliveries")
 
     def is_signed(self, number: int, secret: str) -> bool:
-        """Whether request `number` is from who knows the secret."""
+        """Returns whether request `number` has a valid signature for the secret."""
         headers, body = self.received[number]
         signed = f"{headers['webhook-id']}.{headers['webhook-timestamp']}.".encode() + body
         key = base64.b64decode(secret.removeprefix("whsec_"))
@@ -49,7 +49,7 @@ class Receiver:
         return headers["webhook-signature"] == f"v1,{base64.b64encode(digest).decode()}"
 
     async def answer(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """One request. A member that stops in the middle of it hangs up."""
+        """Handles one request. A node that stops mid-request disconnects, which is ignored."""
         with closing(writer), suppress(asyncio.IncompleteReadError, ConnectionError):
             await self._answer(reader, writer)
 
@@ -69,7 +69,7 @@ class Receiver:
 
 @asynccontextmanager
 async def receiving(tls: ssl.SSLContext | None = None) -> AsyncIterator[Receiver]:
-    """A receiver on a port of its own."""
+    """Serves a `Receiver` on a free port."""
     receiver = Receiver()
     server = await asyncio.start_server(receiver.answer, "127.0.0.1", 0, ssl=tls)
     async with server:
