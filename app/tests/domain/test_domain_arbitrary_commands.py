@@ -73,7 +73,7 @@ def busy_bar() -> tuple[BarScene, list[str]]:
     waiting = scene.order((martini, 1))
     made = scene.order((martini, 1))
     scene.move(made.id, "accepted", "preparing")
-    upload = scene.say(
+    upload = scene.command(
         CreateMenuImport,
         bar_id=scene.bar_id,
         products=(ImportProduct("A", "Gimlet", "", 1, (_line("gin"), _line("lime"))),),
@@ -81,7 +81,7 @@ def busy_bar() -> tuple[BarScene, list[str]]:
         errors=(),
     )
     scene.accepted(upload)
-    alert = scene.the_alert(gin)
+    alert = scene.get_alert(gin)
     assert alert is not None
     return scene, [
         scene.bar_id, scene.merchant_id, scene.guest_id, gin, ice, martini, waiting.id, made.id,

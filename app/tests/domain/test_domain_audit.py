@@ -4,7 +4,7 @@ import re
 from pathlib import Path
 
 import pytest
-from bar_scene import BarScene, take_over, takes
+from bar_scene import BarScene, import_menu, takes
 
 from bitebyte.domain.bars.tables import CreateTable, RemoveTable
 from bitebyte.domain.commands import HANDLERS
@@ -45,7 +45,7 @@ def test_an_import_counts_its_drinks_from_level_10_on(scene: BarScene) -> None:
     def imported(**prices: int) -> dict[str, str]:
         rows = "".join(f"Sours,{name},{price},Gin,50,ml\n" for name, price in prices.items())
         file = "section,product,price,ingredient,amount,unit\n" + rows
-        take_over(scene, parse_csv(file.encode(), currency="EUR"))
+        import_menu(scene, parse_csv(file.encode(), currency="EUR"))
         return {change.field: change.after for change in log(scene)[-1].changes}
 
     assert imported(Gimlet=9, Fizz=9) == {"state": "committed"}
@@ -59,7 +59,7 @@ def test_an_import_counts_its_drinks_from_level_10_on(scene: BarScene) -> None:
 
 def test_a_changed_price_is_told_with_who_and_when_and_from_what(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin"), "1"), name="Martini", price_minor=900)
-    update = scene.say(UpdateProduct, product_id=drink, price_minor=1100)
+    update = scene.command(UpdateProduct, product_id=drink, price_minor=1100)
     scene.accepted(update)
     last = log(scene)[-1]
     assert last == AuditEvent(
@@ -71,8 +71,8 @@ def test_a_changed_price_is_told_with_who_and_when_and_from_what(scene: BarScene
 def test_what_was_refused_or_changed_nothing_is_not_in_the_log(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin"), "1"))
     before = len(log(scene))
-    scene.refused(scene.say(UpdateProduct, product_id=drink, price_minor=-1))
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, price_minor=900))
+    scene.refused(scene.command(UpdateProduct, product_id=drink, price_minor=-1))
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, price_minor=900))
     assert len(log(scene)) == before
 
 
@@ -81,7 +81,7 @@ def test_of_orders_only_what_the_staff_gave_up_is_told(scene: BarScene) -> None:
     before = len(log(scene))
     scene.move(scene.order((drink, 1)).id, "accepted", "preparing", "ready", "completed")
     own = scene.order((drink, 1))
-    scene.accepted(scene.moving(own.id, "cancelled", actor_id=scene.guest_id))
+    scene.accepted(scene.transition_command(own.id, "cancelled", actor_id=scene.guest_id))
     assert len(log(scene)) == before
     scene.move(scene.order((drink, 1)).id, "rejected")
     assert [(one.target_name, one.changes[0]) for one in log(scene)[before:]] == [
@@ -90,9 +90,11 @@ def test_of_orders_only_what_the_staff_gave_up_is_told(scene: BarScene) -> None:
 
 
 def test_no_secret_of_a_table_is_told(scene: BarScene) -> None:
-    create = scene.say(CreateTable, bar_id=scene.bar_id, name="Table 1", code_key="seekrit")
+    create = scene.command(CreateTable, bar_id=scene.bar_id, name="Table 1", code_key="seekrit")
     scene.accepted(create)
-    rotate = scene.say(RotateTableCode, bar_id=scene.bar_id, table_id=create.id, code_key="hidden")
+    rotate = scene.command(
+        RotateTableCode, bar_id=scene.bar_id, table_id=create.id, code_key="hidden"
+    )
     scene.accepted(rotate)
     told = log(scene)[-2:]
     assert [one.target_name for one in told] == ["Table 1", "Table 1"]
@@ -106,9 +108,9 @@ def test_entries_name_their_drinks_and_a_removed_table_from_level_12_on(scene: B
     def logged() -> tuple[list[str], str]:
         scene.move(scene.order((drink, 2)).id, "rejected")
         drinks = [one.after for one in log(scene)[-1].changes if one.field == "lines"]
-        create = scene.say(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
+        create = scene.command(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
         scene.accepted(create)
-        scene.accepted(scene.say(RemoveTable, bar_id=scene.bar_id, table_id=create.id))
+        scene.accepted(scene.command(RemoveTable, bar_id=scene.bar_id, table_id=create.id))
         return drinks, log(scene)[-1].target_name
 
     scene.upgrade(11)

@@ -30,7 +30,7 @@ async def test_a_new_idempotency_key_does_not_make_a_sale_load_row_by_row() -> N
     bar, rows = TabScene(), IdentityMap(seen_keys=SeenKeys())
     drink = bar.product(*(takes(bar.ingredient(f"Rum {n}", "100"), "5") for n in range(10)))
     request = TillRequest(bar.bar_id, DAY, "new", "hash")
-    sale = bar.say(RingUp, request=request, lines=(OrderLineInput(drink, 1),))
+    sale = bar.command(RingUp, request=request, lines=(OrderLineInput(drink, 1),))
     for _ in range(LOAD_ROUNDS_MAX):
         outcome = await apply_in_thread(rows, sale, 1, bar.state.state_hash)
         try:
@@ -55,7 +55,7 @@ def is_large_once_loaded(bar: TabScene, command: AnyCommand) -> bool:
 def test_a_step_of_a_long_order_leaves_the_loop(extra: int) -> None:
     bar = TabScene()
     order = bar.order(*[(bar.product(), 1)] * (ORDER_LINES_ON_LOOP_MAX + extra))
-    step = bar.say(TransitionOrder, order_id=order.id, to="accepted", expected_version=1)
+    step = bar.command(TransitionOrder, order_id=order.id, to="accepted", expected_version=1)
     assert is_large_once_loaded(bar, step) == bool(extra)
 
 
@@ -68,7 +68,7 @@ def test_small_commands_on_a_long_tab_leave_the_loop(lines: int, *, is_large: bo
     tab = replace(bar.tabs[0], lines=bar.tabs[0].lines * lines)
     bar.state.store([tab, summarize(tab)])
     request = TillRequest(bar.bar_id, DAY, "", "")
-    rename = bar.say(ChangeTab, request=request, tab_id=tab.id, display_name="Ada")
-    reject = bar.say(TransitionOrder, order_id=order.id, to="rejected", expected_version=1)
+    rename = bar.command(ChangeTab, request=request, tab_id=tab.id, display_name="Ada")
+    reject = bar.command(TransitionOrder, order_id=order.id, to="rejected", expected_version=1)
     assert is_large_once_loaded(bar, rename) == is_large
     assert is_large_once_loaded(bar, reject) == is_large

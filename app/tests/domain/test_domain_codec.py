@@ -124,7 +124,7 @@ def test_apply_names_all_rows_that_it_is_known_to_lack() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin", "700")
     product = scene.product(takes(gin, "60"))
-    command = scene.placing((product, 1))
+    command = scene.place_command((product, 1))
     view = ColdView(scene.state)
     with pytest.raises(NotLoaded) as raised:
         apply(view, command, 1)

@@ -91,17 +91,18 @@ def test_a_handler_cannot_set_a_field_below_its_level() -> None:
     scene = BarScene()
     scene.upgrade(9)
     with pytest.raises(FieldTooNew):
-        scene.do(scene.say(EditBar, bar_id=scene.bar_id, kind="home"))
+        scene.do(scene.command(EditBar, bar_id=scene.bar_id, kind="home"))
     scene.upgrade(10)
     assert (
-        scene.accepted(scene.say(EditBar, bar_id=scene.bar_id, kind="home")).answer.kind == "home"
+        scene.accepted(scene.command(EditBar, bar_id=scene.bar_id, kind="home")).answer.kind
+        == "home"
     )
 
 
 def refused_twice(refusal: Refused, level: int) -> tuple[list[bytes], Any]:
     """Returns the hashes of a refused order, of its retry and of an entry that rewrites the stored
     refusal, as `RedateRows` does; and the result of the retry."""
-    state, command = Rows(), BarScene().placing(key="k")
+    state, command = Rows(), BarScene().place_command(key="k")
     state.store([Cluster(cluster_version=level)])
     first = apply_once(state, command, lambda *_: Applied(refusal), Order)
     state.store(first.changes)

@@ -88,14 +88,14 @@ class Evening(RuleBasedStateMachine):
         """Sets the level. After the upgrade, a recall no longer returns what was poured before."""
         self.on_hand[ingredient_id] = quantity
         if self.is_upgraded:
-            made = (one for one in self.needed if self.scene.the_order(one).status not in HOLDING)
+            made = (one for one in self.needed if self.scene.get_order(one).status not in HOLDING)
             self.counted_after |= {(order_id, ingredient_id) for order_id in made}
 
     def reserved(self) -> dict[str, int]:
         """What orders that are not yet made hold, from their recipes as they were."""
         held: defaultdict[str, int] = defaultdict(int)
         for order_id, needed in self.needed.items():
-            if self.scene.the_order(order_id).status in HOLDING:
+            if self.scene.get_order(order_id).status in HOLDING:
                 for ingredient_id, quantity in needed.items():
                     held[ingredient_id] += quantity
         return held
@@ -119,7 +119,7 @@ class Evening(RuleBasedStateMachine):
     @rule(product=products, recipe=recipes, status=st.sampled_from(["active", "hidden"]))
     def change_a_drink(self, product: str, recipe: list[RecipeDraw], status: str) -> None:
         self.scene.accepted(
-            self.scene.say(
+            self.scene.command(
                 UpdateProduct,
                 product_id=product,
                 recipe=tuple(self._lines(recipe)),
@@ -133,8 +133,8 @@ class Evening(RuleBasedStateMachine):
         actor=who,
     )
     def order_drinks(self, lines: list[tuple[str, int]], actor: str) -> Any:
-        command = self.scene.placing(*lines, actor_id=getattr(self.scene, actor))
-        products = [self.scene.the_product(product_id) for product_id, _ in lines]
+        command = self.scene.place_command(*lines, actor_id=getattr(self.scene, actor))
+        products = [self.scene.get_product(product_id) for product_id, _ in lines]
         needed: defaultdict[str, int] = defaultdict(int)
         for (_, quantity), product in zip(lines, products, strict=True):
             for line in product.recipe:
@@ -188,7 +188,7 @@ class Evening(RuleBasedStateMachine):
         if not self.placed:
             return
         command, first = data.draw(st.sampled_from(self.placed))
-        again = self.scene.placing(actor_id=command.actor_id, key=command.idempotency_key)
+        again = self.scene.place_command(actor_id=command.actor_id, key=command.idempotency_key)
         again = PlaceOrder(
             id=again.id,
             at_ms=again.at_ms,
@@ -216,8 +216,8 @@ class Evening(RuleBasedStateMachine):
     def move_an_order(
         self, order_id: str, to: str, actor: str, disposition: tuple[str, ...], is_stale: bool
     ) -> None:
-        before = self.scene.the_order(order_id)
-        command = self.scene.moving(
+        before = self.scene.get_order(order_id)
+        command = self.scene.transition_command(
             order_id,
             to,
             actor_id=getattr(self.scene, actor),
@@ -226,7 +226,7 @@ class Evening(RuleBasedStateMachine):
         )
         result = self.scene.do(command).result
         if isinstance(result, Refused):
-            assert self.scene.the_order(order_id) == before
+            assert self.scene.get_order(order_id) == before
             return
         assert not is_stale
         is_gone = to == "ready" or (before.status == "preparing" and disposition == ("waste",))
@@ -244,8 +244,8 @@ class Evening(RuleBasedStateMachine):
 
     @rule(order_id=orders, actor=who)
     def take_a_step_back(self, order_id: str, actor: str) -> None:
-        before = self.scene.the_order(order_id)
-        command = self.scene.say(
+        before = self.scene.get_order(order_id)
+        command = self.scene.command(
             RecallOrder,
             actor_id=getattr(self.scene, actor),
             order_id=order_id,
@@ -261,7 +261,7 @@ class Evening(RuleBasedStateMachine):
     def correct_a_level(self, name: str, quarters: int) -> None:
         """The level stands, whatever open orders need."""
         if self.is_upgraded:
-            command = self.scene.say(
+            command = self.scene.command(
                 CorrectStockLevel,
                 ingredient_id=self.ids[name],
                 statement="packs",
@@ -298,16 +298,16 @@ class Evening(RuleBasedStateMachine):
     def count_the_shelf(self, names: list[str], amount: str, data: st.DataObject) -> None:
         """All or nothing, and never below what the orders hold that are not rejected with it."""
         scene = self.scene
-        holding = [one for one in self.needed if scene.the_order(one).status in HOLDING]
+        holding = [one for one in self.needed if scene.get_order(one).status in HOLDING]
         rejected = data.draw(st.sets(st.sampled_from(holding))) if holding else set[str]()
-        start = scene.say(StartStocktake, bar_id=scene.bar_id)
+        start = scene.command(StartStocktake, bar_id=scene.bar_id)
         scene.accepted(start)
         held = self.reserved()
         for order_id in rejected:
             for ingredient_id, quantity in self.needed[order_id].items():
                 held[ingredient_id] -= quantity
         counted = base(amount, "ml")
-        count = scene.say(
+        count = scene.command(
             CountStock,
             stocktake_id=start.id,
             counts=tuple(
@@ -321,10 +321,10 @@ class Evening(RuleBasedStateMachine):
         result = scene.do(count).result
         if any(min(held[self.ids[name]], self.on_hand[self.ids[name]]) > counted for name in names):
             assert getattr(result, "code", "") == "stock_below_reserved"
-            assert all(scene.the_order(order_id).status in HOLDING for order_id in rejected)
+            assert all(scene.get_order(order_id).status in HOLDING for order_id in rejected)
             return
         assert isinstance(result, Accepted)
-        assert not any(scene.the_order(order_id).status in HOLDING for order_id in rejected)
+        assert not any(scene.get_order(order_id).status in HOLDING for order_id in rejected)
         for name in names:
             self.counted(self.ids[name], counted)
 
@@ -333,11 +333,11 @@ class Evening(RuleBasedStateMachine):
         """Of one ingredient from two others, unless that is a cycle or takes what orders hold."""
         scene, quantity = self.scene, base(amount, "ml")
         makes, *lines = (BatchLine(self.ids[name], quantity, amount, "ml") for name in names[:3])
-        saved = scene.do(scene.say(SaveBatchRecipe, makes=makes, lines=tuple(lines))).result
+        saved = scene.do(scene.command(SaveBatchRecipe, makes=makes, lines=tuple(lines))).result
         if isinstance(saved, Refused):
             assert saved.code == "batch_cycle"
             return
-        made = scene.say(
+        made = scene.command(
             MakeBatch,
             ingredient_id=makes.ingredient_id,
             batches_millionths=10**6,
@@ -354,7 +354,7 @@ class Evening(RuleBasedStateMachine):
     @rule(name=st.sampled_from(INGREDIENTS[:-1]), threshold=st.sampled_from(["0", "60", "200", ""]))
     def move_a_threshold(self, name: str, threshold: str) -> None:
         self.scene.accepted(
-            self.scene.say(
+            self.scene.command(
                 UpdateIngredient,
                 ingredient_id=self.ids[name],
                 threshold_base=base(threshold, "ml") if threshold else None,
@@ -367,7 +367,7 @@ class Evening(RuleBasedStateMachine):
     @rule(names=st.lists(st.sampled_from(["Sour", "Fizz", "Drink 1"]), max_size=3, unique=True))
     def upload_a_menu(self, names: list[str]) -> None:
         line = ImportRecipeLine("lime JUICE", "1", "oz", "ul", 30_000, False)
-        upload = self.scene.say(
+        upload = self.scene.command(
             CreateMenuImport,
             bar_id=self.scene.bar_id,
             products=tuple(ImportProduct("New", name, "", 700, (line,)) for name in names),
@@ -376,15 +376,15 @@ class Evening(RuleBasedStateMachine):
         )
         self.scene.accepted(upload)
         self.scene.accepted(
-            self.scene.say(CommitMenuImport, bar_id=self.scene.bar_id, import_id=upload.id)
+            self.scene.command(CommitMenuImport, bar_id=self.scene.bar_id, import_id=upload.id)
         )
 
     @rule(name=st.sampled_from(INGREDIENTS), actor=who)
     def acknowledge_what_is_low(self, name: str, actor: str) -> None:
-        alert = self.scene.the_alert(self.ids[name])
+        alert = self.scene.get_alert(self.ids[name])
         if alert is not None:
             self.scene.do(
-                self.scene.say(
+                self.scene.command(
                     AcknowledgeAlert, alert_id=alert.id, actor_id=getattr(self.scene, actor)
                 )
             )
@@ -395,7 +395,7 @@ class Evening(RuleBasedStateMachine):
             return
         held = self.reserved()
         for ingredient_id, on_hand in self.on_hand.items():
-            ingredient = self.scene.the_ingredient(ingredient_id)
+            ingredient = self.scene.get_ingredient(ingredient_id)
             needed = ingredient.reserved + ingredient.shortfall
             assert (ingredient.on_hand, needed) == (on_hand, held[ingredient_id])
 

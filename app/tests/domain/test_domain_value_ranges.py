@@ -238,11 +238,11 @@ async def test_the_declared_columns_are_those_of_the_schema(schema: asyncpg.Conn
 def test_a_count_that_would_overflow_the_variance_is_refused_and_changes_nothing() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin", "100")
-    started = scene.accepted(scene.say(StartStocktake, bar_id=scene.bar_id)).answer
+    started = scene.accepted(scene.command(StartStocktake, bar_id=scene.bar_id)).answer
 
     def count(quantity_base: int) -> CountStock:
         counts = (StockCount(ingredient_id=gin, quantity_base=quantity_base, amount="1", unit="l"),)
-        return scene.say(CountStock, stocktake_id=started.id, counts=counts)
+        return scene.command(CountStock, stocktake_id=started.id, counts=counts)
 
     scene.accepted(count(10**12))
     row = require(scene.state, Stocktake, started.id)

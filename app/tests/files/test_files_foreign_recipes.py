@@ -250,7 +250,7 @@ def test_a_line_is_an_amount_and_an_ingredient(line: str, amount: str, ingredien
 
 def take_in(scene: BarScene, content: Any) -> AnyCommand:
     parsed = read(content)
-    upload = scene.say(
+    upload = scene.command(
         CreateMenuImport,
         bar_id=scene.bar_id,
         products=parsed.products,
@@ -259,7 +259,7 @@ def take_in(scene: BarScene, content: Any) -> AnyCommand:
     )
     menu_import = scene.accepted(upload).answer
     assert isinstance(menu_import, MenuImport)
-    return scene.say(commit_kind(menu_import), bar_id=scene.bar_id, import_id=upload.id)
+    return scene.command(commit_kind(menu_import), bar_id=scene.bar_id, import_id=upload.id)
 
 
 def test_a_drink_without_a_price_is_not_sold_until_it_has_one() -> None:
@@ -267,13 +267,13 @@ def test_a_drink_without_a_price_is_not_sold_until_it_has_one() -> None:
     scene.accepted(take_in(scene, PACKED))
     (negroni,) = (row for row in scene.state.rows.values() if isinstance(row, Product))
     assert negroni.status == "unpriced"
-    shown = scene.say(UpdateProduct, product_id=negroni.id, status="active")
+    shown = scene.command(UpdateProduct, product_id=negroni.id, status="active")
     assert scene.refused(shown).errors[0].pointer == "/price_minor"
     for change in ({"status": "hidden"}, {"description": "Bitter."}):
-        kept = scene.accepted(scene.say(UpdateProduct, product_id=negroni.id, **change)).answer
+        kept = scene.accepted(scene.command(UpdateProduct, product_id=negroni.id, **change)).answer
         assert kept is not None
         assert kept.status == "unpriced"
-    priced = scene.say(UpdateProduct, product_id=negroni.id, price_minor=900)
+    priced = scene.command(UpdateProduct, product_id=negroni.id, price_minor=900)
     product = scene.accepted(priced).answer
     assert product is not None
     assert (product.status, product.price_minor) == ("active", 900)
@@ -287,11 +287,11 @@ def test_a_drink_that_was_put_away_without_a_price_comes_back_without_one() -> N
     scene = BarScene()
     scene.accepted(take_in(scene, PACKED))
     (negroni,) = (row for row in scene.state.rows.values() if isinstance(row, Product))
-    away = scene.say(UpdateProduct, product_id=negroni.id, status="archived")
+    away = scene.command(UpdateProduct, product_id=negroni.id, status="archived")
     assert scene.accepted(away).answer.status == "unpriced_archived"
-    back = scene.say(UpdateProduct, product_id=negroni.id, status="active")
+    back = scene.command(UpdateProduct, product_id=negroni.id, status="active")
     assert scene.refused(back).errors[0].pointer == "/price_minor"
-    priced = scene.say(UpdateProduct, product_id=negroni.id, status="active", price_minor=900)
+    priced = scene.command(UpdateProduct, product_id=negroni.id, status="active", price_minor=900)
     assert scene.accepted(priced).answer.status == "active"
 
 

@@ -49,7 +49,7 @@ class Upload:
     def upload(self, text: str) -> tuple[str, MenuPreview]:
         parsed = parse_csv(text.encode(), currency="EUR")
         assert parsed.errors == ()
-        upload = self.scene.say(
+        upload = self.scene.command(
             CreateMenuImport,
             bar_id=self.scene.bar_id,
             products=parsed.products,
@@ -71,7 +71,7 @@ class Upload:
 
     def commit(self, import_id: str) -> None:
         self.scene.accepted(
-            self.scene.say(CommitMenuImport, bar_id=self.scene.bar_id, import_id=import_id)
+            self.scene.command(CommitMenuImport, bar_id=self.scene.bar_id, import_id=import_id)
         )
 
 
@@ -110,7 +110,7 @@ def test_a_hidden_product_comes_back_and_a_moved_one_moves() -> None:
     import_id, _ = upload.preview(FIRST)
     upload.commit(import_id)
     water = upload.products()["Water"]
-    upload.scene.accepted(upload.scene.say(UpdateProduct, product_id=water.id, status="hidden"))
+    upload.scene.accepted(upload.scene.command(UpdateProduct, product_id=water.id, status="hidden"))
     rows = FIRST.splitlines(keepends=True)
     _, changes = upload.preview(rows[1] + rows[0] + rows[2])
     fields = {change.product: [field.field for field in change.fields] for change in changes}
@@ -135,7 +135,7 @@ def test_what_would_refuse_the_commit_is_in_the_preview() -> None:
     import_id, preview = upload.upload(HEADER + "Sours,Daiquiri,,9,Rum,60,ml,\n")
     assert preview.refusal == ""
     upload.scene.accepted(
-        upload.scene.say(
+        upload.scene.command(
             CreateIngredient,
             bar_id=upload.scene.bar_id,
             name="Rum",
@@ -147,7 +147,7 @@ def test_what_would_refuse_the_commit_is_in_the_preview() -> None:
     menu_import = upload.scene.state.rows[MenuImport.at(import_id)]
     assert isinstance(menu_import, MenuImport)
     refused = upload.scene.refused(
-        upload.scene.say(CommitMenuImport, bar_id=upload.scene.bar_id, import_id=import_id)
+        upload.scene.command(CommitMenuImport, bar_id=upload.scene.bar_id, import_id=import_id)
     )
     assert upload.look_at(menu_import).refusal == refused.detail
     assert "Rum (g, not ml)" in refused.detail

@@ -6,7 +6,7 @@ import json
 from typing import Any
 
 import pytest
-from bar_scene import BarScene, contents, take_over
+from bar_scene import BarScene, contents, import_menu
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from measure_corpus import READ, REFUSED, REFUSED_OTHERWISE, spellings
@@ -260,17 +260,17 @@ def test_a_collection_is_read_taken_over_and_exported_the_same_again() -> None:
     assert all(line.quantity is not None or line.reason for line in parsed.lines)
     assert parsed.error_count == 0
     scene = BarScene()
-    take_over(scene, parsed)
+    import_menu(scene, parsed)
     for write, parse in ((to_csv, parse_csv), (to_json, parse_json)):
         exported = write(*contents(scene))
         other = BarScene()
         again = parse(exported.encode(), currency="EUR")
         assert again.errors == ()
         assert all(line.notes == () for line in again.lines)
-        take_over(other, again)
+        import_menu(other, again)
         assert write(*contents(other)) == exported
         bar, products, ingredients = contents(scene)
-        upload = scene.say(
+        upload = scene.command(
             CreateMenuImport,
             bar_id=scene.bar_id,
             products=again.products,

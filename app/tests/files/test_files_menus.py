@@ -5,7 +5,7 @@ import unicodedata
 from typing import Any
 
 import pytest
-from bar_scene import BarScene, contents, take_over, takes
+from bar_scene import BarScene, contents, import_menu, takes
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
@@ -427,7 +427,7 @@ def test_what_is_exported_reads_back_as_the_same_menu(menu: Any) -> None:
     ids = [scene.ingredient(name) for name in ingredient_names]
     for section, name, description, price_minor, recipe in drinks:
         scene.accepted(
-            scene.say(
+            scene.command(
                 CreateProduct,
                 bar_id=scene.bar_id,
                 name=name,
@@ -444,10 +444,10 @@ def test_what_is_exported_reads_back_as_the_same_menu(menu: Any) -> None:
     for parsed in exports:
         assert parsed.errors == ()
         elsewhere = BarScene()
-        take_over(elsewhere, parsed)
+        import_menu(elsewhere, parsed)
         assert as_seen(elsewhere) == as_seen(scene)
         before = as_seen(scene)
-        take_over(scene, parsed)
+        import_menu(scene, parsed)
         assert as_seen(scene) == before
 
 
@@ -468,7 +468,7 @@ def test_an_export_leaves_out_what_is_not_on_the_menu_and_keeps_what_is_in_stock
     scene.ingredient("Gin", "700", threshold="100")
     hidden = scene.product(name="Secret")
     scene.product(name="Gimlet")
-    scene.accepted(scene.say(UpdateProduct, product_id=hidden, status="hidden"))
+    scene.accepted(scene.command(UpdateProduct, product_id=hidden, status="hidden"))
     text = to_json(*contents(scene))
     assert "Secret" not in text
     assert "700" not in text

@@ -61,7 +61,7 @@ class Bar:
         product = await self.client.post(0, "/bars/owl/products", drink, token=self.owner)
         self._lines = {"lines": [{"product_id": product["id"], "quantity": 1}]}
         # Refused as long as the leader has not heard that all members know of it.
-        await self.client.until_all_say(200, "/push-key", self.owner)
+        await self.client.until_all_respond(200, "/push-key", self.owner)
 
     async def accepted(self) -> str:
         """The id of one more order, which the bar has accepted."""

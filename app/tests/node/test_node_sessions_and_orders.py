@@ -16,10 +16,10 @@ async def _sessions_end_everywhere(client: Client) -> None:
     elsewhere = (await client.sign_in(1, email)).json()["token"]
     change = {"current_password": PASSWORD, "new_password": "another long phrase"}
     assert (await client.send(2, "PUT", "/me/password", change, token=here)).status_code == 200
-    await client.until_all_say(401, "/me", elsewhere)
+    await client.until_all_respond(401, "/me", elsewhere)
     assert await client.statuses("/me", here) == [200] * 3
     assert (await client.send(1, "DELETE", "/session", token=here)).status_code == 204
-    await client.until_all_say(401, "/me", here)
+    await client.until_all_respond(401, "/me", here)
 
 
 async def _rights_and_guests_end_everywhere(client: Client) -> None:
@@ -32,12 +32,12 @@ async def _rights_and_guests_end_everywhere(client: Client) -> None:
     assert await client.statuses("/bars/owl/orders", friend) == [200] * 3
     path = f"/bars/owl/staff/{joined['account_id']}"
     assert (await client.send(0, "DELETE", path, token=owner)).status_code == 204
-    await client.until_all_say(404, "/bars/owl/orders", friend)
+    await client.until_all_respond(404, "/bars/owl/orders", friend)
     table = await client.post(1, "/bars/owl/tables", {"name": "1"}, token=owner)
     seat = {"code": table["code"], "display_name": "Gus"}
     guest = await client.post(2, f"/bars/owl/tables/{table['id']}/guests", seat)
     await client.post(0, f"/guests/{guest['account']['id']}/block", None, token=owner)
-    await client.until_all_say(401, "/me", guest["token"])
+    await client.until_all_respond(401, "/me", guest["token"])
 
 
 async def _codes_and_guesses_count_everywhere(client: Client) -> None:
@@ -54,7 +54,7 @@ async def _codes_and_guesses_count_everywhere(client: Client) -> None:
     client.forget_devices()
     for n in range(10):
         assert (await client.send(n % 3, "POST", "/session", wrong)).status_code == 401
-        await client.until_all_know()
+        await client.until_all_applied()
     stopped = [
         (await client.send(door, "POST", "/session", wrong)).status_code for door in range(3)
     ]

@@ -164,7 +164,7 @@ class Limited:
         self.limit(2)
 
     def limit(self, orders: int) -> None:
-        command = self.scene.say(SetOrdering, bar_id=self.scene.bar_id, open_orders_max=orders)
+        command = self.scene.command(SetOrdering, bar_id=self.scene.bar_id, open_orders_max=orders)
         self.scene.accepted(command)
 
 
@@ -173,13 +173,13 @@ def test_a_customer_has_so_many_orders_open_and_no_more(end: tuple[str, ...]) ->
     bar = Limited()
     scene = bar.scene
     first, _ = scene.order((bar.neat, 1)), scene.order((bar.neat, 1))
-    refused = scene.refused(scene.placing((bar.neat, 1)))
+    refused = scene.refused(scene.place_command((bar.neat, 1)))
     assert refused.code == "open_orders_limit_reached"
     assert "2 orders open" in refused.detail
     scene.order((bar.neat, 1), actor_id=scene.other_guest_id)
     scene.move(first.id, *end)
     scene.order((bar.neat, 1))
-    assert scene.refused(scene.placing((bar.neat, 1))).code == "open_orders_limit_reached"
+    assert scene.refused(scene.place_command((bar.neat, 1))).code == "open_orders_limit_reached"
 
 
 def test_who_works_at_the_bar_orders_for_others_and_has_no_limit() -> None:
@@ -196,11 +196,11 @@ def test_orders_from_before_there_was_a_limit_do_not_count() -> None:
     bar.limit(1)
     scene.order((bar.neat, 1))
     scene.move(old[0].id, "rejected")
-    assert scene.refused(scene.placing((bar.neat, 1))).code == "open_orders_limit_reached"
+    assert scene.refused(scene.place_command((bar.neat, 1))).code == "open_orders_limit_reached"
 
 
 def test_a_limit_is_a_number_that_limits_somebody() -> None:
     scene = BarScene()
     for wrong in (-1, 1_001):
-        command = scene.say(SetOrdering, bar_id=scene.bar_id, open_orders_max=wrong)
+        command = scene.command(SetOrdering, bar_id=scene.bar_id, open_orders_max=wrong)
         assert scene.refused(command).errors[0].pointer == "/open_orders_max"

@@ -49,7 +49,7 @@ def test_the_order_gets_what_the_quote_said(chosen: list[tuple[int, int]]) -> No
     lines = [(drinks[drink], quantity) for drink, quantity in chosen]
     quoted = quote(scene, *lines)
     assert isinstance(quoted, Quote)
-    result = scene.do(scene.placing(*lines)).result
+    result = scene.do(scene.place_command(*lines)).result
     if isinstance(result, Accepted):
         assert result.answer is not None
         assert (quoted.shortages, quoted.lines) == ((), result.answer.lines)

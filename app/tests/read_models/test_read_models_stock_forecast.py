@@ -40,21 +40,21 @@ def test_what_lasts_so_long_is_bought_in_whole_packs(
     stock: str, rhythm: WeeklyUsage | None, hours: int | None, purchase: Purchase | None
 ) -> None:
     scene = BarScene()
-    gin = scene.the_ingredient(scene.ingredient("Gin", stock, threshold="60"))
+    gin = scene.get_ingredient(scene.ingredient("Gin", stock, threshold="60"))
     assert hours_to_empty(gin, rhythm, 5) == hours
     assert purchase_of(gin, BOTTLE, rhythm, used_base=700_000, days=7) == purchase
 
 
 def test_a_shortfall_is_bought_even_without_a_threshold_or_a_forecast() -> None:
     scene = BarScene()
-    gin = replace(scene.the_ingredient(scene.ingredient("Gin")), shortfall=800_000)
+    gin = replace(scene.get_ingredient(scene.ingredient("Gin")), shortfall=800_000)
     bought = purchase_of(gin, BOTTLE, None, used_base=0, days=7)
     assert bought == Purchase("out", 1_400_000, 2, 3_780)
 
 
 def test_what_is_not_counted_is_bought_when_it_is_out() -> None:
     scene = BarScene()
-    ice = scene.the_ingredient(scene.ingredient("Ice", tracking="ample"))
+    ice = scene.get_ingredient(scene.ingredient("Ice", tracking="ample"))
     assert hours_to_empty(ice, DAILY, 5) is None
     assert purchase_of(ice, None, DAILY, used_base=0, days=7) is None
 
@@ -117,5 +117,5 @@ def test_an_amount_is_one_that_people_write_on_a_list(
     unit: str, needed_base: int, bought_base: int
 ) -> None:
     scene = BarScene()
-    ingredient = scene.the_ingredient(scene.ingredient("Aperol", unit=unit))
+    ingredient = scene.get_ingredient(scene.ingredient("Aperol", unit=unit))
     assert as_bought(needed_base, ingredient) == bought_base

@@ -135,7 +135,7 @@ class BarScene:
 
     def upgrade(self, level: int = LEVEL_NEWEST) -> None:
         """Raises the cluster's command level. A new scene starts at the first level."""
-        self.accepted(self.say(SetClusterVersion, level=level))
+        self.accepted(self.command(SetClusterVersion, level=level))
 
     def accepted(self, command: AnyCommand) -> Accepted:
         result = self.do(command).result
@@ -147,7 +147,7 @@ class BarScene:
         assert isinstance(result, Refused), result
         return result
 
-    def say(self, command_type: Any, /, *, actor_id: str = "", **fields: Any) -> Any:
+    def command(self, command_type: Any, /, *, actor_id: str = "", **fields: Any) -> Any:
         """Builds a command without applying it. The actor defaults to the merchant."""
         self.at_ms += 1_000
         return command_type(
@@ -181,7 +181,7 @@ class BarScene:
         tracking: str = "exact",
     ) -> str:
         """Creates an ingredient, receives its stock, returns its id."""
-        command = self.say(
+        command = self.command(
             CreateIngredient,
             bar_id=self.bar_id,
             name=name,
@@ -203,7 +203,7 @@ class BarScene:
     ) -> RecordStockMovement:
         quantity = parse_quantity(amount, unit, allows_zero=True, allows_negative=True)
         fields.setdefault("bar_id", self.bar_id)
-        command: RecordStockMovement = self.say(
+        command: RecordStockMovement = self.command(
             RecordStockMovement,
             ingredient_id=ingredient_id,
             kind=kind,
@@ -218,7 +218,7 @@ class BarScene:
         self, *recipe: RecipeLineInput, name: str = "", price_minor: int = 900, section: str = "A"
     ) -> str:
         self._product_names += 1
-        command = self.say(
+        command = self.command(
             CreateProduct,
             bar_id=self.bar_id,
             name=name or f"Drink {self._product_names}",
@@ -231,11 +231,11 @@ class BarScene:
         assert product is not None
         return product.id
 
-    def placing(
+    def place_command(
         self, *lines: tuple[Any, ...], key: str = "", actor_id: str = "", **fields: Any
     ) -> PlaceOrder:
         fields = {"bar_id": self.bar_id, "business_day": DAY, "request_hash": repr(lines)} | fields
-        command: PlaceOrder = self.say(
+        command: PlaceOrder = self.command(
             PlaceOrder,
             actor_id=actor_id or self.guest_id,
             lines=tuple(OrderLineInput(*line) for line in lines),
@@ -245,11 +245,11 @@ class BarScene:
         return command
 
     def order(self, *lines: tuple[str, int], key: str = "", actor_id: str = "") -> Order:
-        order = self.accepted(self.placing(*lines, key=key, actor_id=actor_id)).answer
+        order = self.accepted(self.place_command(*lines, key=key, actor_id=actor_id)).answer
         assert order is not None
         return order
 
-    def moving(
+    def transition_command(
         self,
         order_id: str,
         to: str,
@@ -258,12 +258,12 @@ class BarScene:
         version: int | None = None,
         **fields: Any,
     ) -> TransitionOrder:
-        command: TransitionOrder = self.say(
+        command: TransitionOrder = self.command(
             TransitionOrder,
             actor_id=actor_id,
             order_id=order_id,
             to=to,
-            expected_version=self.the_order(order_id).version if version is None else version,
+            expected_version=self.get_order(order_id).version if version is None else version,
             **fields,
         )
         return command
@@ -271,35 +271,35 @@ class BarScene:
     def move(self, order_id: str, *path: str) -> Order:
         """Moves the order through the given statuses as the merchant."""
         for to in path:
-            self.accepted(self.moving(order_id, to))
-        return self.the_order(order_id)
+            self.accepted(self.transition_command(order_id, to))
+        return self.get_order(order_id)
 
     # Reading the state
 
-    def the_ingredient(self, ingredient_id: str) -> Ingredient:
+    def get_ingredient(self, ingredient_id: str) -> Ingredient:
         row = self.state.rows[Ingredient.at(ingredient_id)]
         assert isinstance(row, Ingredient)
         return row
 
     def stock(self, ingredient_id: str) -> tuple[int, int]:
         """Returns (on_hand, reserved) in thousands of base units, which is ml for a liquid."""
-        ingredient = self.the_ingredient(ingredient_id)
+        ingredient = self.get_ingredient(ingredient_id)
         assert ingredient.on_hand % 1000 == ingredient.reserved % 1000 == 0
         return ingredient.on_hand // 1000, ingredient.reserved // 1000
 
-    def the_product(self, product_id: str) -> Product:
+    def get_product(self, product_id: str) -> Product:
         row = self.state.rows[Product.at(product_id)]
         assert isinstance(row, Product)
         return row
 
-    def the_order(self, order_id: str) -> Order:
+    def get_order(self, order_id: str) -> Order:
         row = self.state.rows[Order.at(order_id)]
         assert isinstance(row, Order)
         return row
 
-    def the_alert(self, ingredient_id: str) -> Alert | None:
+    def get_alert(self, ingredient_id: str) -> Alert | None:
         """Returns the ingredient's unresolved stock alert, if it has one."""
-        alert_id = self.the_ingredient(ingredient_id).open_alert_id
+        alert_id = self.get_ingredient(ingredient_id).open_alert_id
         if alert_id is None:
             return None
         row = self.state.rows[Alert.at(alert_id)]
@@ -337,9 +337,9 @@ def kinds(applied: Applied) -> list[str]:
     return [event.kind for event in applied.events]
 
 
-def take_over(scene: BarScene, parsed: ParsedMenu) -> None:
+def import_menu(scene: BarScene, parsed: ParsedMenu) -> None:
     """Uploads a parsed menu file as the merchant and commits the import."""
-    upload = scene.say(
+    upload = scene.command(
         CreateMenuImport,
         bar_id=scene.bar_id,
         products=parsed.products,
@@ -348,7 +348,7 @@ def take_over(scene: BarScene, parsed: ParsedMenu) -> None:
         error_count=parsed.error_count,
     )
     scene.accepted(upload)
-    scene.accepted(scene.say(CommitMenuImport, bar_id=scene.bar_id, import_id=upload.id))
+    scene.accepted(scene.command(CommitMenuImport, bar_id=scene.bar_id, import_id=upload.id))
 
 
 def contents(scene: BarScene) -> tuple[Bar, list[Product], list[Ingredient]]:

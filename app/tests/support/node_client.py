@@ -56,7 +56,7 @@ class Client:
             for door in range(self.door_count)
         ]
 
-    async def until_all_say(self, status: int, path: str, token: str) -> None:
+    async def until_all_respond(self, status: int, path: str, token: str) -> None:
         """Waits until every member responds with `status`."""
         deadline_s = time.monotonic() + DEADLINE_S
         while (seen := await self.statuses(path, token)) != [status] * self.door_count:
@@ -64,7 +64,7 @@ class Client:
             # These requests never block on I/O, so yield to let the members run.
             await asyncio.sleep(0.01)
 
-    async def until_all_know(self) -> None:
+    async def until_all_applied(self) -> None:
         """Waits until every member has reached the leader's applied index."""
         index = self._cluster.leader.applied_index
         nodes = self._cluster.nodes

@@ -27,14 +27,14 @@ class TabScene(BarScene):
 
     def __init__(self, *rates_ppm: int, level: int = LEVEL_NEWEST, **terms: Any) -> None:
         super().__init__()
-        self.accepted(self.say(SetClusterVersion, level=level))
+        self.accepted(self.command(SetClusterVersion, level=level))
         taxes = tuple(Tax(f"Tax {n}", rate) for n, rate in enumerate(rates_ppm))
         classes = (TaxClass("All", taxes), TaxClass("Food", (Tax("Low", 70_000),), ("Food",)))
-        self.ask(SetTabTerms, terms=Terms(is_on=True, tax_classes=classes, **terms))
+        self.submit(SetTabTerms, terms=Terms(is_on=True, tax_classes=classes, **terms))
 
-    def ask(self, command_type: Any, /, *, key: str = "", day: str = DAY, **fields: Any) -> Any:
+    def submit(self, command_type: Any, /, *, key: str = "", day: str = DAY, **fields: Any) -> Any:
         request = TillRequest(self.bar_id, day, key, repr(fields))
-        result = self.do(self.say(command_type, request=request, **fields)).result
+        result = self.do(self.command(command_type, request=request, **fields)).result
         return result.answer if isinstance(result, Accepted) else result.code
 
     def drink(self, price_minor: int, quantity: int = 1, section: str = "A", by: str = "") -> Order:
@@ -54,7 +54,7 @@ class TabScene(BarScene):
         return require(self.state, Till, self.bar_id).shift
 
     def on(self, number: int, command_type: Any, /, **fields: Any) -> Any:
-        return self.ask(command_type, tab_id=self.tabs[number - 1].id, **fields)
+        return self.submit(command_type, tab_id=self.tabs[number - 1].id, **fields)
 
     def pay(self, number: int = 1, **fields: Any) -> Any:
         tab = self.tabs[number - 1]
@@ -67,4 +67,4 @@ class TabScene(BarScene):
         )
 
     def refund(self, receipt_id: str, **fields: Any) -> Any:
-        return self.ask(RefundPayment, receipt_id=receipt_id, reason="Sorry", **fields)
+        return self.submit(RefundPayment, receipt_id=receipt_id, reason="Sorry", **fields)

@@ -32,7 +32,7 @@ class Holder(BarScene):
         return require(self.state, Account, self.guest_id)
 
     def mailing(self, token: str, *, new_email: str = "") -> AnyCommand:
-        return self.say(
+        return self.command(
             IssueMailedLink,
             account_id=self.guest_id,
             purpose="confirmation" if new_email else "mailed_reset",
@@ -42,12 +42,12 @@ class Holder(BarScene):
         )
 
     def resetting(self, token: str) -> AnyCommand:
-        return self.say(
+        return self.command(
             ResetPassword, actor_id=self.guest_id, token_hash=token, password_hash="new"
         )
 
     def confirming(self, token: str) -> AnyCommand:
-        return self.say(ConfirmEmail, actor_id=self.guest_id, token_hash=token)
+        return self.command(ConfirmEmail, actor_id=self.guest_id, token_hash=token)
 
 
 @pytest.mark.parametrize(
@@ -65,7 +65,7 @@ def test_a_new_password_revokes_every_link() -> None:
     holder.accepted(holder.mailing("moving", new_email="new@example.org"))
     hashes = {"verified_password_hash": holder.account.password_hash, "password_hash": "other"}
     holder.accepted(
-        holder.say(ChangePassword, actor_id=holder.guest_id, kept_token_hash="", **hashes)
+        holder.command(ChangePassword, actor_id=holder.guest_id, kept_token_hash="", **hashes)
     )
     assert holder.refused(holder.resetting("mailed")).code == "link_invalid"
     assert holder.refused(holder.confirming("moving")).code == "link_invalid"
@@ -105,7 +105,7 @@ def test_deleting_an_account_erases_its_addresses_and_links() -> None:
     holder = Holder()
     known = holder.account.password_hash
     holder.accepted(
-        holder.say(DeleteAccount, actor_id=holder.guest_id, verified_password_hash=known)
+        holder.command(DeleteAccount, actor_id=holder.guest_id, verified_password_hash=known)
     )
     assert require(holder.state, AccountLinks, holder.guest_id) == AccountLinks(holder.guest_id)
     assert holder.refused(holder.resetting("mailed")).code == "link_invalid"
@@ -115,7 +115,7 @@ def test_undelivered_links_open_nothing_and_have_a_short_limit_of_their_own() ->
     holder = Holder()
     for n in range(UNDELIVERED_LINKS_MAX):
         holder.accepted(holder.mailing(f"{n}"))
-        holder.do(holder.say(WithdrawMailedLink, account_id=holder.guest_id, token_hash=f"{n}"))
+        holder.do(holder.command(WithdrawMailedLink, account_id=holder.guest_id, token_hash=f"{n}"))
     assert holder.refused(holder.resetting("0")).code == "link_invalid"
     assert holder.refused(holder.mailing("more")).code == "too_many_links"
     holder.at_ms += UNDELIVERED_LIFETIME_MS

@@ -17,7 +17,7 @@ def scene() -> BarScene:
 
 
 def test_an_account_is_registered_once_for_each_address(scene: BarScene) -> None:
-    command = scene.say(
+    command = scene.command(
         RegisterAccount, email="guest@example.org", display_name="Imposter", role="customer",
         password_hash="h",
     )  # fmt: skip
@@ -26,26 +26,26 @@ def test_an_account_is_registered_once_for_each_address(scene: BarScene) -> None
 
 
 def test_an_account_is_a_customers_or_a_merchants(scene: BarScene) -> None:
-    command = scene.say(
+    command = scene.command(
         RegisterAccount, email="x@example.org", display_name="X", role="root", password_hash="h"
     )
     assert scene.refused(command).code == "invalid_account"
 
 
 def test_a_profile_changes_where_it_is_asked_to(scene: BarScene) -> None:
-    update = scene.say(UpdateProfile, actor_id=scene.guest_id, units="oz")
+    update = scene.command(UpdateProfile, actor_id=scene.guest_id, units="oz")
     account = scene.accepted(update).answer
     assert account is not None
     assert (account.units, account.display_name, account.version) == ("oz", "Guest", 2)
-    again = scene.do(scene.say(UpdateProfile, actor_id=scene.guest_id, units="oz"))
+    again = scene.do(scene.command(UpdateProfile, actor_id=scene.guest_id, units="oz"))
     assert again.changes == ()
-    nobody = scene.say(UpdateProfile, actor_id=scene.new_id(), units="oz")
+    nobody = scene.command(UpdateProfile, actor_id=scene.new_id(), units="oz")
     assert scene.refused(nobody).code == "account_not_found"
 
 
 def sign_in(scene: BarScene, **fields: str) -> OpenSession:
     wanted = {"actor_id": scene.guest_id, "verified_password_hash": "$argon2id$"} | fields
-    command: OpenSession = scene.say(
+    command: OpenSession = scene.command(
         OpenSession, token_hash=TOKEN_HASH, expires_at_ms=scene.at_ms + 1, **wanted
     )
     return command
@@ -55,13 +55,13 @@ def test_signing_in_and_out(scene: BarScene) -> None:
     session = scene.accepted(sign_in(scene)).answer
     assert session is not None
     assert (session.account_id, session.ended_at_ms) == (scene.guest_id, None)
-    ended = scene.accepted(scene.say(EndSession, token_hash=TOKEN_HASH)).answer
+    ended = scene.accepted(scene.command(EndSession, token_hash=TOKEN_HASH)).answer
     assert ended is not None
     assert ended.ended_at_ms == scene.at_ms
-    again = scene.do(scene.say(EndSession, token_hash=TOKEN_HASH))
+    again = scene.do(scene.command(EndSession, token_hash=TOKEN_HASH))
     assert again.changes == ()
     assert scene.state.rows[Session.at(TOKEN_HASH)] == ended
-    assert scene.do(scene.say(EndSession, token_hash="b" * 64)).changes == ()
+    assert scene.do(scene.command(EndSession, token_hash="b" * 64)).changes == ()
 
 
 def test_a_password_that_changed_meanwhile_opens_nothing(scene: BarScene) -> None:
@@ -87,7 +87,7 @@ def test_a_merchant_owns_the_bar_that_they_open(scene: BarScene) -> None:
     ],
 )
 def test_a_bar_is_refused(scene: BarScene, who: str, slug: str, currency: str, code: str) -> None:
-    command = scene.say(
+    command = scene.command(
         CreateBar, actor_id=getattr(scene, who), name="New", slug=slug, currency=currency,
         timezone="UTC",
     )  # fmt: skip
@@ -96,7 +96,7 @@ def test_a_bar_is_refused(scene: BarScene, who: str, slug: str, currency: str, c
 
 def test_a_profile_names_known_allergens_in_one_order(scene: BarScene) -> None:
     def avoiding(*allergens: str) -> UpdateProfile:
-        command: UpdateProfile = scene.say(
+        command: UpdateProfile = scene.command(
             UpdateProfile, actor_id=scene.guest_id, allergens=allergens
         )
         return command

@@ -23,29 +23,29 @@ def test_no_command_tells_a_forgotten_session_from_none_and_a_live_one_is_not_fo
     own = {"actor_id": scene.guest_id}
     proof = own | {"verified_password_hash": "$argon2id$"}
     ends = {"expires_at_ms": scene.at_ms + HOUR_MS}
-    plan = scene.accepted(scene.say(CreateTable, bar_id=scene.bar_id, name="T", code_key="k"))
+    plan = scene.accepted(scene.command(CreateTable, bar_id=scene.bar_id, name="T", code_key="k"))
     (table,) = plan.answer.tables
     seat = {"bar_id": scene.bar_id, "table_id": table.id, "code": code_at(table, scene.at_ms)}
     guest = scene.accepted(
-        scene.say(SeatGuest, display_name="Ada", token_hash=SEATED, **seat, **ends)
+        scene.command(SeatGuest, display_name="Ada", token_hash=SEATED, **seat, **ends)
     ).answer
-    scene.accepted(scene.say(OpenSession, token_hash=OWN, **proof, **ends))
+    scene.accepted(scene.command(OpenSession, token_hash=OWN, **proof, **ends))
     scene.at_ms += HOUR_MS // 2
-    scene.accepted(scene.say(OpenSession, token_hash=LIVE, expires_at_ms=2**50, **proof))
+    scene.accepted(scene.command(OpenSession, token_hash=LIVE, expires_at_ms=2**50, **proof))
     scene.at_ms += HOUR_MS
-    scene.accepted(scene.say(ForgetSessions, token_hashes=(OWN, SEATED, LIVE)))
+    scene.accepted(scene.command(ForgetSessions, token_hashes=(OWN, SEATED, LIVE)))
     sessions = [row for row in scene.state.rows.values() if isinstance(row, Session)]
     assert {row.token_hash for row in sessions if row.is_forgotten} == {OWN, SEATED}
     browser = dict.fromkeys(("endpoint_url", "p256dh", "auth_secret", "site_url"), "x")
     for command in (
-        scene.say(BlockGuest, guest_id=guest.id, code_key="new"),
-        scene.say(EndSession, token_hash=OWN),
-        scene.say(NoteSession, token_hash=OWN),
-        scene.say(EndSessions, **own),
-        scene.say(OpenSession, token_hash="d" * 64, expires_at_ms=2**50, **proof),
-        scene.say(AddPushSubscription, token_hash=OWN, **own, **browser),
-        scene.say(DeleteAccount, **proof),
-        scene.say(ForgetSessions, token_hashes=(OWN, SEATED)),
+        scene.command(BlockGuest, guest_id=guest.id, code_key="new"),
+        scene.command(EndSession, token_hash=OWN),
+        scene.command(NoteSession, token_hash=OWN),
+        scene.command(EndSessions, **own),
+        scene.command(OpenSession, token_hash="d" * 64, expires_at_ms=2**50, **proof),
+        scene.command(AddPushSubscription, token_hash=OWN, **own, **browser),
+        scene.command(DeleteAccount, **proof),
+        scene.command(ForgetSessions, token_hashes=(OWN, SEATED)),
     ):
         remembers, has_deleted = scene.state.fork(), scene.state.fork()
         for token_hash in (OWN, SEATED):

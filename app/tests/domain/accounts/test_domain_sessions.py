@@ -39,7 +39,7 @@ def signing_in(scene: BarScene, name: str, **fields: object) -> OpenSession:
         "verified_password_hash": "$argon2id$",
         "expires_at_ms": scene.at_ms + 1_000_000,
     } | fields
-    command: OpenSession = scene.say(OpenSession, token_hash=name * 64, **told)
+    command: OpenSession = scene.command(OpenSession, token_hash=name * 64, **told)
     return command
 
 
@@ -51,11 +51,11 @@ def test_a_new_password_ends_all_other_sessions(scene: BarScene) -> None:
     for name in "abc":
         scene.accepted(signing_in(scene, name))
     fields = {"password_hash": "new", "kept_token_hash": "b" * 64}
-    wrong = scene.say(
+    wrong = scene.command(
         ChangePassword, actor_id=scene.guest_id, verified_password_hash="old", **fields
     )
     assert scene.refused(wrong).code == "password_wrong"
-    right = scene.say(
+    right = scene.command(
         ChangePassword, actor_id=scene.guest_id, verified_password_hash="$argon2id$", **fields
     )
     scene.accepted(right)
@@ -66,7 +66,7 @@ def test_a_new_password_ends_all_other_sessions(scene: BarScene) -> None:
 def test_all_sessions_end_together(scene: BarScene) -> None:
     for name in "ab":
         scene.accepted(signing_in(scene, name))
-    scene.accepted(scene.say(EndSessions, actor_id=scene.guest_id))
+    scene.accepted(scene.command(EndSessions, actor_id=scene.guest_id))
     assert not any(is_live(scene, name) for name in "ab")
 
 
@@ -83,7 +83,7 @@ def test_no_browser_is_remembered_that_leaves_the_list_of_sessions(
         fields = {
             "verified_password_hash": "$argon2id$", "password_hash": "new", "kept_token_hash": "",
         }  # fmt: skip
-    scene.accepted(scene.say(command, actor_id=scene.guest_id, **fields))
+    scene.accepted(scene.command(command, actor_id=scene.guest_id, **fields))
     assert find_or(scene.state, AccountSessions(scene.guest_id)).token_hashes == ()
     assert [scene.state.rows[Session.at(name * 64)].user_agent for name in "ab"] == ["", ""]
 
@@ -98,9 +98,9 @@ def test_one_session_too_many_ends_the_oldest(scene: BarScene) -> None:
 
 
 def test_a_one_time_code_works_once_and_none_before_it_ever_again(scene: BarScene) -> None:
-    scene.accepted(scene.say(OfferSecondFactor, actor_id=scene.guest_id, secret=SECRET))
+    scene.accepted(scene.command(OfferSecondFactor, actor_id=scene.guest_id, secret=SECRET))
     scene.accepted(signing_in(scene, "a"))
-    activate = scene.say(
+    activate = scene.command(
         ActivateSecondFactor, actor_id=scene.guest_id, verified_secret=SECRET, step=100,
         recovery_hashes=("r1", "r2"),
     )  # fmt: skip
@@ -119,20 +119,20 @@ def test_a_one_time_code_works_once_and_none_before_it_ever_again(scene: BarScen
 
 def test_one_time_codes_are_switched_on_by_a_code_and_off_again(scene: BarScene) -> None:
     def activating(secret: str) -> ActivateSecondFactor:
-        command: ActivateSecondFactor = scene.say(
+        command: ActivateSecondFactor = scene.command(
             ActivateSecondFactor, actor_id=scene.guest_id, verified_secret=secret, step=1,
             recovery_hashes=(),
         )  # fmt: skip
         return command
 
     assert scene.refused(activating("")).code == "second_factor_invalid"
-    offer = scene.say(OfferSecondFactor, actor_id=scene.guest_id, secret=SECRET)
+    offer = scene.command(OfferSecondFactor, actor_id=scene.guest_id, secret=SECRET)
     scene.accepted(offer)
     assert scene.refused(activating("OTHER")).code == "second_factor_invalid"
     scene.accepted(activating(SECRET))
-    again = scene.say(OfferSecondFactor, actor_id=scene.guest_id, secret="NEW")
+    again = scene.command(OfferSecondFactor, actor_id=scene.guest_id, secret="NEW")
     assert scene.refused(again).code == "second_factor_active"
-    scene.accepted(scene.say(EndSecondFactor, actor_id=scene.guest_id))
+    scene.accepted(scene.command(EndSecondFactor, actor_id=scene.guest_id))
     scene.accepted(signing_in(scene, "a"))
 
 

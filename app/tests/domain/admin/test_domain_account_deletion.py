@@ -17,7 +17,7 @@ HASH = "$argon2id$"
 
 
 def deleting(scene: BarScene, account_id: str, *bar_ids: str, password: str = HASH) -> object:
-    return scene.say(
+    return scene.command(
         DeleteAccount, actor_id=account_id, verified_password_hash=password, bar_ids=bar_ids
     )
 
@@ -43,13 +43,13 @@ def test_nothing_that_says_who_somebody_was_is_left() -> None:
     ada = scene.register("ada@example.org")
     for name, agent in (("a", "Old Browser"), ("b", "Ada's Browser")):
         scene.accepted(
-            scene.say(
+            scene.command(
                 OpenSession, actor_id=ada, token_hash=name * 64, verified_password_hash=HASH,
                 expires_at_ms=scene.at_ms + 2_000, user_agent=agent,
             )
         )  # fmt: skip
-    scene.accepted(scene.say(OfferSecondFactor, actor_id=ada, secret="JBSWY3DPEHPK3PXP"))
-    scene.accepted(scene.say(UpdateProfile, actor_id=ada, allergens=("lupin",)))
+    scene.accepted(scene.command(OfferSecondFactor, actor_id=ada, secret="JBSWY3DPEHPK3PXP"))
+    scene.accepted(scene.command(UpdateProfile, actor_id=ada, allergens=("lupin",)))
     gin = scene.ingredient("Gin", "100")
     order = scene.order((scene.product(takes(gin, "50")), 1), actor_id=ada)
     personal = (b"ada@example.org", b"Ada", b"Browser", b"JBSWY3DPEHPK3PXP", b"lupin")
@@ -57,7 +57,7 @@ def test_nothing_that_says_who_somebody_was_is_left() -> None:
     scene.accepted(deleting(scene, ada))
     assert not any(word in known_of(scene) for word in personal)
     scene.move(order.id, "accepted", "preparing", "ready")
-    assert scene.the_order(order.id).customer_id == ada
+    assert scene.get_order(order.id).customer_id == ada
     assert scene.stock(gin) == (50, 0)
 
 
@@ -67,13 +67,13 @@ def test_a_deleted_account_opens_nothing_and_its_address_is_free() -> None:
     assert scene.refused(deleting(scene, ada, password="old")).code == "password_wrong"
     scene.accepted(deleting(scene, ada))
     for password in ("", HASH):
-        signing_in = scene.say(
+        signing_in = scene.command(
             OpenSession, actor_id=ada, token_hash="a" * 64, expires_at_ms=scene.at_ms * 2,
             verified_password_hash=password,
         )  # fmt: skip
         assert scene.refused(signing_in).code == "invalid_credentials"
         assert scene.refused(deleting(scene, ada, password=password)).code == "password_wrong"
-    late = scene.say(UpdateProfile, actor_id=ada, display_name="Ada")
+    late = scene.command(UpdateProfile, actor_id=ada, display_name="Ada")
     assert scene.refused(late).code == "account_not_found"
     assert scene.register("ada@example.org") != ada
 
@@ -83,13 +83,13 @@ def test_a_bar_keeps_an_owner() -> None:
     refused = scene.refused(deleting(scene, scene.merchant_id, scene.bar_id))
     assert refused.code == "last_owner"
     assert "Night Owl" in refused.detail
-    invite = scene.say(
+    invite = scene.command(
         InviteStaff, bar_id=scene.bar_id, role="owner", code_hash="h",
         expires_at_ms=scene.at_ms * 2,
     )  # fmt: skip
     scene.accepted(invite)
     scene.accepted(
-        scene.say(JoinStaff, actor_id=scene.guest_id, bar_id=scene.bar_id, code_hash="h")
+        scene.command(JoinStaff, actor_id=scene.guest_id, bar_id=scene.bar_id, code_hash="h")
     )
     scene.accepted(deleting(scene, scene.merchant_id, scene.bar_id))
     assert staff_role(scene.state, scene.bar_id, scene.merchant_id) == ""
@@ -101,7 +101,7 @@ def test_an_order_that_was_on_its_way_when_the_account_was_deleted_is_refused() 
     ada = scene.register("ada@example.org")
     gin = scene.ingredient("Gin", "100")
     drink = scene.product(takes(gin, "50"))
-    late = scene.placing((drink, 1), actor_id=ada)
+    late = scene.place_command((drink, 1), actor_id=ada)
     scene.accepted(deleting(scene, ada))
     assert scene.refused(late).code == "account_not_found"
     assert scene.stock(gin) == (100, 0)
@@ -111,24 +111,24 @@ def test_an_order_that_was_on_its_way_when_the_account_was_deleted_is_refused() 
 def test_a_bar_that_somebody_joins_while_their_account_is_deleted_is_not_missed(joins: str) -> None:
     scene = BarScene()
     ada = scene.register("ada@example.org", role="merchant")
-    late = scene.say(
+    late = scene.command(
         DeleteAccount, actor_id=ada, verified_password_hash=HASH,
         account_version=known(scene, ada).version,
     )  # fmt: skip
     if joins == "by opening it":
-        opening = scene.say(
+        opening = scene.command(
             CreateBar, actor_id=ada, name="Ada's", slug="adas", currency="EUR", timezone="UTC"
         )
         bar_id = opening.id
         scene.accepted(opening)
     else:
         bar_id = scene.bar_id
-        invite = scene.say(
+        invite = scene.command(
             InviteStaff, bar_id=bar_id, role="bartender", code_hash="h",
             expires_at_ms=scene.at_ms * 2,
         )  # fmt: skip
         scene.accepted(invite)
-        scene.accepted(scene.say(JoinStaff, actor_id=ada, bar_id=bar_id, code_hash="h"))
+        scene.accepted(scene.command(JoinStaff, actor_id=ada, bar_id=bar_id, code_hash="h"))
     refused = scene.refused(late)
     assert (refused.code, refused.current_version) == ("stale_version", known(scene, ada).version)
     assert staff_role(scene.state, bar_id, ada)

@@ -36,16 +36,19 @@ def test_no_half_purged_state_makes_a_late_command_fail() -> None:
     gin = scene.ingredient("Gin", "1000", threshold="950")
     line = (scene.product(takes(gin, "50")), 1)
     order, _ = scene.order(line), scene.order(line)
-    cancel = scene.say(
+    cancel = scene.command(
         TransitionOrder,
         actor_id=order.customer_id,
         order_id=order.id,
         to="cancelled",
         expected_version=1,
     )
-    expiries = (scene.say(kind, order_id=order.id) for kind in (ExpireOrder, ExpireUnclaimedOrder))
+    expiries = (
+        scene.command(kind, order_id=order.id) for kind in (ExpireOrder, ExpireUnclaimedOrder)
+    )
     late = [
-        replace(one, at_ms=one.at_ms + 10**7) for one in (cancel, scene.placing(line), *expiries)
+        replace(one, at_ms=one.at_ms + 10**7)
+        for one in (cancel, scene.place_command(line), *expiries)
     ]
     broken = scene.state.fork()
     broken.rows = {key: row for key, row in broken.rows.items() if key.kind != "ingredient"}
@@ -53,16 +56,16 @@ def test_no_half_purged_state_makes_a_late_command_fail() -> None:
         broken.execute(cancel)  # Without a purge, that is still a bug.
 
     scene.accepted(
-        replace(scene.say(ModerateBar, bar_id=order.bar_id, is_suspended=True), actor_id="")
+        replace(scene.command(ModerateBar, bar_id=order.bar_id, is_suspended=True), actor_id="")
     )
-    deletion = replace(scene.say(DeleteBar, bar_id=order.bar_id), actor_id="")
+    deletion = replace(scene.command(DeleteBar, bar_id=order.bar_id), actor_id="")
     assert isinstance(scene.state.execute(deletion).result, Accepted)
     keys = [key for key in scene.state.rows if key.kind not in OF_THE_SITE]
     outcomes = set[str]()
     for _ in range(200):
         state = scene.state.fork()
         gone = tuple(chance.sample(keys, chance.randint(1, len(keys) // 2)))
-        state.execute(scene.say(PurgeBar, bar_id=order.bar_id, keys=gone))
+        state.execute(scene.command(PurgeBar, bar_id=order.bar_id, keys=gone))
         for command in late:
             applied = apply_loading(state, command)
             assert applied == state.fork().execute(command)
@@ -74,12 +77,12 @@ def test_the_state_machine_itself_refuses_an_owner() -> None:
     scene = TabScene()
     order = scene.drink(100)
     bar = {"bar_id": order.bar_id}
-    scene.accepted(replace(scene.say(ModerateBar, is_suspended=True, **bar), actor_id=""))
+    scene.accepted(replace(scene.command(ModerateBar, is_suspended=True, **bar), actor_id=""))
     for command, code in (
-        (scene.say(SetOrdering, is_paused=False, **bar), "bar_suspended"),
-        (scene.say(ModerateBar, is_suspended=False, **bar), "administrator_required"),
-        (scene.say(DeleteBar, **bar), "administrator_required"),
-        (scene.say(ModerateAccount, account_id=order.customer_id), "administrator_required"),
-        (scene.say(PurgeBar, keys=(order.key,), **bar), "bar_not_found"),
+        (scene.command(SetOrdering, is_paused=False, **bar), "bar_suspended"),
+        (scene.command(ModerateBar, is_suspended=False, **bar), "administrator_required"),
+        (scene.command(DeleteBar, **bar), "administrator_required"),
+        (scene.command(ModerateAccount, account_id=order.customer_id), "administrator_required"),
+        (scene.command(PurgeBar, keys=(order.key,), **bar), "bar_not_found"),
     ):
         assert scene.refused(command).code == code

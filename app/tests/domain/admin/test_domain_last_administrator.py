@@ -14,7 +14,7 @@ from bitebyte.domain.cluster.membership import SetClusterVersion
 
 def site(level: int, *, administrators: int) -> tuple[BarScene, list[str]]:
     scene = BarScene()
-    scene.accepted(scene.say(SetClusterVersion, level=level))
+    scene.accepted(scene.command(SetClusterVersion, level=level))
     ids = [scene.guest_id, scene.other_guest_id][:administrators]
     for one in ids:
         from_command_line(scene, one, is_administrator=True)
@@ -22,12 +22,12 @@ def site(level: int, *, administrators: int) -> tuple[BarScene, list[str]]:
 
 
 def from_command_line(scene: BarScene, account_id: str, **fields: bool) -> None:
-    command = scene.say(ModerateAccount, account_id=account_id, **fields)
+    command = scene.command(ModerateAccount, account_id=account_id, **fields)
     scene.accepted(replace(command, actor_id=""))
 
 
 def closing(scene: BarScene, account_id: str) -> Any:
-    return scene.say(CloseAccount, actor_id=account_id, verified_password_hash="$argon2id$")
+    return scene.command(CloseAccount, actor_id=account_id, verified_password_hash="$argon2id$")
 
 
 def test_the_last_administrator_who_can_sign_in_cannot_delete_their_account() -> None:
@@ -36,7 +36,7 @@ def test_the_last_administrator_who_can_sign_in_cannot_delete_their_account() ->
     assert scene.refused(closing(scene, ada)).code == "last_administrator"
     from_command_line(scene, bea, is_disabled=False)
     terms = {"code_hash": "0" * 64, "may_open_bar": True, "note": "", "expires_at_ms": 2**50}
-    scene.accepted(scene.say(InviteToSite, actor_id=ada, **terms))
+    scene.accepted(scene.command(InviteToSite, actor_id=ada, **terms))
     scene.accepted(closing(scene, ada))
     left = installation_of(scene.state)
     assert (left.administrator_ids, left.invitations) == ((bea,), ())
@@ -45,9 +45,9 @@ def test_the_last_administrator_who_can_sign_in_cannot_delete_their_account() ->
 
 def test_two_administrators_cannot_disable_each_other_at_once() -> None:
     scene, (ada, bea) = site(9, administrators=2)
-    scene.accepted(scene.say(ModerateAccount, actor_id=ada, account_id=bea, is_disabled=True))
+    scene.accepted(scene.command(ModerateAccount, actor_id=ada, account_id=bea, is_disabled=True))
     for loss in ({"is_disabled": True}, {"is_administrator": False}):
-        late = scene.say(ModerateAccount, actor_id=bea, account_id=ada, **loss)
+        late = scene.command(ModerateAccount, actor_id=bea, account_id=ada, **loss)
         assert scene.refused(late).code == "last_administrator"
     from_command_line(scene, ada, is_disabled=True)
 

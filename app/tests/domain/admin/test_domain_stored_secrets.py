@@ -11,13 +11,13 @@ from bitebyte.domain.legacy.commands import RotateTableCode
 def test_a_secret_that_was_changed_since_the_leader_read_it_stays() -> None:
     scene = BarScene()
     owner = {"actor_id": scene.merchant_id, "bar_id": scene.bar_id}
-    made = [scene.say(CreateTable, name=name, code_key="old", **owner) for name in "AB"]
+    made = [scene.command(CreateTable, name=name, code_key="old", **owner) for name in "AB"]
     for command in made:
         scene.accepted(command)
-    scene.accepted(scene.say(RotateTableCode, table_id=made[1].id, code_key="new", **owner))
+    scene.accepted(scene.command(RotateTableCode, table_id=made[1].id, code_key="new", **owner))
     resealed = tuple(Resealed(secret_hash(table_place(one.id), "old"), "sealed") for one in made)
     scene.accepted(
-        scene.say(ResealSecrets, kind=FloorPlan.KIND, row_id=scene.bar_id, resealed=resealed)
+        scene.command(ResealSecrets, kind=FloorPlan.KIND, row_id=scene.bar_id, resealed=resealed)
     )
     tables = find_or(scene.state, FloorPlan(scene.bar_id)).tables
     assert [table.code_key for table in tables] == ["sealed", "new"]

@@ -21,12 +21,12 @@ def scene() -> BarScene:
 
 def opening(scene: BarScene, **fields: str) -> OpenBar:
     told = {"name": "Day", "slug": "day", "currency": "EUR", "timezone": "UTC"}
-    command: OpenBar = scene.say(OpenBar, **{**told, "day_begins_at": "05:00", **fields})
+    command: OpenBar = scene.command(OpenBar, **{**told, "day_begins_at": "05:00", **fields})
     return command
 
 
 def changing(scene: BarScene, begins_at: str, from_day: str, **fields: Any) -> SetDayBegin:
-    command: SetDayBegin = scene.say(
+    command: SetDayBegin = scene.command(
         SetDayBegin, bar_id=scene.bar_id, day_begins_at=begins_at, from_day=from_day, **fields
     )
     return command
@@ -90,7 +90,7 @@ def test_numbers_go_on_when_the_day_is_said_to_begin_later_in_the_middle_of_the_
     drink = scene.product(takes(scene.ingredient("Gin", "1000"), "50"))
 
     def ordered(day: str) -> tuple[str, int]:
-        order = scene.accepted(scene.placing((drink, 1), business_day=day)).answer
+        order = scene.accepted(scene.place_command((drink, 1), business_day=day)).answer
         assert order is not None
         return order.business_day, order.number
 

@@ -29,7 +29,7 @@ def scene() -> BarScene:
 
 
 def set_up_table(scene: BarScene, name: str = "Table 1") -> ServiceTable:
-    command = scene.say(CreateTable, bar_id=scene.bar_id, name=name, code_key="secret")
+    command = scene.command(CreateTable, bar_id=scene.bar_id, name=name, code_key="secret")
     plan = scene.accepted(command).answer
     assert plan is not None
     return plan.tables[-1]
@@ -42,7 +42,7 @@ def plan_of(scene: BarScene) -> FloorPlan:
 
 
 def sitting(scene: BarScene, table: ServiceTable, code: str, **fields: str) -> SeatGuest:
-    command: SeatGuest = scene.say(
+    command: SeatGuest = scene.command(
         SeatGuest, bar_id=scene.bar_id, table_id=table.id, code=code, display_name="Ada",
         expires_at_ms=scene.at_ms + CODE_PERIOD_MS, **{"token_hash": SEATED, **fields},
     )  # fmt: skip
@@ -82,7 +82,7 @@ def test_changing_the_code_ends_the_old_one_and_no_guest(scene: BarScene) -> Non
     seat(scene, table)
     old = code_at(table, scene.at_ms)
     scene.accepted(
-        scene.say(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
+        scene.command(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
     )
     assert scene.refused(sitting(scene, table, old)).code == "table_code_invalid"
     assert scene.state.rows[Session.at(SEATED)].ended_at_ms is None
@@ -96,19 +96,25 @@ def test_a_guest_orders_within_limits_and_gets_back_what_was_cancelled(
     gin = scene.ingredient("Gin", "1000")
     drink = scene.product(takes(gin, "1"))
     scene.accepted(
-        scene.say(LimitGuests, bar_id=scene.bar_id, line_quantity_max=3, guest_quantity_max=5)
+        scene.command(LimitGuests, bar_id=scene.bar_id, line_quantity_max=3, guest_quantity_max=5)
     )
-    too_many = scene.refused(scene.placing((drink, 4), actor_id=guest.id))
+    too_many = scene.refused(scene.place_command((drink, 4), actor_id=guest.id))
     assert (too_many.code, too_many.errors[0].pointer) == (
         "guest_limit_reached", "/lines/0/quantity",
     )  # fmt: skip
     order = scene.order((drink, 3), actor_id=guest.id)
     assert order.table_name == "Table 1"
-    assert scene.refused(scene.placing((drink, 3), actor_id=guest.id)).code == "guest_limit_reached"
-    scene.accepted(scene.moving(order.id, "cancelled", actor_id=guest.id))
+    assert (
+        scene.refused(scene.place_command((drink, 3), actor_id=guest.id)).code
+        == "guest_limit_reached"
+    )
+    scene.accepted(scene.transition_command(order.id, "cancelled", actor_id=guest.id))
     last = scene.order((drink, 3), (drink, 2), actor_id=guest.id)
     scene.move(last.id, "accepted", "preparing", "ready")
-    assert scene.refused(scene.placing((drink, 1), actor_id=guest.id)).code == "guest_limit_reached"
+    assert (
+        scene.refused(scene.place_command((drink, 1), actor_id=guest.id)).code
+        == "guest_limit_reached"
+    )
     # Whoever has an account is known, and has no such limits.
     scene.order((drink, 10))
 
@@ -118,11 +124,13 @@ def test_a_blocked_guest_is_out_and_cannot_come_back_with_the_code(scene: BarSce
     code = code_at(table, scene.at_ms)
     guest = seat(scene, table)
     drink = scene.product(takes(scene.ingredient("Gin", "100"), "1"))
-    stranger = scene.say(BlockGuest, actor_id=scene.other_guest_id, guest_id=guest.id, code_key="x")
+    stranger = scene.command(
+        BlockGuest, actor_id=scene.other_guest_id, guest_id=guest.id, code_key="x"
+    )
     assert scene.refused(stranger).code == "guest_not_found"
-    scene.accepted(scene.say(BlockGuest, guest_id=guest.id, code_key="new"))
+    scene.accepted(scene.command(BlockGuest, guest_id=guest.id, code_key="new"))
     assert scene.state.rows[Session.at(SEATED)].ended_at_ms == scene.at_ms
-    assert scene.refused(scene.placing((drink, 1), actor_id=guest.id)).code == "guest_blocked"
+    assert scene.refused(scene.place_command((drink, 1), actor_id=guest.id)).code == "guest_blocked"
     assert scene.refused(sitting(scene, table, code)).code == "table_code_invalid"
     assert scene.state.rows[Guest.at(guest.id)].is_blocked
 
@@ -132,11 +140,13 @@ def test_no_member_may_delete_an_old_session_by_itself_since_commands_still_writ
 ) -> None:
     guest, own = seat(scene, set_up_table(scene)), "a" * 64
     proof = {"actor_id": scene.guest_id, "verified_password_hash": "$argon2id$"}
-    scene.accepted(scene.say(OpenSession, token_hash=own, expires_at_ms=scene.at_ms + 9, **proof))
+    scene.accepted(
+        scene.command(OpenSession, token_hash=own, expires_at_ms=scene.at_ms + 9, **proof)
+    )
     scene.at_ms += 1000 * 24 * 3600 * 1000
     for token_hash, command in (
-        (SEATED, scene.say(BlockGuest, guest_id=guest.id, code_key="new")),
-        (own, scene.say(EndSessions, actor_id=scene.guest_id)),
+        (SEATED, scene.command(BlockGuest, guest_id=guest.id, code_key="new")),
+        (own, scene.command(EndSessions, actor_id=scene.guest_id)),
     ):
         keeps, has_deleted = scene.state.fork(), scene.state.fork()
         del has_deleted.rows[Session.at(token_hash)]
@@ -153,40 +163,42 @@ def test_a_photographed_code_lets_only_so_many_in(scene: BarScene) -> None:
         scene.state.execute(sitting(scene, table, code, token_hash=f"{n:064x}"))
     assert scene.refused(sitting(scene, table, code)).code == "table_full"
     scene.accepted(
-        scene.say(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
+        scene.command(RotateTableCode, bar_id=scene.bar_id, table_id=table.id, code_key="new")
     )
     seat(scene, plan_of(scene).tables[0])
 
 
 def test_tables_are_the_owners_and_have_names_of_their_own(scene: BarScene) -> None:
     table = set_up_table(scene)
-    twice = scene.say(CreateTable, bar_id=scene.bar_id, name="TABLE  1", code_key="k")
+    twice = scene.command(CreateTable, bar_id=scene.bar_id, name="TABLE  1", code_key="k")
     assert scene.refused(twice).code == "name_taken"
-    stranger = scene.say(
+    stranger = scene.command(
         CreateTable, actor_id=scene.guest_id, bar_id=scene.bar_id, name="Mine", code_key="k"
     )
     assert scene.refused(stranger).code == "bar_not_found"
-    scene.accepted(scene.say(RemoveTable, bar_id=scene.bar_id, table_id=table.id))
-    again = scene.say(RemoveTable, bar_id=scene.bar_id, table_id=table.id)
+    scene.accepted(scene.command(RemoveTable, bar_id=scene.bar_id, table_id=table.id))
+    again = scene.command(RemoveTable, bar_id=scene.bar_id, table_id=table.id)
     assert scene.refused(again).code == "table_not_found"
     for n in range(TABLES_MAX):
-        scene.state.execute(scene.say(CreateTable, bar_id=scene.bar_id, name=f"{n}", code_key="k"))
-    one_more = scene.say(CreateTable, bar_id=scene.bar_id, name="More", code_key="k")
+        scene.state.execute(
+            scene.command(CreateTable, bar_id=scene.bar_id, name=f"{n}", code_key="k")
+        )
+    one_more = scene.command(CreateTable, bar_id=scene.bar_id, name="More", code_key="k")
     assert scene.refused(one_more).code == "table_limit_reached"
 
 
 def test_a_guest_joins_no_staff_and_orders_at_no_other_bar(scene: BarScene) -> None:
     guest = seat(scene, set_up_table(scene))
-    other = scene.say(CreateBar, name="O", slug="other", currency="EUR", timezone="UTC")
+    other = scene.command(CreateBar, name="O", slug="other", currency="EUR", timezone="UTC")
     scene.accepted(other)
     drink = scene.product(takes(scene.ingredient("Gin", "100"), "1"))
-    elsewhere = scene.placing((drink, 1), actor_id=guest.id, bar_id=other.id)
+    elsewhere = scene.place_command((drink, 1), actor_id=guest.id, bar_id=other.id)
     assert scene.refused(elsewhere).code == "guest_elsewhere"
     scene.accepted(
-        scene.say(
+        scene.command(
             InviteStaff, bar_id=scene.bar_id, role="bartender", code_hash="c" * 64,
             expires_at_ms=scene.at_ms + 10_000,
         )
     )  # fmt: skip
-    joining = scene.say(JoinStaff, actor_id=guest.id, bar_id=scene.bar_id, code_hash="c" * 64)
+    joining = scene.command(JoinStaff, actor_id=guest.id, bar_id=scene.bar_id, code_hash="c" * 64)
     assert scene.refused(joining).code == "account_required"

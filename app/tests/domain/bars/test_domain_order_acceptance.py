@@ -20,12 +20,12 @@ class Evening:
         self.order_id = self.scene.order((self.neat, 1)).id
 
     def expiring(self, after_s: int) -> ExpireOrder:
-        at_ms = self.scene.the_order(self.order_id).placed_at_ms + after_s * 1000
+        at_ms = self.scene.get_order(self.order_id).placed_at_ms + after_s * 1000
         return ExpireOrder(id=self.scene.new_id(), at_ms=at_ms, order_id=self.order_id)
 
     def set_up(self, **fields: object) -> Bar:
         scene = self.scene
-        bar = scene.accepted(scene.say(SetOrdering, bar_id=scene.bar_id, **fields)).answer
+        bar = scene.accepted(scene.command(SetOrdering, bar_id=scene.bar_id, **fields)).answer
         assert bar is not None
         return bar
 
@@ -36,7 +36,7 @@ def test_an_order_that_nobody_accepts_expires_and_gives_back_its_stock_once() ->
     assert scene.refused(evening.expiring(ORDER_ACCEPT_WITHIN_S - 1)).code == "invalid_transition"
     assert scene.stock(evening.gin) == (100, 50)
     applied = scene.do(evening.expiring(ORDER_ACCEPT_WITHIN_S))
-    assert scene.the_order(evening.order_id).status == OrderStatus.EXPIRED
+    assert scene.get_order(evening.order_id).status == OrderStatus.EXPIRED
     assert scene.stock(evening.gin) == (100, 0)
     assert kinds(applied) == ["order.expired", "notification.created", "stock.changed"]
     # The next leader has not heard of it yet.
@@ -55,7 +55,7 @@ def test_nobody_can_ask_for_an_expiry() -> None:
     evening = Evening()
     scene = evening.scene
     for actor_id in (scene.merchant_id, scene.guest_id):
-        scene.refused(scene.moving(evening.order_id, "expired", actor_id=actor_id))
+        scene.refused(scene.transition_command(evening.order_id, "expired", actor_id=actor_id))
 
 
 def test_a_bar_says_how_long_its_orders_wait() -> None:
@@ -67,7 +67,7 @@ def test_a_bar_says_how_long_its_orders_wait() -> None:
 def test_a_bar_may_accept_by_itself() -> None:
     evening = Evening()
     evening.set_up(accepts_at_once=True)
-    applied = evening.scene.do(evening.scene.placing((evening.neat, 1)))
+    applied = evening.scene.do(evening.scene.place_command((evening.neat, 1)))
     assert kinds(applied) == [
         "order.placed", "notification.created", "order.accepted", "stock.changed",
     ]  # fmt: skip
@@ -79,24 +79,26 @@ def test_a_bar_may_accept_by_itself() -> None:
 def test_a_paused_bar_takes_no_orders_and_goes_on_with_those_it_has() -> None:
     evening = Evening()
     scene = evening.scene
-    first = scene.placing((evening.neat, 1), key="mine")
+    first = scene.place_command((evening.neat, 1), key="mine")
     scene.accepted(first)
     evening.set_up(is_paused=True)
-    assert scene.refused(scene.placing((evening.neat, 1))).code == "bar_paused"
-    assert scene.accepted(scene.placing((evening.neat, 1), key="mine")).is_replay
+    assert scene.refused(scene.place_command((evening.neat, 1))).code == "bar_paused"
+    assert scene.accepted(scene.place_command((evening.neat, 1), key="mine")).is_replay
     scene.move(evening.order_id, "accepted", "preparing", "ready")
     evening.set_up(is_paused=False)
-    assert scene.refused(scene.placing((evening.neat, 1))).code == "insufficient_stock"
+    assert scene.refused(scene.place_command((evening.neat, 1))).code == "insufficient_stock"
 
 
 @pytest.mark.parametrize(("within_s", "code"), [(59, "invalid_bar"), (86_401, "invalid_bar")])
 def test_an_order_waits_for_a_minute_at_least_and_a_day_at_most(within_s: int, code: str) -> None:
     scene = BarScene()
-    command = scene.say(SetOrdering, bar_id=scene.bar_id, accept_within_s=within_s)
+    command = scene.command(SetOrdering, bar_id=scene.bar_id, accept_within_s=within_s)
     assert scene.refused(command).code == code
 
 
 def test_strangers_cannot_pause_a_bar() -> None:
     scene = BarScene()
-    command = scene.say(SetOrdering, actor_id=scene.guest_id, bar_id=scene.bar_id, is_paused=True)
+    command = scene.command(
+        SetOrdering, actor_id=scene.guest_id, bar_id=scene.bar_id, is_paused=True
+    )
     assert scene.refused(command).code == "bar_not_found"

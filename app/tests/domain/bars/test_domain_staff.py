@@ -20,7 +20,7 @@ def scene() -> BarScene:
 
 
 def invite(scene: BarScene, role: str = "bartender", code_hash: str = CODE_HASH) -> InviteStaff:
-    command: InviteStaff = scene.say(
+    command: InviteStaff = scene.command(
         InviteStaff,
         bar_id=scene.bar_id,
         role=role,
@@ -31,14 +31,14 @@ def invite(scene: BarScene, role: str = "bartender", code_hash: str = CODE_HASH)
 
 
 def join(scene: BarScene, actor_id: str) -> JoinStaff:
-    command: JoinStaff = scene.say(
+    command: JoinStaff = scene.command(
         JoinStaff, actor_id=actor_id, bar_id=scene.bar_id, code_hash=CODE_HASH
     )
     return command
 
 
 def change(scene: BarScene, account_id: str, role: str, *, actor_id: str = "") -> ChangeStaff:
-    command: ChangeStaff = scene.say(
+    command: ChangeStaff = scene.command(
         ChangeStaff, actor_id=actor_id, bar_id=scene.bar_id, account_id=account_id, role=role
     )
     return command
@@ -73,7 +73,7 @@ def test_an_invitation_ends_by_itself_and_by_withdrawal(scene: BarScene) -> None
     assert [invitation.id for invitation in staff.invitations] == [second.id], (
         "the expired one is gone"
     )
-    scene.accepted(scene.say(WithdrawInvitation, bar_id=scene.bar_id, invitation_id=second.id))
+    scene.accepted(scene.command(WithdrawInvitation, bar_id=scene.bar_id, invitation_id=second.id))
     assert scene.refused(join(scene, scene.guest_id)).code == "invitation_not_found"
 
 
@@ -84,11 +84,11 @@ def test_only_owners_invite_and_change_others(scene: BarScene) -> None:
         (scene.other_guest_id, "bar_not_found"),
     ):
         asked = [
-            scene.say(
+            scene.command(
                 InviteStaff, actor_id=actor_id, bar_id=scene.bar_id, role="owner",
                 code_hash=CODE_HASH, expires_at_ms=scene.at_ms + 10_000,
             ),
-            scene.say(
+            scene.command(
                 WithdrawInvitation, actor_id=actor_id, bar_id=scene.bar_id, invitation_id="x"
             ),
             change(scene, scene.merchant_id, "", actor_id=actor_id),

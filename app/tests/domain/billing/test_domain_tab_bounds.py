@@ -20,10 +20,10 @@ def test_a_bar_takes_no_more_money_before_a_sum_could_overflow() -> None:
     nearly = replace(scene.shift, turnover_minor=TURNOVER_MINOR_MAX - 1)
     scene.state.store([replace(require(scene.state, Till, scene.bar_id), shift=nearly)])
     assert scene.pay(tip_minor=1).total_minor == 1
-    assert scene.ask(CloseTill, number=1, counted_minor=0).number == 1
+    assert scene.submit(CloseTill, number=1, counted_minor=0).number == 1
     assert scene.pay(tip_minor=1) == "till_full"
     assert scene.on(1, ChargeTab, kind="extra", name="Nuts", price_minor=1) == "till_full"
-    assert scene.refused(scene.placing((scene.product(price_minor=1), 1))).code == "till_full"
+    assert scene.refused(scene.place_command((scene.product(price_minor=1), 1))).code == "till_full"
     scene.move(order.id, "cancelled")
 
 
@@ -33,7 +33,7 @@ def test_a_till_with_too_many_taxes_is_closed_first(monkeypatch: pytest.MonkeyPa
     scene.drink(900)
     scene.pay(amount_minor=1)
     assert scene.pay() == "till_full"
-    scene.ask(CloseTill, number=1, counted_minor=1)
+    scene.submit(CloseTill, number=1, counted_minor=1)
     assert scene.pay().total_minor == 899
 
 

@@ -14,7 +14,7 @@ from bitebyte.domain.codec import encode_changes
 
 def _cost(scene: TabScene, product_id: str) -> tuple[list[str], int]:
     """The kinds of rows that an order reads and writes, and the bytes that it writes."""
-    command, view, kinds = scene.placing((product_id, 1)), ColdView(scene.state), list[str]()
+    command, view, kinds = scene.place_command((product_id, 1)), ColdView(scene.state), list[str]()
     while missing := needs(view, command):
         view.load(missing)
         kinds += sorted(key.kind for key in missing)
@@ -28,7 +28,7 @@ def test_an_order_reads_and_writes_as_much_on_a_long_tab_as_on_a_short_one() -> 
     product_id = scene.drink(950).lines[0].product_id
     kinds, size = _cost(scene, product_id)
     for _ in range(399):
-        scene.state.execute(scene.placing((product_id, 1)))
+        scene.state.execute(scene.place_command((product_id, 1)))
     assert [len(tab.lines) for tab in scene.tabs] == [400]
     assert _cost(scene, product_id) == (kinds, pytest.approx(size, rel=0.02))
     assert Tab.KIND not in kinds
@@ -37,7 +37,7 @@ def test_an_order_reads_and_writes_as_much_on_a_long_tab_as_on_a_short_one() -> 
 def _evening(upgrade_at: int) -> list[Tab]:
     scene = TabScene(88_750, level=7, prices_include_tax=False)
     for step in range(4):
-        scene.accepted(scene.say(SetClusterVersion, level=8 if step >= upgrade_at else 7))
+        scene.accepted(scene.command(SetClusterVersion, level=8 if step >= upgrade_at else 7))
         scene.drink(333, 2)
         nuts = scene.on(1, ChargeTab, key="nuts", kind="extra", name="Nuts", price_minor=199)
         assert nuts == scene.tabs[0], "a retry answers with the whole tab"

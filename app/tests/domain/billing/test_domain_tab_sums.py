@@ -89,7 +89,7 @@ def _do_anything(scene: TabScene, random: Random) -> None:
             scene.drink(price, pick([1, 3]), pick(["A", "Food"]), pick(["", scene.other_guest_id]))
         case 2 if order_id := pick(tab.lines).order_id:
             for to in pick([["cancelled"], ["accepted", "preparing", "ready", "abandoned"]]):
-                scene.do(scene.moving(order_id, to))
+                scene.do(scene.transition_command(order_id, to))
         case 3:
             scene.split(pick([0, 2, 3]), tab.number)
         case 4:
@@ -115,7 +115,7 @@ def _do_anything(scene: TabScene, random: Random) -> None:
             link = scene.on(tab.number, AddPaymentLink, amount_minor=some)
             if isinstance(link, PaymentLink):
                 _do_anything(scene, random)
-                assert scene.ask(EndPaymentLink, link_id=link.id, is_paid=True).receipt_id
+                assert scene.submit(EndPaymentLink, link_id=link.id, is_paid=True).receipt_id
         case _:
             amount = pick([some, tab.balance_minor])
             scene.pay(tab.number, amount_minor=amount, lines=lines, tip_minor=pick([0, 33]))

@@ -22,8 +22,11 @@ GLASS = (Deposit("Glass", 200, "All", ("A",)),)
 
 def test_a_bar_without_tabs_writes_nothing_of_them() -> None:
     scene = BarScene()
-    placing = scene.placing((scene.product(), 1))
-    rows = [*scene.do(placing).changes, *scene.do(scene.moving(placing.id, "rejected")).changes]
+    place_command = scene.place_command((scene.product(), 1))
+    rows = [
+        *scene.do(place_command).changes,
+        *scene.do(scene.transition_command(place_command.id, "rejected")).changes,
+    ]
     assert [row.KIND for row in rows] == ["order", "bar", "idempotency", "order", "audit_event"]
 
 
@@ -43,7 +46,7 @@ def test_cash_goes_back_as_it_was_rounded_whatever_is_set_by_then(price: int, ca
     scene = TabScene(100_000, cash_step_minor=5)
     scene.drink(price)
     paid = scene.pay()
-    scene.ask(SetTabTerms, terms=Terms())
+    scene.submit(SetTabTerms, terms=Terms())
     assert (paid.total_minor, scene.refund(paid.id).total_minor) == (cash, -cash)
     assert scene.refund(paid.id) == "refund_exceeds_payment"
 
@@ -75,9 +78,9 @@ def test_an_order_that_ends_after_split_and_payment_is_owed_to_who_paid(end: str
     paid = scene.pay(2)
     scene.at_ms += 3_600_000
     scene.accepted(
-        scene.say(ExpireOrder, order_id=order.id)
+        scene.command(ExpireOrder, order_id=order.id)
         if end == "expired"
-        else scene.moving(order.id, end)
+        else scene.transition_command(order.id, end)
     )
     assert scene.balances == [200, -300, 200]
     assert scene.pay(2) == "refund_required"
@@ -113,7 +116,7 @@ def test_a_recall_changes_no_tab_and_of_drinks_left_standing_the_paid_one_stays_
     order = scene.move(scene.drink(900, 2).id, "accepted", "preparing", "ready")
     scene.pay(lines=(1,), amount_minor=900)
     before = scene.tabs
-    scene.accepted(scene.say(RecallOrder, order_id=order.id, expected_version=order.version))
+    scene.accepted(scene.command(RecallOrder, order_id=order.id, expected_version=order.version))
     assert scene.tabs == before
     scene.move(order.id, "ready", "abandoned")
     assert scene.balances == [0]
@@ -124,7 +127,7 @@ def test_a_payment_from_a_board_that_was_offline_for_weeks_is_booked_once() -> N
     scene.drink(900)
     queued = {"key": "board", "amount_minor": 900, "payments_seen": 0, "lines": (1,)}
     scene.drink(1100)
-    scene.ask(CloseTill, number=1, counted_minor=900)
+    scene.submit(CloseTill, number=1, counted_minor=900)
     first = scene.pay(**queued)
     scene.at_ms += 10 * IDEMPOTENCY_DELETE_AFTER_MS
     assert scene.pay(**queued) == first
@@ -135,9 +138,9 @@ def test_a_straggler_after_closing_does_not_date_the_next_evening() -> None:
     scene = TabScene()
     scene.drink(900)
     scene.pay(amount_minor=100, day="2025-11-30")
-    scene.ask(OpenTill, float_minor=5000, day="2025-12-01")
+    scene.submit(OpenTill, float_minor=5000, day="2025-12-01")
     scene.refund(scene.pay(day="2025-12-01").id, amount_minor=1, day="2025-12-02")
-    report = scene.ask(CloseTill, number=1, counted_minor=5899, day="2025-12-02")
+    report = scene.submit(CloseTill, number=1, counted_minor=5899, day="2025-12-02")
     assert (report.shift.business_day, report.difference_minor) == ("2025-12-01", 0)
 
 
@@ -155,7 +158,7 @@ def test_a_treat_leaves_the_deposit_which_any_tab_pays_back_with_its_tax() -> No
     scene.drink(900, 3)
     assert scene.on(1, CorrectTab, kind="treat", reason="Birthday").balance_minor == 600
     scene.pay()
-    scene.ask(OpenTab)
+    scene.submit(OpenTab)
     scene.on(2, ChargeTab, kind="deposit_return", name="Glass", quantity=3)
     assert scene.pay(2).total_minor == -600
     assert [sale.amount.taxes_minor for sale in scene.shift.sales] == [(0,)]
@@ -181,7 +184,7 @@ def test_a_dismissed_bartender_orders_no_more_on_a_guests_tab(rung_up: int) -> N
     for _ in range(rung_up):
         scene.drink(100, by=ben)
     scene.do(
-        scene.say(
+        scene.command(
             ChangeStaff, actor_id=scene.merchant_id, bar_id=scene.bar_id, account_id=ben, role=""
         )
     )
@@ -205,7 +208,7 @@ def test_a_free_drink_opens_no_tab_and_a_full_tab_is_followed_by_the_next() -> N
     scene.drink(0)
     assert scene.tabs == []
     hundred = (scene.product(price_minor=1), 100)
-    assert scene.refused(scene.placing(*[hundred] * 6)).code == "tab_full"
+    assert scene.refused(scene.place_command(*[hundred] * 6)).code == "tab_full"
     scene.order(*[hundred] * 5)
     scene.drink(7)
     assert scene.balances == [500, 7]
@@ -213,13 +216,13 @@ def test_a_free_drink_opens_no_tab_and_a_full_tab_is_followed_by_the_next() -> N
 
 def test_tomorrows_guests_do_not_inherit_what_was_left_unpaid_at_their_table() -> None:
     scene = TabScene(shares_by_table=True)
-    made = scene.say(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
+    made = scene.command(CreateTable, bar_id=scene.bar_id, name="Window", code_key="key")
     (table,) = scene.accepted(made).answer.tables
     for pause_ms in (0, 0, TABLE_IDLE_MS):
         scene.at_ms += pause_ms
         if pause_ms:
             scene.on(1, CorrectTab, kind="discount", amount_minor=100, reason="Looked at next day")
-        seating = scene.say(
+        seating = scene.command(
             SeatGuest,
             bar_id=scene.bar_id,
             table_id=table.id,

@@ -34,7 +34,7 @@ class Scene:
     def __init__(self) -> None:
         self.state = MemoryState()
 
-    def say(self, kind: type[Any], **fields: Any) -> Applied:
+    def command(self, kind: type[Any], **fields: Any) -> Applied:
         command = kind(id="0199c82c-0000-7000-8000-000000000001", at_ms=1, **fields)
         return self.state.execute(decode_command(encode_command(command)))
 
@@ -51,22 +51,22 @@ class Scene:
 
 def test_members_are_described_by_id_and_in_its_order() -> None:
     scene = Scene()
-    scene.say(DescribeMembers, members=(member(TWO), member(ONE)))
+    scene.command(DescribeMembers, members=(member(TWO), member(ONE)))
     assert scene.cluster.members == (member(ONE), member(TWO))
-    scene.say(DescribeMembers, members=(member(TWO, peer_address="10.0.0.9:7080"),))
+    scene.command(DescribeMembers, members=(member(TWO, peer_address="10.0.0.9:7080"),))
     assert scene.cluster.member(TWO) == member(TWO, peer_address="10.0.0.9:7080")
 
 
 def test_telling_the_same_again_changes_nothing() -> None:
     scene = Scene()
-    scene.say(DescribeMembers, members=(member(ONE),))
-    assert scene.say(DescribeMembers, members=(member(ONE),)).changes == ()
+    scene.command(DescribeMembers, members=(member(ONE),))
+    assert scene.command(DescribeMembers, members=(member(ONE),)).changes == ()
 
 
 def test_a_new_address_does_not_touch_what_a_learner_is_meant_to_become() -> None:
     scene = Scene()
     scene.change(added=(member(ONE, wants_vote=True, replaces_id=TWO),))
-    scene.say(DescribeMembers, members=(member(ONE, peer_address="10.0.0.9:7080"),))
+    scene.command(DescribeMembers, members=(member(ONE, peer_address="10.0.0.9:7080"),))
     known = scene.cluster.member(ONE)
     assert known is not None
     assert (known.wants_vote, known.replaces_id) == (True, TWO)
@@ -79,7 +79,7 @@ def test_a_removed_id_never_comes_back() -> None:
     scene.change(removed=(ONE,))
     assert scene.cluster.members == (member(TWO),)
     assert scene.cluster.retired_ids == (ONE,)
-    scene.say(DescribeMembers, members=(member(ONE),))
+    scene.command(DescribeMembers, members=(member(ONE),))
     scene.change(added=(member(ONE),))
     assert scene.cluster.members == (member(TWO),)
 
@@ -101,14 +101,14 @@ def test_a_replacement_is_done_when_the_old_member_is_gone() -> None:
 def test_a_wish_is_kept_and_a_demotion_ends_it() -> None:
     scene = Scene()
     scene.change(added=(member(ONE),))
-    scene.say(WishVote, member_id=ONE, wants_vote=True)
+    scene.command(WishVote, member_id=ONE, wants_vote=True)
     assert scene.cluster.members == (member(ONE, wants_vote=True),)
     scene.change(demoted_ids=(ONE,))
     assert scene.cluster.members == (member(ONE),)
 
 
 def test_a_wish_for_a_stranger_is_refused() -> None:
-    refused = Scene().say(WishVote, member_id=ONE, wants_vote=True)
+    refused = Scene().command(WishVote, member_id=ONE, wants_vote=True)
     assert isinstance(refused.result, Refused)
     assert refused.result.code == "member_not_found"
     assert refused.changes == ()
@@ -117,20 +117,20 @@ def test_a_wish_for_a_stranger_is_refused() -> None:
 def test_the_version_rises_and_never_falls() -> None:
     scene = Scene()
     assert scene.cluster.cluster_version == LEVEL_FIRST
-    scene.say(SetClusterVersion, level=LEVEL_NEWEST)
-    scene.say(SetClusterVersion, level=LEVEL_FIRST)
+    scene.command(SetClusterVersion, level=LEVEL_NEWEST)
+    scene.command(SetClusterVersion, level=LEVEL_FIRST)
     assert scene.cluster.cluster_version == LEVEL_NEWEST
 
 
 def test_the_roster_changes_with_the_configuration_or_not_at_all() -> None:
     scene = Scene()
-    refused = scene.say(ChangeMembers, added=(member(ONE),))
+    refused = scene.command(ChangeMembers, added=(member(ONE),))
     assert isinstance(refused.result, Refused)
     assert scene.cluster == Cluster()
 
 
 def test_a_checkpoint_changes_nothing() -> None:
-    applied = Scene().say(Checkpoint)
+    applied = Scene().command(Checkpoint)
     assert isinstance(applied.result, Accepted)
     assert applied.changes == ()
 

@@ -56,7 +56,7 @@ def test_what_is_no_barcode_is_refused_with_the_reason(typed: str, reason: str) 
 
 
 def labelling(scene: BarScene, ingredient_id: str, *barcodes: str, **fields: str) -> SaveIngredient:
-    command: SaveIngredient = scene.say(
+    command: SaveIngredient = scene.command(
         SaveIngredient,
         ingredient=UpdateIngredient(ingredient_id=ingredient_id, **fields),  # pyright: ignore[reportArgumentType]  only texts are given
         barcodes=barcodes,
@@ -76,20 +76,20 @@ def test_a_code_is_of_one_ingredient_and_free_when_that_gives_it_up() -> None:
     assert refused.code == "barcode_taken"
     assert "Gin" in refused.detail
     assert refused.errors[0].pointer == "/barcodes/1"
-    assert (codes(scene, tonic), scene.the_ingredient(tonic).name) == ((), "Tonic")
+    assert (codes(scene, tonic), scene.get_ingredient(tonic).name) == ((), "Tonic")
     scene.accepted(labelling(scene, gin, CRATE))
     scene.accepted(labelling(scene, tonic, TONIC, GIN, name="Tonic water"))
     assert codes(scene, gin) == (CRATE,)
-    assert (codes(scene, tonic), scene.the_ingredient(tonic).name) == ((TONIC, GIN), "Tonic water")
+    assert (codes(scene, tonic), scene.get_ingredient(tonic).name) == ((TONIC, GIN), "Tonic water")
 
 
 def test_new_codes_alone_are_a_new_version_and_the_same_ones_change_nothing() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin")
-    before = scene.the_ingredient(gin).version
+    before = scene.get_ingredient(gin).version
     scene.accepted(labelling(scene, gin, GIN))
     assert scene.do(labelling(scene, gin, GIN)).changes == ()
-    assert scene.the_ingredient(gin).version == before + 1
+    assert scene.get_ingredient(gin).version == before + 1
 
 
 def test_an_ingredient_comes_with_its_codes_or_not_at_all() -> None:
@@ -104,16 +104,16 @@ def test_an_ingredient_comes_with_its_codes_or_not_at_all() -> None:
         (("036000291452",), "invalid_ingredient"),
         ((TONIC,) * (BARCODES_MAX + 1), "invalid_ingredient"),
     ):
-        saving = scene.say(SaveIngredient, ingredient=rum, barcodes=wrong)
+        saving = scene.command(SaveIngredient, ingredient=rum, barcodes=wrong)
         assert scene.refused(saving).code == code
-    made = scene.accepted(scene.say(SaveIngredient, ingredient=rum, barcodes=(TONIC,))).answer
+    made = scene.accepted(scene.command(SaveIngredient, ingredient=rum, barcodes=(TONIC,))).answer
     assert codes(scene, made.id) == (TONIC,)
 
 
 def test_only_those_who_work_at_the_bar_say_what_its_barcodes_are() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin")
-    command = scene.say(
+    command = scene.command(
         SaveIngredient,
         actor_id=scene.guest_id,
         ingredient=UpdateIngredient(ingredient_id=gin),

@@ -43,12 +43,12 @@ class Kitchen(BarScene):
         return self
 
     def line(self, ingredient_id: str, amount: int) -> BatchLine:
-        unit = self.the_ingredient(ingredient_id).unit
+        unit = self.get_ingredient(ingredient_id).unit
         return BatchLine(ingredient_id, base(str(amount), unit), str(amount), unit)
 
     def saving(self, made: str, makes: int, lines: dict[str, int], **fields: Any) -> Any:
         parts = tuple(self.line(*one) for one in lines.items())
-        return self.say(SaveBatchRecipe, makes=self.line(made, makes), lines=parts, **fields)
+        return self.command(SaveBatchRecipe, makes=self.line(made, makes), lines=parts, **fields)
 
     def house_made(self, name: str, makes: int, lines: dict[str, int]) -> str:
         made = self.ingredient(name)
@@ -56,7 +56,7 @@ class Kitchen(BarScene):
         return made
 
     def making(self, made: str, batches: float = 1, *, key: str = "", **fields: Any) -> Any:
-        return self.say(
+        return self.command(
             MakeBatch,
             ingredient_id=made,
             batches_millionths=round(batches * 10**6),
@@ -67,7 +67,7 @@ class Kitchen(BarScene):
 
     def declare(self, one: str, abv: int | None, *allergens: str) -> str:
         self.accepted(
-            self.say(DeclareContents, ingredient_id=one, abv_permille=abv, allergens=allergens)
+            self.command(DeclareContents, ingredient_id=one, abv_permille=abv, allergens=allergens)
         )
         return one
 
@@ -78,7 +78,7 @@ class Kitchen(BarScene):
         return contents_in(self.state, self.bar_id, [one]).get(one)
 
     def on_hand(self, *ids: str) -> list[int]:
-        return [self.the_ingredient(one).on_hand // 1000 for one in ids]
+        return [self.get_ingredient(one).on_hand // 1000 for one in ids]
 
 
 @pytest.fixture(name="bar")
@@ -94,7 +94,7 @@ def test_a_batch_moves_stock_once_however_often_it_is_sent(bar: Kitchen) -> None
     again = bar.accepted(bar.making(syrup, 1.5, key="k"))
     assert (again.is_replay, again.answer) == (True, first.answer)
     assert bar.on_hand(sugar, water, syrup) == [250, 0, 1200]
-    assert bar.the_alert(sugar) is not None
+    assert bar.get_alert(sugar) is not None
     bar.accepted(bar.making(syrup, 0.5, made_base=380_000))
     assert bar.on_hand(sugar, syrup) == [0, 1580]
 
@@ -104,7 +104,7 @@ def test_a_batch_takes_nothing_that_is_reserved_or_absent(bar: Kitchen) -> None:
     water = bar.ingredient("Water", tracking="binary")
     martini = bar.house_made("Martini", 700, {vermouth: 100, gin: 500, water: 100})
     bar.order((bar.product(takes(gin, "1")), 1))
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=water, is_out=True))
+    bar.accepted(bar.command(UpdateIngredient, ingredient_id=water, is_out=True))
     refused = bar.refused(bar.making(martini))
     assert refused.code == "insufficient_stock"
     assert [(x.name, x.available) for x in refused.shortages] == [("Gin", 499_000), ("Water", 0)]
@@ -113,16 +113,16 @@ def test_a_batch_takes_nothing_that_is_reserved_or_absent(bar: Kitchen) -> None:
 
 def test_an_untracked_syrup_is_back_in_stock_after_a_batch(bar: Kitchen) -> None:
     sugar, syrup = bar.bought("Sugar", 0), bar.ingredient("Syrup", tracking="binary")
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=syrup, is_out=True))
+    bar.accepted(bar.command(UpdateIngredient, ingredient_id=syrup, is_out=True))
     bar.accepted(bar.saving(syrup, 800, {sugar: 500}))
     bar.accepted(bar.making(syrup))
-    assert (bar.the_ingredient(syrup).is_out, bar.on_hand(sugar, syrup)) == (False, [500, 0])
+    assert (bar.get_ingredient(syrup).is_out, bar.on_hand(sugar, syrup)) == (False, [500, 0])
 
 
 def test_a_batch_is_not_made_by_a_recipe_that_its_maker_has_not_seen(bar: Kitchen) -> None:
     sugar = bar.bought("Sugar", 0)
     syrup = bar.house_made("Syrup", 800, {sugar: 500})
-    seen = bar.the_ingredient(syrup).version
+    seen = bar.get_ingredient(syrup).version
     bar.accepted(bar.saving(syrup, 800, {sugar: 900}))
     assert bar.refused(bar.making(syrup, expected_version=seen)).code == "stale_version"
     assert bar.refused(bar.making(sugar)).code == "not_house_made"
@@ -175,7 +175,7 @@ def test_what_is_known_shows_while_the_rest_is_undeclared(bar: Kitchen) -> None:
     bar.declare(orgeat, 0)  # Its own word does not outweigh its components.
     mix = bar.house_made("Mix", 100, {orgeat: 100})
     assert bar.contents(mix) == BatchContents(None, None, ("nuts",), has_alcohol=True)
-    drink = bar.the_product(bar.product(takes(mix, "30")))
+    drink = bar.get_product(bar.product(takes(mix, "30")))
     label = label_of(drink, drink.recipe, contents_in(bar.state, bar.bar_id, [mix]))
     assert (label.allergens, label.is_incomplete) == (("nuts",), True)
     assert (label.abv_permille, label.may_have_alcohol) == (None, True)
@@ -245,7 +245,7 @@ def test_stock_keeps_its_strength_when_a_used_up_component_changes(
     mix = bar.house_made("Mix", 200, {punch: 100, water: 100})
     bar.accepted(bar.making(punch))
     bar.accepted(bar.making(mix))
-    removing = bar.say(RemoveBatchRecipe, ingredient_id=punch)
+    removing = bar.command(RemoveBatchRecipe, ingredient_id=punch)
     bar.accepted(removing if is_removed else bar.saving(punch, 100, {water: 100}))
     bar.declare(punch, 0)
     strengths = [bar.contents(one).abv_permille for one in (punch, mix)]
@@ -314,7 +314,7 @@ def test_stock_from_before_or_after_a_recipe_is_undeclared(bar: Kitchen) -> None
     bar.declare(syrup, 0)
     bar.accepted(bar.saving(syrup, 100, {almonds: 50}))
     assert bar.contents(syrup).allergens == ("nuts",)
-    bar.accepted(bar.say(RemoveBatchRecipe, ingredient_id=syrup))
+    bar.accepted(bar.command(RemoveBatchRecipe, ingredient_id=syrup))
     assert bar.contents(syrup).allergens is None
 
 
@@ -336,15 +336,15 @@ class NutSyrup(Kitchen):
 
     def at_till(self, kind: Any, **fields: Any) -> None:
         request = TillRequest(self.bar_id, DAY, "", "")
-        self.accepted(self.say(kind, request=request, order_id=self.order_id, **fields))
+        self.accepted(self.command(kind, request=request, order_id=self.order_id, **fields))
 
     def on_shelf(self) -> tuple[Any, ...]:
         return self.contents(self.syrup).allergens, self.contents(self.syrup).abv_permille
 
     def in_glass(self) -> tuple[Any, ...]:
-        product = self.the_product(self.drink)
+        product = self.get_product(self.drink)
         labels = MadeLabels(self.bar_id, self.state, {})
-        label = labels.of(self.the_order(self.order_id), 0, product, product.recipe)
+        label = labels.of(self.get_order(self.order_id), 0, product, product.recipe)
         assert label is not None
         return None if label.is_incomplete else label.allergens, label.abv_permille
 
@@ -364,9 +364,11 @@ def test_sold_out_stock_that_comes_back_has_the_label_of_its_batch(level: int, l
 def test_an_untracked_syrup_that_is_back_in_stock_has_the_label_of_its_batch() -> None:
     bar = NutSyrup()
     bar.move(bar.order_id, "ready")
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=bar.syrup, tracking="ample", is_out=True))
+    bar.accepted(
+        bar.command(UpdateIngredient, ingredient_id=bar.syrup, tracking="ample", is_out=True)
+    )
     bar.switch_to_oats()
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=bar.syrup, is_out=False))
+    bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.syrup, is_out=False))
     assert bar.on_shelf() == BOTH
 
 
@@ -374,7 +376,7 @@ def test_sold_out_stock_is_undeclared_once_its_recipe_is_removed_and_after_a_new
     bar = NutSyrup()
     bar.declare(bar.syrup, 0)
     bar.move(bar.order_id, "ready")
-    bar.accepted(bar.say(RemoveBatchRecipe, ingredient_id=bar.syrup))
+    bar.accepted(bar.command(RemoveBatchRecipe, ingredient_id=bar.syrup))
     assert (bar.on_shelf(), bar.in_glass()) == ((None, None), NUTS)
     bar.switch_to_oats()
     assert bar.on_shelf() == (None, None)
@@ -388,7 +390,7 @@ def test_stock_that_returns_after_a_new_batch_brings_its_label(*, is_recall: boo
     bar.accepted(bar.making(bar.syrup))
     assert (bar.on_shelf(), bar.in_glass()) == (OATS, NUTS)
     if is_recall:
-        bar.accepted(bar.say(RecallOrder, order_id=order.id, expected_version=order.version))
+        bar.accepted(bar.command(RecallOrder, order_id=order.id, expected_version=order.version))
     else:
         bar.at_till(UndoSale, reason="Mistake")
     assert bar.on_shelf() == BOTH
@@ -396,14 +398,14 @@ def test_stock_that_returns_after_a_new_batch_brings_its_label(*, is_recall: boo
 
 def test_reversed_waste_brings_back_the_label_of_its_batch() -> None:
     bar = NutSyrup()
-    bar.accepted(bar.moving(bar.order_id, "cancelled", disposition=("release",)))
+    bar.accepted(bar.transition_command(bar.order_id, "cancelled", disposition=("release",)))
     waste = bar.movement(bar.syrup, "waste", str(bar.stock(bar.syrup)[0]))
     bar.accepted(waste)
     bar.switch_to_oats()
     bar.accepted(bar.making(bar.syrup))
     assert bar.on_shelf() == OATS
     entry = {"delivery_id": None, "movement_ids": (waste.id,), "later": (LaterEntries(bar.syrup),)}
-    bar.accepted(bar.say(ReverseStockEntry, bar_id=bar.bar_id, **entry))
+    bar.accepted(bar.command(ReverseStockEntry, bar_id=bar.bar_id, **entry))
     assert bar.on_shelf() == BOTH
 
 
@@ -432,7 +434,9 @@ def test_a_made_drink_keeps_what_was_declared_on_its_product() -> None:
     bar = NutSyrup()
 
     def describe(**details: Any) -> None:
-        bar.accepted(bar.say(UpdateProduct, product_id=bar.drink, details=DetailsChange(**details)))
+        bar.accepted(
+            bar.command(UpdateProduct, product_id=bar.drink, details=DetailsChange(**details))
+        )
 
     describe(allergens=("eggs",), abv_permille=150)
     bar.move(bar.order_id, "ready")

@@ -18,7 +18,7 @@ from bitebyte.domain.kernel.limits import PRICE_MINOR_MAX
 
 
 def delivery(bar: BarScene, *lines: tuple[str, int, int | None], key: str = "key") -> Any:
-    return bar.say(
+    return bar.command(
         ReceiveDelivery,
         bar_id=bar.bar_id,
         lines=tuple(DeliveryLine(one, ml * 1000, str(ml), "ml", cost) for one, ml, cost in lines),
@@ -32,14 +32,16 @@ def test_a_delivery_restocks_and_reprices_once() -> None:
     bar = BarScene()
     gin, milk = bar.ingredient("Gin", "50", threshold="100"), bar.ingredient("Milk")
     ice = bar.ingredient("Ice", tracking="binary")
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=ice, is_out=True))
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=gin, pack_unit="l", pack_price_minor=9))
+    bar.accepted(bar.command(UpdateIngredient, ingredient_id=ice, is_out=True))
+    bar.accepted(
+        bar.command(UpdateIngredient, ingredient_id=gin, pack_unit="l", pack_price_minor=9)
+    )
     lines = [(gin, 700, 1400), (gin, 700, 2100), (gin, 100, None), (milk, 500, 80), (ice, 0, 300)]
     bar.accepted(delivery(bar, *lines))
     assert bar.accepted(delivery(bar, *lines)).is_replay
     assert bar.refused(delivery(bar, *lines[1:])).code == "idempotency_key_reused"
-    assert [bar.the_ingredient(one).on_hand for one in (gin, milk, ice)] == [1_550_000, 500_000, 0]
-    assert (bar.the_alert(gin), bar.the_ingredient(ice).is_out) == (None, False)
+    assert [bar.get_ingredient(one).on_hand for one in (gin, milk, ice)] == [1_550_000, 500_000, 0]
+    assert (bar.get_alert(gin), bar.get_ingredient(ice).is_out) == (None, False)
     assert costs_in(bar.state, bar.bar_id, [gin, milk, ice]) == {
         gin: UnitCost(1_000_000, 2500),
         milk: UnitCost(500_000, 80),
@@ -53,10 +55,10 @@ def test_a_delivery_restocks_and_reprices_once() -> None:
 def test_one_bad_line_refuses_all(ml: int, cost: int | None, pointer: str) -> None:
     bar = BarScene()
     gin, rum = bar.ingredient("Gin"), bar.ingredient("Rum")
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=rum, pack_unit="l"))
+    bar.accepted(bar.command(UpdateIngredient, ingredient_id=rum, pack_unit="l"))
     refused = bar.refused(delivery(bar, (gin, 700, 1400), (rum, ml, cost)))
     assert refused.errors[0].pointer == pointer
-    assert bar.the_ingredient(gin).on_hand == 0
+    assert bar.get_ingredient(gin).on_hand == 0
     assert costs_in(bar.state, bar.bar_id, [gin, rum]) == {}
 
 
@@ -66,7 +68,7 @@ def test_a_delivery_uses_the_pack_size_at_the_time_it_is_applied() -> None:
     gin = bar.ingredient("Gin")
     litre = (parse_conversion("1", "bottle", "1", "l", base_unit="ul"),)
     bar.accepted(
-        bar.say(UpdateIngredient, ingredient_id=gin, conversions=litre, pack_unit="bottle")
+        bar.command(UpdateIngredient, ingredient_id=gin, conversions=litre, pack_unit="bottle")
     )
     read_at_700_ml = (DeliveryLine(gin, 1_400_000, "2", "bottle", 5600),)
     bar.accepted(replace(delivery(bar), lines=read_at_700_ml, converts_amounts=True))
@@ -81,7 +83,7 @@ def test_a_delivery_from_before_an_upgrade_can_be_reversed() -> None:
     bar.accepted(delivery(bar, (gin, 700, 1400)))
     mistake = bar.accepted(delivery(bar, (gin, 1400, 5600), key="mistake")).answer
     bar.upgrade()
-    reversal = bar.say(
+    reversal = bar.command(
         ReverseStockEntry,
         bar_id=bar.bar_id,
         delivery_id=mistake.id,
@@ -102,7 +104,7 @@ def test_two_aliases_cannot_both_take_the_last_place(monkeypatch: pytest.MonkeyP
 
     def alias(name: str, holder_id: str = gin) -> Any:
         fields = {"name": name, "ingredient_id": holder_id, "aliases_read": 0}
-        return bar.say(SetIngredientAlias, bar_id=bar.bar_id, **fields)
+        return bar.command(SetIngredientAlias, bar_id=bar.bar_id, **fields)
 
     bar.accepted(alias("Dry"))
     assert bar.refused(alias("London")).errors[0].pointer == "/name"

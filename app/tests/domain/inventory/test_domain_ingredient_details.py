@@ -3,7 +3,7 @@
 from fractions import Fraction
 
 import pytest
-from bar_scene import BarScene, contents, take_over
+from bar_scene import BarScene, contents, import_menu
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -110,7 +110,7 @@ def test_a_pack_holds_what_its_unit_says_and_follows_when_that_changes() -> None
     gin = scene.ingredient("Gin")
 
     def tell(**fields: object) -> UpdateIngredient:
-        command: UpdateIngredient = scene.say(UpdateIngredient, ingredient_id=gin, **fields)
+        command: UpdateIngredient = scene.command(UpdateIngredient, ingredient_id=gin, **fields)
         return command
 
     scene.accepted(tell(conversions=GIN, pack_unit="bottle", pack_price_minor=1_890))
@@ -132,9 +132,9 @@ def test_a_pack_holds_what_its_unit_says_and_follows_when_that_changes() -> None
 def test_saying_the_same_again_changes_nothing() -> None:
     scene = BarScene()
     gin = scene.ingredient("Gin")
-    command = scene.say(UpdateIngredient, ingredient_id=gin, conversions=GIN)
+    command = scene.command(UpdateIngredient, ingredient_id=gin, conversions=GIN)
     assert scene.accepted(command).answer.version == 2  # type: ignore[union-attr]
-    again = scene.say(UpdateIngredient, ingredient_id=gin, conversions=GIN)
+    again = scene.command(UpdateIngredient, ingredient_id=gin, conversions=GIN)
     assert scene.do(again).changes == ()
 
 
@@ -156,12 +156,12 @@ def test_a_file_is_read_by_what_the_bar_says_of_its_ingredients() -> None:
     scene = BarScene()
     scene.ingredient("Lime", unit="piece")
     scene.ingredient("Gin")
-    take_over(scene, parsed)
+    import_menu(scene, parsed)
     # A bottle of gin says nothing of a rum that the bar has never had.
     text = "section,product,description,price,ingredient,amount,unit,substitutes\n"
     text += "A,Bowl,,90,Gin,1,bottle,White rum\n"
     parsed = parse_csv(text.encode(), currency="EUR", options=options)
-    take_over(scene, parsed)
+    import_menu(scene, parsed)
     assert [(line.amount, line.unit) for line in parsed.products[0].lines] == [("700", "ml")]
 
 
@@ -183,7 +183,7 @@ def test_an_exported_menu_brings_its_conversions_along_and_comes_back_byte_equal
         scene = BarScene()
         parsed = parse_json((source or exports[0]).encode(), currency="EUR")
         assert parsed.errors == ()
-        take_over(scene, parsed)
+        import_menu(scene, parsed)
         details = [row for row in scene.state.rows.values() if isinstance(row, IngredientDetails)]
         exports.append(to_json(*contents(scene), details))
     assert exports[0] == exports[1]

@@ -93,7 +93,7 @@ def test_no_bar_holds_more_than_can_be_counted(scene: BarScene) -> None:
     water = scene.ingredient("Water")
     for _ in range(1000):
         scene.state.execute(scene.movement(water, "receive", "1000000", unit="l"))
-    assert scene.the_ingredient(water).on_hand == 10**15
+    assert scene.get_ingredient(water).on_hand == 10**15
     assert scene.refused(scene.movement(water, "receive", "1")).code == "stock_limit_exceeded"
 
 
@@ -106,7 +106,7 @@ def test_only_the_bars_own_people_move_its_stock(scene: BarScene) -> None:
             ingredient_id=gin, kind="receive", quantity_base=1, amount="1", unit="ml",
         )  # fmt: skip
         assert scene.refused(stranger).code == "bar_not_found"
-    other = scene.say(CreateBar, name="Other", slug="other", currency="EUR", timezone="UTC")
+    other = scene.command(CreateBar, name="Other", slug="other", currency="EUR", timezone="UTC")
     scene.accepted(other)
     elsewhere = scene.movement(gin, "receive", "1", bar_id=other.id)
     assert scene.refused(elsewhere).code == "ingredient_not_found"
@@ -135,51 +135,51 @@ def test_a_movement_without_a_key_happens_each_time(scene: BarScene) -> None:
 
 
 def test_a_new_ingredient_is_not_running_low(scene: BarScene) -> None:
-    assert scene.the_alert(scene.ingredient("Gin", threshold="100")) is None
+    assert scene.get_alert(scene.ingredient("Gin", threshold="100")) is None
 
 
 @pytest.mark.parametrize(("counted", "is_low"), [("101", False), ("100", True), ("0", True)])
 def test_an_alert_opens_at_the_threshold(scene: BarScene, counted: str, is_low: bool) -> None:
     gin = scene.ingredient("Gin", "200", threshold="100")
     applied = scene.do(scene.movement(gin, "count", counted))
-    assert (scene.the_alert(gin) is not None) == is_low
+    assert (scene.get_alert(gin) is not None) == is_low
     assert ("stock.low" in kinds(applied)) == is_low
 
 
 def test_there_is_at_most_one_alert_until_it_is_over(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "200", threshold="100")
     scene.accepted(scene.movement(gin, "count", "90"))
-    alert = scene.the_alert(gin)
+    alert = scene.get_alert(gin)
     assert alert is not None
     assert kinds(scene.do(scene.movement(gin, "count", "80"))) == ["stock.changed"]
-    assert scene.the_alert(gin) == alert
+    assert scene.get_alert(gin) == alert
     scene.accepted(scene.movement(gin, "receive", "20"))
-    assert scene.the_alert(gin) == alert, "at the threshold it is still low"
+    assert scene.get_alert(gin) == alert, "at the threshold it is still low"
     recovered = scene.do(scene.movement(gin, "receive", "1"))
     assert kinds(recovered) == ["stock.recovered", "stock.changed"]
     resolved = scene.state.rows[Alert.at(alert.id)]
     assert (resolved.state, resolved.resolved_at_ms) == (AlertState.RESOLVED, scene.at_ms)
     scene.accepted(scene.movement(gin, "count", "1"))
-    second = scene.the_alert(gin)
+    second = scene.get_alert(gin)
     assert second is not None
     assert second.id != alert.id
 
 
 def test_a_shortage_without_a_threshold_is_over_with_the_next_delivery(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50")
-    scene.refused(scene.placing((scene.product(takes(gin, "60")), 1)))
+    scene.refused(scene.place_command((scene.product(takes(gin, "60")), 1)))
     scene.accepted(scene.movement(gin, "waste", "10"))
-    assert scene.the_alert(gin) is not None
+    assert scene.get_alert(gin) is not None
     scene.accepted(scene.movement(gin, "receive", "1"))
-    assert scene.the_alert(gin) is None
+    assert scene.get_alert(gin) is None
 
 
 def test_a_threshold_below_what_is_there_leaves_the_shortage_alert(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50")
-    scene.refused(scene.placing((scene.product(takes(gin, "60")), 1)))
-    alert = scene.the_alert(gin)
+    scene.refused(scene.place_command((scene.product(takes(gin, "60")), 1)))
+    alert = scene.get_alert(gin)
     scene.accepted(
-        scene.say(
+        scene.command(
             UpdateIngredient,
             ingredient_id=gin,
             threshold_base=base("10", "ml"),
@@ -187,26 +187,26 @@ def test_a_threshold_below_what_is_there_leaves_the_shortage_alert(scene: BarSce
             threshold_unit="ml",
         )
     )
-    assert scene.the_alert(gin) == alert
+    assert scene.get_alert(gin) == alert
 
 
 def test_a_smaller_order_that_can_be_filled_leaves_the_shortage_alert(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "100", threshold="10")
     martini = scene.product(takes(gin, "60"))
-    scene.refused(scene.placing((martini, 2)))
-    alert = scene.the_alert(gin)
+    scene.refused(scene.place_command((martini, 2)))
+    alert = scene.get_alert(gin)
     scene.order((martini, 1))
-    assert scene.the_alert(gin) == alert
+    assert scene.get_alert(gin) == alert
 
 
 def test_a_shortage_below_the_threshold_waits_for_the_threshold(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "150", threshold="100")
-    scene.refused(scene.placing((scene.product(takes(gin, "160")), 1)))
+    scene.refused(scene.place_command((scene.product(takes(gin, "160")), 1)))
     scene.accepted(scene.movement(gin, "count", "20"))
     scene.accepted(scene.movement(gin, "receive", "80"))
-    assert scene.the_alert(gin) is not None
+    assert scene.get_alert(gin) is not None
     scene.accepted(scene.movement(gin, "receive", "1"))
-    assert scene.the_alert(gin) is None
+    assert scene.get_alert(gin) is None
 
 
 def test_a_threshold_that_moves_opens_and_ends_alerts(scene: BarScene) -> None:
@@ -214,7 +214,7 @@ def test_a_threshold_that_moves_opens_and_ends_alerts(scene: BarScene) -> None:
 
     def set_threshold(amount: str) -> None:
         scene.accepted(
-            scene.say(
+            scene.command(
                 UpdateIngredient,
                 ingredient_id=gin,
                 threshold_base=base(amount, "ml"),
@@ -224,49 +224,49 @@ def test_a_threshold_that_moves_opens_and_ends_alerts(scene: BarScene) -> None:
         )
 
     set_threshold("100")
-    assert scene.the_alert(gin) is not None
+    assert scene.get_alert(gin) is not None
     set_threshold("99")
-    assert scene.the_alert(gin) is None
+    assert scene.get_alert(gin) is None
     set_threshold("200")
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, clears_threshold=True))
-    assert scene.the_alert(gin) is None
-    assert scene.the_ingredient(gin).threshold_amount is None
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, clears_threshold=True))
+    assert scene.get_alert(gin) is None
+    assert scene.get_ingredient(gin).threshold_amount is None
 
 
 def test_what_is_no_longer_counted_is_no_longer_low(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50", threshold="100")
-    assert scene.the_alert(gin) is not None
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, tracking="ample"))
-    assert scene.the_alert(gin) is None
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, tracking="exact"))
-    assert scene.the_alert(gin) is not None
+    assert scene.get_alert(gin) is not None
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, tracking="ample"))
+    assert scene.get_alert(gin) is None
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, tracking="exact"))
+    assert scene.get_alert(gin) is not None
 
 
 def test_what_is_out_stays_low_whatever_else_is_edited(scene: BarScene) -> None:
     ice = scene.ingredient("Ice", unit="cube", tracking="ample")
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=ice, is_out=True))
-    scene.refused(scene.placing((scene.product(takes(ice, "3", "cube")), 1)))
-    alert = scene.the_alert(ice)
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=ice, is_out=True))
+    scene.refused(scene.place_command((scene.product(takes(ice, "3", "cube")), 1)))
+    alert = scene.get_alert(ice)
     assert alert is not None
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=ice, tracking="binary"))
-    assert scene.the_alert(ice) == alert
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=ice, tracking="binary"))
+    assert scene.get_alert(ice) == alert
 
 
 def test_acknowledging_says_that_somebody_knows(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50", threshold="100")
-    alert = scene.the_alert(gin)
+    alert = scene.get_alert(gin)
     assert alert is not None
     for actor_id in (scene.guest_id, scene.register("m@example.org", role="merchant")):
-        stranger = scene.say(AcknowledgeAlert, alert_id=alert.id, actor_id=actor_id)
+        stranger = scene.command(AcknowledgeAlert, alert_id=alert.id, actor_id=actor_id)
         assert scene.refused(stranger).code == "alert_not_found"
-    seen = scene.accepted(scene.say(AcknowledgeAlert, alert_id=alert.id)).answer
+    seen = scene.accepted(scene.command(AcknowledgeAlert, alert_id=alert.id)).answer
     assert seen is not None
     assert (seen.state, seen.acknowledged_at_ms) == ("acknowledged", scene.at_ms)
-    again = scene.do(scene.say(AcknowledgeAlert, alert_id=alert.id))
+    again = scene.do(scene.command(AcknowledgeAlert, alert_id=alert.id))
     assert again.result == Accepted(seen)
     assert again.changes == ()
     scene.accepted(scene.movement(gin, "receive", "700"))
-    over = scene.accepted(scene.say(AcknowledgeAlert, alert_id=alert.id)).answer
+    over = scene.accepted(scene.command(AcknowledgeAlert, alert_id=alert.id)).answer
     assert over is not None
     assert over.state == "resolved"
 
@@ -276,7 +276,7 @@ def test_acknowledging_says_that_somebody_knows(scene: BarScene) -> None:
 
 def test_names_are_unique_in_a_bar_however_they_are_written(scene: BarScene) -> None:
     scene.ingredient("Lime  Juice")
-    command = scene.say(
+    command = scene.command(
         CreateIngredient, bar_id=scene.bar_id, name="LIME juice", unit="ml", base_unit="ul",
         tracking="exact",
     )  # fmt: skip
@@ -287,37 +287,37 @@ def test_names_are_unique_in_a_bar_however_they_are_written(scene: BarScene) -> 
 def test_a_renamed_ingredient_frees_its_name(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     rum = scene.ingredient("Rum")
-    taken = scene.say(UpdateIngredient, ingredient_id=gin, name="rum")
+    taken = scene.command(UpdateIngredient, ingredient_id=gin, name="rum")
     assert scene.refused(taken).code == "name_taken"
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
     released = scene.state.rows[NameClaim.at(f"ingredient:{scene.bar_id}", "gin")]
     assert released.holder_id == ""
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=rum, name="Gin"))
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=rum, name="GIN"))
-    assert scene.the_ingredient(rum).name == "GIN"
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=rum, name="Gin"))
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=rum, name="GIN"))
+    assert scene.get_ingredient(rum).name == "GIN"
 
 
 def test_the_unit_may_change_as_long_as_it_measures_the_same(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, unit="oz", base_unit="ul"))
-    assert scene.the_ingredient(gin).unit == "oz"
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, unit="Millilitres"))
-    assert scene.the_ingredient(gin).unit == "ml"
-    grams = scene.say(UpdateIngredient, ingredient_id=gin, unit="g", base_unit="mg")
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, unit="oz", base_unit="ul"))
+    assert scene.get_ingredient(gin).unit == "oz"
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, unit="Millilitres"))
+    assert scene.get_ingredient(gin).unit == "ml"
+    grams = scene.command(UpdateIngredient, ingredient_id=gin, unit="g", base_unit="mg")
     assert scene.refused(grams).code == "unit_mismatch"
-    shots = scene.say(UpdateIngredient, ingredient_id=gin, unit="shot")
+    shots = scene.command(UpdateIngredient, ingredient_id=gin, unit="shot")
     assert scene.refused(shots).code == "invalid_ingredient"
 
 
 def test_versions_rise_with_edits_and_not_with_stock(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
-    assert scene.the_ingredient(gin).version == 1
-    edit = scene.say(UpdateIngredient, ingredient_id=gin, expected_version=1, name="Dry gin")
+    assert scene.get_ingredient(gin).version == 1
+    edit = scene.command(UpdateIngredient, ingredient_id=gin, expected_version=1, name="Dry gin")
     scene.accepted(edit)
-    stale = scene.say(UpdateIngredient, ingredient_id=gin, expected_version=1, name="Old Tom")
+    stale = scene.command(UpdateIngredient, ingredient_id=gin, expected_version=1, name="Old Tom")
     refused = scene.refused(stale)
     assert (refused.code, refused.current_version) == ("stale_version", 2)
-    nothing = scene.do(scene.say(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
+    nothing = scene.do(scene.command(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
     assert nothing.changes == ()
 
 
@@ -325,9 +325,9 @@ def test_to_strangers_an_ingredient_does_not_exist(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     merchant = scene.register("m@example.org", role="merchant")
     for actor_id in (scene.guest_id, merchant):
-        update = scene.say(UpdateIngredient, ingredient_id=gin, name="X", actor_id=actor_id)
+        update = scene.command(UpdateIngredient, ingredient_id=gin, name="X", actor_id=actor_id)
         assert scene.refused(update).code == "ingredient_not_found"
-        create = scene.say(
+        create = scene.command(
             CreateIngredient, bar_id=scene.bar_id, name="X", unit="ml", base_unit="ul",
             tracking="exact", actor_id=actor_id,
         )  # fmt: skip
@@ -350,7 +350,7 @@ def test_an_ingredient_that_makes_no_sense_is_refused(
     fields: dict[str, object] = {
         "bar_id": scene.bar_id, "name": "Gin", "unit": "ml", "base_unit": "ul", "tracking": "exact",
     }  # fmt: skip
-    command = scene.say(CreateIngredient, **(fields | wrong))
+    command = scene.command(CreateIngredient, **(fields | wrong))
     assert scene.refused(command).code == "invalid_ingredient"
 
 
@@ -364,12 +364,12 @@ def test_an_empty_bottle_keeps_open_orders_but_never_resells_what_they_release(
     poured, rejected = scene.order((drink, 1)), scene.order((drink, 2))
     scene.accepted(scene.movement(gin, "count", "0", marks_empty=True))
     assert scene.stock(gin) == (150, 150)
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, name="Dry gin"))
     scene.move(rejected.id, "rejected")
     assert scene.stock(gin) == (50, 50)
     scene.accepted(scene.movement(gin, "receive", "700"))
     scene.move(poured.id, "rejected")
-    assert (scene.stock(gin), scene.the_alert(gin)) == ((750, 0), None)
+    assert (scene.stock(gin), scene.get_alert(gin)) == ((750, 0), None)
 
 
 def test_tracking_starts_with_its_opening_stock_once_and_without_an_alert(scene: BarScene) -> None:

@@ -32,7 +32,7 @@ class Bottle(BarScene):
 
     def saying(self, statement: str, **fields: Any) -> CorrectStockLevel:
         fields = {"ingredient_id": self.gin, "pack_base": 700_000} | fields
-        return self.say(CorrectStockLevel, statement=statement, **fields)
+        return self.command(CorrectStockLevel, statement=statement, **fields)
 
     def tap(self, statement: str, **fields: Any) -> tuple[int, int, int]:
         self.accepted(self.saying(statement, **fields))
@@ -40,7 +40,7 @@ class Bottle(BarScene):
 
     def level(self) -> tuple[int, int, int]:
         """Returns the millilitres on hand, available and missing."""
-        gin = self.the_ingredient(self.gin)
+        gin = self.get_ingredient(self.gin)
         return gin.on_hand // 1000, gin.available // 1000, gin.missing // 1000
 
     def receive(self) -> tuple[int, int, int]:
@@ -52,13 +52,13 @@ class Bottle(BarScene):
         return self.level()
 
     def recall(self) -> tuple[int, int, int]:
-        version = self.the_order(self.open).version
-        self.accepted(self.say(RecallOrder, order_id=self.open, expected_version=version))
+        version = self.get_order(self.open).version
+        self.accepted(self.command(RecallOrder, order_id=self.open, expected_version=version))
         return self.level()
 
     def editing(self, edit: LineEdit) -> EditOrder:
         request = TillRequest(self.bar_id, DAY)
-        return self.say(
+        return self.command(
             EditOrder, request=request, order_id=self.open, expected_version=None, changes=(edit,)
         )
 
@@ -122,10 +122,10 @@ def test_every_purchase_of_several_packs_adds_to_the_stock() -> None:
 def test_a_level_below_the_reservations_is_kept(end: str) -> None:
     bar = Bottle()
     assert bar.tap("packs", **QUARTER) == (175, 0, 125)
-    assert bar.refused(bar.placing((bar.drink, 1))).code == "insufficient_stock"
+    assert bar.refused(bar.place_command((bar.drink, 1))).code == "insufficient_stock"
     if end == "expired":
         bar.at_ms += 24 * 3_600_000
-        bar.accepted(bar.say(ExpireUnclaimedOrder, order_id=bar.open))
+        bar.accepted(bar.command(ExpireUnclaimedOrder, order_id=bar.open))
     else:
         bar.step(end)
     assert bar.level() == (175, 175, 0)
@@ -170,7 +170,7 @@ def test_an_empty_mark_from_level_10_becomes_a_shortfall(way: str) -> None:
     assert bar.level() == (300, 0, 300)
     if way == "tracking":
         for fields in ({"tracking": "ample"}, {"is_out": False}, {"tracking": "exact"}):
-            bar.accepted(bar.say(UpdateIngredient, ingredient_id=bar.gin, **fields))
+            bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.gin, **fields))
     elif way == "made":
         bar.step(*MADE)
         bar.recall()
@@ -201,7 +201,9 @@ def test_tracking_starts_once_and_defaults_never_replace_the_bars_own_alert_leve
     defaults = TrackingDefaults(conversions=(), pack_unit=None, **threshold)
     assert bar.tap("start_tracking", defaults=defaults, **QUARTER) == (175, 175, 0)
     assert bar.tap("start_tracking", packs_millionths=1_000_000) == (175, 175, 0)
-    edit = bar.say(UpdateIngredient, ingredient_id=bar.gin, is_default_threshold=True, **threshold)
+    edit = bar.command(
+        UpdateIngredient, ingredient_id=bar.gin, is_default_threshold=True, **threshold
+    )
     assert bar.accepted(edit).answer.threshold_base == 50_000
 
 
@@ -217,7 +219,7 @@ def test_only_a_correction_without_a_ledger_entry_is_in_the_audit_log() -> None:
 
 def test_a_shortfall_affects_the_orders_that_the_stock_cannot_cover_in_turn() -> None:
     bar = Bottle()
-    queue = [bar.the_order(bar.open), *(bar.order((bar.drink, count)) for count in (2, 2, 1))]
+    queue = [bar.get_order(bar.open), *(bar.order((bar.drink, count)) for count in (2, 2, 1))]
     bar.tap("packs", **QUARTER)
-    affected = short_orders(queue, [bar.the_ingredient(bar.gin)])
+    affected = short_orders(queue, [bar.get_ingredient(bar.gin)])
     assert [order.id in affected for order in queue] == [True, False, True, False]

@@ -43,18 +43,18 @@ class Cellar(BarScene):
     def merging(self, source: str = "", into: str = "", **fields: Any) -> MergeIngredient:
         fields = {"product_ids": self.ids(Product), "order_ids": self.ids(Order)} | fields
         ids = {"ingredient_id": source or self.twin, "into_id": into or self.gin}
-        return self.say(MergeIngredient, **ids, **fields)
+        return self.command(MergeIngredient, **ids, **fields)
 
     def removing(self, one: str) -> RemoveIngredient:
-        return self.say(RemoveIngredient, ingredient_id=one, product_ids=self.ids(Product))
+        return self.command(RemoveIngredient, ingredient_id=one, product_ids=self.ids(Product))
 
     def recalling(self, order_id: str) -> RecallOrder:
-        version = self.the_order(order_id).version
-        return self.say(RecallOrder, order_id=order_id, expected_version=version)
+        version = self.get_order(order_id).version
+        return self.command(RecallOrder, order_id=order_id, expected_version=version)
 
     def declare(self, one: str, abv: int | None, allergens: tuple[str, ...] | None) -> None:
         said = {"abv_permille": abv, "allergens": allergens}
-        self.accepted(self.say(DeclareContents, ingredient_id=one, **said))
+        self.accepted(self.command(DeclareContents, ingredient_id=one, **said))
 
     def label(self, one: str) -> tuple[int | None, tuple[str, ...] | None]:
         contents = contents_in(self.state, self.bar_id, [one]).get(one)
@@ -63,11 +63,13 @@ class Cellar(BarScene):
     def batch(self, made: str, *parts: str) -> None:
         makes = BatchLine(made, 100_000 * len(parts), str(100 * len(parts)), "ml")
         lines = tuple(BatchLine(one, 100_000, "100", "ml") for one in parts)
-        self.accepted(self.say(SaveBatchRecipe, makes=makes, lines=lines, applies_to_stock=True))
+        self.accepted(
+            self.command(SaveBatchRecipe, makes=makes, lines=lines, applies_to_stock=True)
+        )
 
     def offer(self, product_id: str, change: RecipeChange) -> None:
         groups = (ChoiceGroup("Extra", 0, 1, (Option("Yes", 200, False, (change,)),)),)
-        self.accepted(self.say(SetChoices, product_id=product_id, groups=groups))
+        self.accepted(self.command(SetChoices, product_id=product_id, groups=groups))
 
 
 @pytest.fixture
@@ -81,7 +83,7 @@ def test_stock_and_orders_move_and_a_recall_returns_to_the_kept_ingredient(bar: 
     bar.move(made.id, *MADE)
     bar.accepted(bar.merging())
     assert (bar.stock(bar.gin), bar.stock(bar.twin)) == ((640, 100), (0, 0))
-    assert [bar.the_order(x.id).lines[0].recipe_version for x in (made, waiting)] == [1, 2]
+    assert [bar.get_order(x.id).lines[0].recipe_version for x in (made, waiting)] == [1, 2]
     bar.accepted(bar.recalling(made.id))
     assert bar.stock(bar.gin) == (700, 150)
     bar.move(waiting.id, *MADE)
@@ -96,16 +98,16 @@ def test_an_order_that_the_proposer_missed_makes_the_merge_stale(bar: Cellar) ->
 def test_the_other_bottle_covers_a_shortfall_and_ends_the_alerts(bar: Cellar) -> None:
     low = bar.ingredient("Beefeater", "60", threshold="50")
     bar.order((bar.product(takes(low, "50")), 1))
-    assert bar.the_alert(low) is not None
+    assert bar.get_alert(low) is not None
     bar.accepted(bar.merging(low))
-    assert (bar.the_alert(low), bar.the_alert(bar.gin)) == (None, None)
-    assert bar.the_ingredient(bar.gin).threshold_base == 50_000
+    assert (bar.get_alert(low), bar.get_alert(bar.gin)) == (None, None)
+    assert bar.get_ingredient(bar.gin).threshold_base == 50_000
 
 
 def test_a_recipe_with_both_adds_them_up_and_drops_the_substitute(bar: Cellar) -> None:
     drink = bar.product(takes(bar.gin, "30", or_else=(bar.twin,)), takes(bar.twin, "2", "cl"))
     bar.accepted(bar.merging())
-    (line,) = bar.the_product(drink).recipe
+    (line,) = bar.get_product(drink).recipe
     assert (line.ingredient_id, line.amount, line.unit) == (bar.gin, "50", "ml")
     assert line.substitute_ids == ()
 
@@ -116,7 +118,7 @@ def test_options_move_unless_they_tell_the_two_apart(bar: Cellar) -> None:
     bar.offer(premium, RecipeChange("replace", "Gin", "Tanqueray"))
     refused = bar.refused(bar.merging())
     assert (refused.code, "Drink 2" in refused.detail) == ("merge_conflict", True)
-    bar.accepted(bar.say(SetChoices, product_id=premium, groups=()))
+    bar.accepted(bar.command(SetChoices, product_id=premium, groups=()))
     bar.accepted(bar.merging())
     (group,) = require(bar.state, ProductChoices, plain).groups
     assert group.options[0].changes[0].ingredient == bar.gin
@@ -155,7 +157,7 @@ def test_the_label_is_the_stricter_one(bar: Cellar, one: Any, other: Any, result
 
 def test_a_chosen_kind_moves_to_an_ingredient_without_one(bar: Cellar) -> None:
     said = {"abv_permille": None, "allergens": None, "counts_as": "Gin"}
-    bar.accepted(bar.say(DeclareContents, ingredient_id=bar.twin, **said))
+    bar.accepted(bar.command(DeclareContents, ingredient_id=bar.twin, **said))
     bar.accepted(bar.merging())
     assert require(bar.state, IngredientContents, bar.gin).counts_as == "Gin"
 
@@ -193,19 +195,19 @@ def test_a_bottle_of_another_size_keeps_its_quantity_and_gives_a_missing_cost(ba
     for one, size, price in ((bar.gin, "700", None), (bar.twin, "1000", 2_000)):
         bottle = parse_conversion("1", "bottle", size, "ml", base_unit="ul")
         pack = {"conversions": (bottle,), "pack_unit": "bottle", "pack_price_minor": price}
-        bar.accepted(bar.say(UpdateIngredient, ingredient_id=one, **pack))
+        bar.accepted(bar.command(UpdateIngredient, ingredient_id=one, **pack))
     whole = RecipeLineInput(
         ingredient_id=bar.twin, amount="1", unit="bottle", base_unit="ul", quantity_base=1_000_000
     )
     drink = bar.product(whole)
     bar.accepted(bar.merging())
-    assert [(x.amount, x.unit) for x in bar.the_product(drink).recipe] == [("1000", "ml")]
+    assert [(x.amount, x.unit) for x in bar.get_product(drink).recipe] == [("1000", "ml")]
     assert cost_as_bought(bar.state, bar.gin) == UnitCost(1_000_000, 2_000)
 
 
 def test_the_name_and_aliases_lead_to_the_kept_ingredient(bar: Cellar) -> None:
     alias = {"bar_id": bar.bar_id, "name": "tanq", "aliases_read": 0}
-    bar.accepted(bar.say(SetIngredientAlias, ingredient_id=bar.twin, **alias))
+    bar.accepted(bar.command(SetIngredientAlias, ingredient_id=bar.twin, **alias))
     bar.accepted(bar.merging(aliases=("tanq",)))
     for name in ("tanq", "tanqueray"):
         assert name_holder_id(bar.state, alias_scope(bar.bar_id), name) == bar.gin
@@ -234,20 +236,20 @@ def test_removal_names_what_uses_the_ingredient(bar: Cellar) -> None:
     bar.batch(bar.ingredient("Punch"), bar.twin)
     assert "used in Gimlet, Punch" in bar.refused(bar.removing(bar.twin)).detail
     bar.order((drink, 1))
-    bar.accepted(bar.say(UpdateProduct, product_id=drink, recipe=()))
+    bar.accepted(bar.command(UpdateProduct, product_id=drink, recipe=()))
     assert "Open orders need Gin" in bar.refused(bar.removing(bar.gin)).detail
 
 
 def test_nothing_brings_back_a_removed_ingredient(bar: Cellar) -> None:
     drink = bar.product(takes(bar.twin, "50"))
     made = bar.move(bar.order((drink, 1)).id, *MADE)
-    bar.accepted(bar.say(UpdateProduct, product_id=drink, recipe=()))
+    bar.accepted(bar.command(UpdateProduct, product_id=drink, recipe=()))
     bar.accepted(bar.removing(bar.twin))
     assert bar.do(bar.removing(bar.twin)).changes == ()
     for late in (
         bar.movement(bar.twin, "receive", "1"),
-        bar.say(UpdateIngredient, ingredient_id=bar.twin, is_out=False),
-        bar.say(UpdateProduct, product_id=drink, recipe=(takes(bar.twin, "1"),)),
+        bar.command(UpdateIngredient, ingredient_id=bar.twin, is_out=False),
+        bar.command(UpdateProduct, product_id=drink, recipe=(takes(bar.twin, "1"),)),
     ):
         assert bar.refused(late).code == "ingredient_not_found"
     assert bar.refused(bar.recalling(made.id)).code == "invalid_transition"

@@ -22,7 +22,7 @@ def scene() -> BarScene:
 
 
 def start(scene: BarScene) -> str:
-    stocktake = scene.accepted(scene.say(StartStocktake, bar_id=scene.bar_id)).answer
+    stocktake = scene.accepted(scene.command(StartStocktake, bar_id=scene.bar_id)).answer
     assert stocktake is not None
     return stocktake.id
 
@@ -30,7 +30,7 @@ def start(scene: BarScene) -> str:
 def counting(
     scene: BarScene, stocktake_id: str, *counts: tuple[str, int], **fields: object
 ) -> CountStock:
-    command: CountStock = scene.say(
+    command: CountStock = scene.command(
         CountStock,
         stocktake_id=stocktake_id,
         counts=tuple(
@@ -89,7 +89,7 @@ def test_less_than_reserved_is_refused_unless_orders_are_rejected_with_it(scene:
     applied = scene.do(rejecting)
     assert {"order.rejected", "order.cancelled", "stock.changed"} <= set(kinds(applied))
     assert scene.stock(gin) == (100, 100)
-    assert [scene.the_order(order.id).status for order in orders] == [
+    assert [scene.get_order(order.id).status for order in orders] == [
         "rejected",
         "accepted",
         "cancelled",
@@ -111,9 +111,9 @@ def test_a_finished_stocktake_and_a_stale_one_take_no_count(scene: BarScene) -> 
     count(scene, stocktake_id, (gin, 1))
     stale = scene.refused(counting(scene, stocktake_id, (gin, 2), expected_version=1))
     assert (stale.code, stale.current_version) == ("stale_version", 2)
-    finish = scene.say(FinishStocktake, stocktake_id=stocktake_id)
+    finish = scene.command(FinishStocktake, stocktake_id=stocktake_id)
     scene.accepted(finish)
-    assert scene.do(scene.say(FinishStocktake, stocktake_id=stocktake_id)).changes == ()
+    assert scene.do(scene.command(FinishStocktake, stocktake_id=stocktake_id)).changes == ()
     assert scene.refused(counting(scene, stocktake_id, (gin, 2))).code == "stocktake_finished"
 
 
@@ -133,14 +133,14 @@ def in_bottles(scene: BarScene, gin: str, bottles: str) -> CountStock:
         unit="bottle",
         precision_base=70_000,
     )
-    return scene.say(
+    return scene.command(
         CountStock, stocktake_id=start(scene), counts=(counted,), converts_amounts=True
     )
 
 
 def size_bottle(scene: BarScene, gin: str, *ml: str) -> None:
     sizes = tuple(parse_conversion("1", "bottle", one, "ml", base_unit="ul") for one in ml)
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=gin, conversions=sizes))
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=gin, conversions=sizes))
 
 
 @pytest.mark.parametrize(

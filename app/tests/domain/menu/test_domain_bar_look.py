@@ -28,7 +28,7 @@ def scene() -> BarScene:
 
 
 def changing(scene: BarScene, **fields: Any) -> ChangeBarLook:
-    command: ChangeBarLook = scene.say(ChangeBarLook, bar_id=scene.bar_id, **fields)
+    command: ChangeBarLook = scene.command(ChangeBarLook, bar_id=scene.bar_id, **fields)
     return command
 
 
@@ -36,7 +36,7 @@ def hanging(
     scene: BarScene, role: str, image: ImageRef | None, size: bytes = b"1", **fields: Any
 ) -> SetBarPicture:
     sizes = dict.fromkeys(("small", "medium", "large"), b"" if image is None else size)
-    command: SetBarPicture = scene.say(
+    command: SetBarPicture = scene.command(
         SetBarPicture, bar_id=scene.bar_id, role=role, image=image, **(sizes | fields)
     )
     return command
@@ -97,7 +97,7 @@ def test_a_bar_has_one_picture_for_each_purpose(scene: BarScene) -> None:
 def test_pictures_of_the_bar_and_of_its_menu_share_what_there_is(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin"), "1"))
     drawn = {"small": b"12", "medium": b"12", "large": b"12"}
-    scene.accepted(scene.say(SetProductImage, product_id=drink, image=RED, **drawn))
+    scene.accepted(scene.command(SetProductImage, product_id=drink, image=RED, **drawn))
     scene.accepted(hanging(scene, "logo", RED))
     assert used_bytes(scene) == 3 * (2 + 1)
     scene.state.store([ImageUsage(scene.bar_id, BAR_IMAGE_BYTES_MAX)])

@@ -20,16 +20,16 @@ def scene() -> BarScene:
 
 
 def update(scene: BarScene, *ids: str, **fields: Any) -> UpdateProducts:
-    return scene.say(UpdateProducts, bar_id=scene.bar_id, product_ids=ids, **fields)
+    return scene.command(UpdateProducts, bar_id=scene.bar_id, product_ids=ids, **fields)
 
 
 def test_hiding_keeps_other_edits_and_writes_one_audit_line(scene: BarScene) -> None:
     ids = [scene.product(name=name) for name in "ABC"]
     hide = update(scene, *ids, status="hidden")
-    scene.accepted(scene.say(UpdateProduct, product_id=ids[0], price_minor=123))
-    scene.accepted(scene.say(UpdateProduct, product_id=ids[2], status="hidden"))
+    scene.accepted(scene.command(UpdateProduct, product_id=ids[0], price_minor=123))
+    scene.accepted(scene.command(UpdateProduct, product_id=ids[2], status="hidden"))
     applied = scene.do(hide)
-    products = list(map(scene.the_product, ids))
+    products = list(map(scene.get_product, ids))
     assert [(one.status, one.version) for one in products] == [("hidden", n) for n in (3, 2, 2)]
     assert products[0].price_minor == 123
     assert kinds(applied) == ["menu.published"]
@@ -44,22 +44,22 @@ def test_hiding_keeps_other_edits_and_writes_one_audit_line(scene: BarScene) -> 
 
 def test_moved_products_keep_their_order_at_the_end_of_the_section(scene: BarScene) -> None:
     a, b, c = (scene.product(name=name) for name in "ABC")
-    scene.accepted(scene.say(UpdateProduct, product_id=c, section="Party"))
+    scene.accepted(scene.command(UpdateProduct, product_id=c, section="Party"))
     scene.accepted(update(scene, c, b, a, section="Party"))
     ids = (a, b, c, scene.product(name="D"))
-    products = sorted(map(scene.the_product, ids), key=lambda one: one.position)
+    products = sorted(map(scene.get_product, ids), key=lambda one: one.position)
     assert [one.name for one in products] == ["C", "A", "B", "D"]
     assert [one.section for one in products[:3]] == ["Party"] * 3
 
 
 def test_a_product_without_a_price_is_never_shown(scene: BarScene) -> None:
     priced, unpriced = scene.product(name="A"), scene.product(name="B")
-    row = replace(scene.the_product(unpriced), status="unpriced")
+    row = replace(scene.get_product(unpriced), status="unpriced")
     scene.state.rows[row.key] = row
     scene.accepted(update(scene, priced, unpriced, status="hidden"))
     refused = scene.refused(update(scene, priced, unpriced, status="active"))
     assert refused.errors[0].pointer == "/product_ids/1"
-    assert [scene.the_product(one).status for one in (priced, unpriced)] == ["hidden", "unpriced"]
+    assert [scene.get_product(one).status for one in (priced, unpriced)] == ["hidden", "unpriced"]
 
 
 def test_a_bad_id_status_or_actor_changes_nothing(scene: BarScene) -> None:
@@ -71,18 +71,18 @@ def test_a_bad_id_status_or_actor_changes_nothing(scene: BarScene) -> None:
         (update(scene, drink, status="hidden", actor_id=stranger), "bar_not_found"),
     ):
         assert scene.refused(command).code == code
-    assert scene.the_product(drink).version == 1
+    assert scene.get_product(drink).version == 1
 
 
 def test_filling_in_details_keeps_those_that_the_bar_entered(scene: BarScene) -> None:
     own, blank = scene.product(name="A"), scene.product(name="B")
     entered = DetailsChange(glass="Jar", garnish="Pickle", tags=("house",))
-    scene.accepted(scene.say(UpdateProduct, product_id=own, details=entered))
+    scene.accepted(scene.command(UpdateProduct, product_id=own, details=entered))
     products = tuple(
         SuggestedDetails(one, "Highball", "Celery", ("celery",), ("spicy",)) for one in (own, blank)
     )
-    scene.accepted(scene.say(FillInDetails, bar_id=scene.bar_id, products=products))
-    details = [scene.the_product(one).details for one in (own, blank)]
+    scene.accepted(scene.command(FillInDetails, bar_id=scene.bar_id, products=products))
+    details = [scene.get_product(one).details for one in (own, blank)]
     assert [(one.glass, one.garnish, one.allergens, one.tags) for one in details] == [
         ("Jar", "Pickle", (), ("house", "spicy")),
         ("Highball", "Celery", ("celery",), ("spicy",)),

@@ -50,12 +50,12 @@ class Fizz(BarScene):
         self.accepted(self.offering(GROUPS))
 
     def offering(self, groups: Any, **fields: Any) -> SetChoices:
-        return self.say(
+        return self.command(
             SetChoices, product_id=self.fizz, groups=read_choices(groups, "EUR", {}), **fields
         )
 
     def asking(self, *lines: dict[str, list[str]], most: int | None = None, **fields: Any) -> Any:
-        plain = self.placing(*[(self.fizz, 1)] * len(lines), **fields)
+        plain = self.place_command(*[(self.fizz, 1)] * len(lines), **fields)
         choices = tuple(
             tuple(Choice(group, tuple(line[group])) for group in line) for line in lines
         )
@@ -65,7 +65,7 @@ class Fizz(BarScene):
         return self.accepted(self.asking(*lines, **fields)).answer
 
     def rule(self, *rules: PriceRule) -> None:
-        self.accepted(self.say(SetPriceRules, bar_id=self.bar_id, rules=rules))
+        self.accepted(self.command(SetPriceRules, bar_id=self.bar_id, rules=rules))
 
     def reserved(self) -> list[int]:
         return [self.stock(one)[1] for one in (self.gin, self.rum, self.soda)]
@@ -129,7 +129,7 @@ def test_what_cannot_be_chosen_is_refused_with_what_can(
 
 def test_nobody_gets_rum_as_virgin_because_the_recipe_was_changed() -> None:
     bar = Fizz()
-    bar.accepted(bar.say(UpdateProduct, product_id=bar.fizz, recipe=(takes(bar.rum, "50"),)))
+    bar.accepted(bar.command(UpdateProduct, product_id=bar.fizz, recipe=(takes(bar.rum, "50"),)))
     assert bar.refused(bar.asking({"Spirit": ["Virgin"]})).code == "choice_not_available"
 
 
@@ -181,11 +181,11 @@ def test_a_file_brings_new_drinks_with_their_choices_and_ingredients_in_one_comm
     file = {"ingredients": [ingredient], "sections": [{"name": "A", "products": drinks}]}
     parsed = parse_json(msgspec.json.encode(file), currency="EUR")
     said = ("products", "ingredients", "errors", "choices", "contents")
-    upload = bar.say(
+    upload = bar.command(
         CreateMenuImport, bar_id=bar.bar_id, **{one: getattr(parsed, one) for one in said}
     )
     bar.accepted(upload)
-    bar.accepted(bar.say(CommitMenuImport, bar_id=bar.bar_id, import_id=upload.id))
+    bar.accepted(bar.command(CommitMenuImport, bar_id=bar.bar_id, import_id=upload.id))
     assert bar.refused(bar.asking({})).shortages[0].name == "Cola"
 
 
@@ -217,16 +217,16 @@ def test_members_and_staff_pay_their_prices_while_they_are_that() -> None:
         PriceRule("Crew", "fixed_price", 300, "staff", product_ids=(bar.fizz,)),
         PriceRule("Beer", "percent_off", 90, sections=("Beer",)),
     )
-    bar.accepted(bar.say(AddToClub, bar_id=bar.bar_id, account_id=bar.guest_id))
+    bar.accepted(bar.command(AddToClub, bar_id=bar.bar_id, account_id=bar.guest_id))
     people = (bar.guest_id, bar.merchant_id, bar.other_guest_id)
     assert [bar.gets({}, actor_id=one).total_minor for one in people] == [850, 350, 950]
-    bar.accepted(bar.say(RemoveFromClub, bar_id=bar.bar_id, account_id=bar.guest_id))
+    bar.accepted(bar.command(RemoveFromClub, bar_id=bar.bar_id, account_id=bar.guest_id))
     assert bar.gets({}).total_minor == 950
 
 
 def test_a_plain_order_makes_the_state_that_it_made_before_there_were_choices() -> None:
     bar = BarScene()
-    plain = bar.placing((bar.product(takes(bar.ingredient("Gin", "100"), "50")), 1))
+    plain = bar.place_command((bar.product(takes(bar.ingredient("Gin", "100"), "50")), 1))
     capped = msgspec.structs.replace(plain, total_minor_max=900)
     for command in (plain, capped):
         state = bar.state.fork()

@@ -10,7 +10,7 @@ from bitebyte.domain.menu.product_commands import UpdateProduct
 
 
 def marking(scene: BarScene, product_id: str, *, is_favourite: bool = True) -> MarkFavourite:
-    command: MarkFavourite = scene.say(
+    command: MarkFavourite = scene.command(
         MarkFavourite, actor_id=scene.guest_id, product_id=product_id, is_favourite=is_favourite
     )
     return command
@@ -35,7 +35,7 @@ def test_what_is_not_on_a_menu_becomes_no_favourite_but_stays_and_can_be_unmarke
     scene = BarScene()
     martini = scene.product()
     scene.accepted(marking(scene, martini))
-    scene.accepted(scene.say(UpdateProduct, product_id=martini, status="hidden"))
+    scene.accepted(scene.command(UpdateProduct, product_id=martini, status="hidden"))
     assert liked(scene) == [martini]
     scene.accepted(marking(scene, martini, is_favourite=False))
     assert scene.do(marking(scene, martini, is_favourite=False)).changes == ()
@@ -63,7 +63,7 @@ def test_favourites_go_with_the_account_and_none_come_after() -> None:
     scene.accepted(marking(scene, martini))
     late = marking(scene, gimlet)
     scene.accepted(
-        scene.say(DeleteAccount, actor_id=scene.guest_id, verified_password_hash="$argon2id$")
+        scene.command(DeleteAccount, actor_id=scene.guest_id, verified_password_hash="$argon2id$")
     )
     assert scene.refused(late).code == "account_not_found"
     assert liked(scene) == []

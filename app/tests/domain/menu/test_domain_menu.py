@@ -52,7 +52,7 @@ def test_a_new_product_comes_last_in_its_section_and_a_new_section_last(scene: B
 
 def test_a_change_of_the_menu_is_told_to_everybody(scene: BarScene) -> None:
     before = menu_version(scene)
-    command = scene.say(
+    command = scene.command(
         CreateProduct, bar_id=scene.bar_id, name="Gimlet", section="Sours", description="",
         price_minor=900, recipe=(),
     )  # fmt: skip
@@ -65,13 +65,13 @@ def test_a_recipe_needs_the_bars_own_ingredients_in_their_own_dimension(scene: B
     gin = scene.ingredient("Gin")
     recipe = (takes(gin, "60"), takes(scene.new_id(), "1"), takes(gin, "1", "g"))
     fields = {"bar_id": scene.bar_id, "section": "A", "description": "", "price_minor": 1}
-    command = scene.say(CreateProduct, name="A", recipe=recipe, **fields)
+    command = scene.command(CreateProduct, name="A", recipe=recipe, **fields)
     refused = scene.refused(command)
     assert (refused.code, refused.errors[0].pointer) == (
         "ingredient_not_found",
         "/recipe/1/ingredient_id",
     )
-    command = scene.say(CreateProduct, name="A", recipe=(recipe[0], recipe[2]), **fields)
+    command = scene.command(CreateProduct, name="A", recipe=(recipe[0], recipe[2]), **fields)
     refused = scene.refused(command)
     assert (refused.code, refused.errors[0].pointer) == ("unit_mismatch", "/recipe/1/unit")
 
@@ -80,7 +80,7 @@ def test_drinks_move_between_sections_and_keep_the_places_of_the_menu(scene: Bar
     daiquiri, sidecar = scene.product(name="Daiquiri"), scene.product(name="Sidecar")
     highball = scene.product(name="Highball", section="Long")
     plan = (SectionPlan("Tall", (highball, daiquiri)), SectionPlan("Sours", (sidecar,)))
-    scene.accepted(scene.say(LayOutMenu, bar_id=scene.bar_id, sections=plan))
+    scene.accepted(scene.command(LayOutMenu, bar_id=scene.bar_id, sections=plan))
     assert menu(scene) == [("Tall", ["Highball", "Daiquiri"]), ("Sours", ["Sidecar"])]
     scene.product(name="Mojito", section="Tall")
     assert menu(scene)[0] == ("Tall", ["Highball", "Daiquiri", "Mojito"])
@@ -89,23 +89,25 @@ def test_drinks_move_between_sections_and_keep_the_places_of_the_menu(scene: Bar
 def test_product_names_are_unique_in_a_bar(scene: BarScene) -> None:
     daiquiri = scene.product(name="Daiquiri")
     mojito = scene.product(name="Mojito")
-    taken = scene.say(UpdateProduct, product_id=mojito, name="DAIQUIRI")
+    taken = scene.command(UpdateProduct, product_id=mojito, name="DAIQUIRI")
     assert scene.refused(taken).code == "name_taken"
-    scene.accepted(scene.say(UpdateProduct, product_id=daiquiri, name="Hemingway"))
-    scene.accepted(scene.say(UpdateProduct, product_id=mojito, name="Daiquiri"))
+    scene.accepted(scene.command(UpdateProduct, product_id=daiquiri, name="Hemingway"))
+    scene.accepted(scene.command(UpdateProduct, product_id=mojito, name="Daiquiri"))
 
 
 def test_versions_rise_with_edits_and_recipe_versions_with_recipes(scene: BarScene) -> None:
     gin = scene.ingredient("Gin")
     product = scene.product(takes(gin, "60"))
-    scene.accepted(scene.say(UpdateProduct, product_id=product, expected_version=1, price_minor=1))
-    assert (scene.the_product(product).version, scene.the_product(product).recipe_version) == (2, 1)
-    scene.accepted(scene.say(UpdateProduct, product_id=product, recipe=(takes(gin, "50"),)))
-    assert (scene.the_product(product).version, scene.the_product(product).recipe_version) == (3, 2)
-    stale = scene.say(UpdateProduct, product_id=product, expected_version=1, price_minor=2)
+    scene.accepted(
+        scene.command(UpdateProduct, product_id=product, expected_version=1, price_minor=1)
+    )
+    assert (scene.get_product(product).version, scene.get_product(product).recipe_version) == (2, 1)
+    scene.accepted(scene.command(UpdateProduct, product_id=product, recipe=(takes(gin, "50"),)))
+    assert (scene.get_product(product).version, scene.get_product(product).recipe_version) == (3, 2)
+    stale = scene.command(UpdateProduct, product_id=product, expected_version=1, price_minor=2)
     refused = scene.refused(stale)
     assert (refused.code, refused.current_version) == ("stale_version", 3)
-    nothing = scene.do(scene.say(UpdateProduct, product_id=product, price_minor=1))
+    nothing = scene.do(scene.command(UpdateProduct, product_id=product, price_minor=1))
     assert nothing.changes == ()
 
 
@@ -121,21 +123,21 @@ def test_a_product_that_makes_no_sense_is_refused(
     scene: BarScene, wrong: dict[str, object], pointer: str
 ) -> None:
     product = scene.product()
-    refused = scene.refused(scene.say(UpdateProduct, product_id=product, **wrong))
+    refused = scene.refused(scene.command(UpdateProduct, product_id=product, **wrong))
     assert (refused.code, refused.errors[0].pointer) == ("invalid_product", pointer)
 
 
 def test_to_strangers_a_product_cannot_be_edited(scene: BarScene) -> None:
     product = scene.product()
     for actor_id in (scene.guest_id, scene.register("m@example.org", role="merchant")):
-        update = scene.say(UpdateProduct, product_id=product, price_minor=1, actor_id=actor_id)
+        update = scene.command(UpdateProduct, product_id=product, price_minor=1, actor_id=actor_id)
         assert scene.refused(update).code == "product_not_found"
 
 
 def test_a_product_that_moves_to_another_section_comes_last_there(scene: BarScene) -> None:
     first = scene.product(name="First", section="A")
     scene.product(name="Second", section="B")
-    scene.accepted(scene.say(UpdateProduct, product_id=first, section="B"))
+    scene.accepted(scene.command(UpdateProduct, product_id=first, section="B"))
     assert menu(scene) == [("B", ["Second", "First"])]
 
 
@@ -156,7 +158,7 @@ def drink(
 def upload(
     scene: BarScene, *products: ImportProduct, ingredients: tuple[ImportIngredient, ...] = ()
 ) -> str:
-    command = scene.say(
+    command = scene.command(
         CreateMenuImport,
         bar_id=scene.bar_id,
         products=products,
@@ -168,7 +170,7 @@ def upload(
 
 
 def commit(scene: BarScene, import_id: str) -> CommitMenuImport:
-    command: CommitMenuImport = scene.say(
+    command: CommitMenuImport = scene.command(
         CommitMenuImport, bar_id=scene.bar_id, import_id=import_id
     )
     return command
@@ -198,7 +200,7 @@ def test_committing_twice_is_one_commit(scene: BarScene) -> None:
 
 
 def test_an_upload_with_errors_cannot_be_committed(scene: BarScene) -> None:
-    command = scene.say(
+    command = scene.command(
         CreateMenuImport, bar_id=scene.bar_id, products=(drink("A", "B"),), ingredients=(),
         errors=(ImportRowError(2, "price", "is bad"),), error_count=120,
     )  # fmt: skip
@@ -216,7 +218,7 @@ def test_known_products_are_updated_and_those_that_the_file_leaves_out_stay(
     scene.product(name="Highball", section="Long")
     before = menu_version(scene)
     scene.accepted(commit(scene, upload(scene, drink("Sours", "daiquiri ", price_minor=1))))
-    updated = scene.the_product(daiquiri)
+    updated = scene.get_product(daiquiri)
     assert (updated.price_minor, updated.version) == (1, 2)
     assert menu(scene) == [("Sours", ["daiquiri "]), ("Long", ["Highball"])]
     assert menu_version(scene) == before + 1
@@ -238,9 +240,9 @@ def test_the_order_of_the_file_becomes_the_order_of_the_menu(scene: BarScene) ->
 
 def test_a_file_brings_back_what_was_hidden(scene: BarScene) -> None:
     product = scene.product(name="Gimlet")
-    scene.accepted(scene.say(UpdateProduct, product_id=product, status="archived"))
+    scene.accepted(scene.command(UpdateProduct, product_id=product, status="archived"))
     scene.accepted(commit(scene, upload(scene, drink("A", "Gimlet"))))
-    assert scene.the_product(product).status == "active"
+    assert scene.get_product(product).status == "active"
 
 
 def test_one_ingredient_in_another_dimension_refuses_the_whole_file(scene: BarScene) -> None:
@@ -279,14 +281,14 @@ def test_a_file_may_describe_ingredients(scene: BarScene) -> None:
     assert isinstance(applied.result, Accepted)
     assert (ingredients(scene)["Gin"].unit, ingredients(scene)["Gin"].id) == ("oz", gin)
     assert ingredients(scene)["Ice"].tracking == "ample"
-    assert scene.the_alert(gin) is not None, "50 ml are below the new threshold"
+    assert scene.get_alert(gin) is not None, "50 ml are below the new threshold"
 
 
 def test_a_file_that_only_uses_an_ingredient_leaves_its_description(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "50", threshold="10")
-    before = scene.the_ingredient(gin)
+    before = scene.get_ingredient(gin)
     scene.accepted(commit(scene, upload(scene, drink("A", "One", line("GIN", "2", "oz")))))
-    assert scene.the_ingredient(gin) == before
+    assert scene.get_ingredient(gin) == before
 
 
 def test_an_upload_can_be_committed_for_a_day(scene: BarScene) -> None:
@@ -301,16 +303,16 @@ def test_an_upload_can_be_committed_for_a_day(scene: BarScene) -> None:
 def test_to_strangers_neither_bar_nor_import_exists(scene: BarScene) -> None:
     import_id = upload(scene, drink("A", "One"))
     merchant_id = scene.register("m@example.org", role="merchant")
-    theirs = scene.say(
+    theirs = scene.command(
         CreateBar, name="X", slug="other", currency="EUR", timezone="UTC", actor_id=merchant_id
     )
     scene.accepted(theirs)
     for bar_id, code in ((scene.bar_id, "bar_not_found"), (theirs.id, "import_not_found")):
-        command = scene.say(
+        command = scene.command(
             CommitMenuImport, bar_id=bar_id, import_id=import_id, actor_id=merchant_id
         )
         assert scene.refused(command).code == code
-    command = scene.say(
+    command = scene.command(
         CreateMenuImport, bar_id=scene.bar_id, products=(), ingredients=(), errors=(),
         actor_id=merchant_id,
     )  # fmt: skip

@@ -1,7 +1,7 @@
 """What a product says besides its name and price, and when it is served."""
 
 import pytest
-from bar_scene import BarScene, contents, take_over, takes
+from bar_scene import BarScene, contents, import_menu, takes
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
@@ -65,8 +65,8 @@ def test_hours_end_on_the_next_day_and_orders_outside_are_refused(
     scene: BarScene, minute: int, is_served: bool
 ) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, details=FULL))
-    result = scene.do(scene.placing((drink, 1), minute_of_week=minute)).result
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=FULL))
+    result = scene.do(scene.place_command((drink, 1), minute_of_week=minute)).result
     assert getattr(result, "code", None) == (None if is_served else "product_not_available")
 
 
@@ -78,45 +78,45 @@ def test_a_span_over_sunday_night_ends_on_monday() -> None:
 
 def test_eighty_sixed_is_off_until_it_is_back_on(scene: BarScene) -> None:
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, is_eighty_sixed=True))
-    assert scene.refused(scene.placing((drink, 1))).code == "product_not_available"
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, is_eighty_sixed=False))
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, is_eighty_sixed=True))
+    assert scene.refused(scene.place_command((drink, 1))).code == "product_not_available"
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, is_eighty_sixed=False))
     scene.order((drink, 1))
 
 
 def test_what_is_not_said_stays_and_what_is_out_of_bounds_is_refused(scene: BarScene) -> None:
     drink = scene.product()
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, details=FULL))
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, details=DetailsChange(tags=())))
-    details = scene.the_product(drink).details
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=FULL))
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=DetailsChange(tags=())))
+    details = scene.get_product(drink).details
     assert (details.tags, details.glass) == ((), "coupe")
     for change, pointer in (
         (DetailsChange(abv_permille=1_001), "/abv_permille"),
         (DetailsChange(allergens=("dust",)), "/allergens"),
         (DetailsChange(hours=(WeeklyHours((7,), 0, 0),)), "/hours"),
     ):
-        refused = scene.refused(scene.say(UpdateProduct, product_id=drink, details=change))
+        refused = scene.refused(scene.command(UpdateProduct, product_id=drink, details=change))
         assert refused.errors[0].pointer == pointer
 
 
 def test_products_change_places_and_all_others_stay(scene: BarScene) -> None:
     ids = [scene.product(name=name) for name in "ABCD"]
-    command = scene.say(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[3], ids[1], ids[0]))
+    command = scene.command(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[3], ids[1], ids[0]))
     scene.accepted(command)
-    by_place = sorted(map(scene.the_product, ids), key=lambda product: product.position)
+    by_place = sorted(map(scene.get_product, ids), key=lambda product: product.position)
     assert [product.name for product in by_place] == ["D", "B", "C", "A"]
-    again = scene.do(scene.say(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[3], ids[0])))
+    again = scene.do(scene.command(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[3], ids[0])))
     assert again.changes == ()
-    twice = scene.say(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[0], ids[0]))
+    twice = scene.command(ArrangeMenu, bar_id=scene.bar_id, product_ids=(ids[0], ids[0]))
     assert scene.refused(twice).code == "product_not_found"
 
 
 def test_every_recipe_that_an_order_may_name_is_kept(scene: BarScene) -> None:
     gin = scene.ingredient("Gin", "700")
     drink = scene.product(takes(gin, "60"))
-    change = scene.say(UpdateProduct, product_id=drink, recipe=(takes(gin, "50"),))
+    change = scene.command(UpdateProduct, product_id=drink, recipe=(takes(gin, "50"),))
     scene.accepted(change)
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, price_minor=1))
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, price_minor=1))
     kept = [row for row in scene.state.rows.values() if isinstance(row, RecipeRevision)]
     assert [(row.recipe_version, row.recipe[0].amount) for row in kept] == [(1, "60"), (2, "50")]
 
@@ -130,7 +130,7 @@ def test_details_survive_files_byte_for_byte_and_old_files_leave_them(scene: Bar
     drink = scene.product(line, name="Daisy")
     scene.product(takes(rum, "60"), name="Plain")
     old_csv, old_json = to_csv(*contents(scene)), to_json(*contents(scene))
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, details=FULL))
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=FULL))
     as_csv, as_json = to_csv(*contents(scene)), to_json(*contents(scene))
     assert len(as_csv) > len(old_csv)
     for parsed in (
@@ -140,10 +140,10 @@ def test_details_survive_files_byte_for_byte_and_old_files_leave_them(scene: Bar
         parse_json(old_json.encode(), currency="EUR"),
     ):
         assert parsed.errors == ()
-        take_over(scene, parsed)
+        import_menu(scene, parsed)
         assert (to_csv(*contents(scene)), to_json(*contents(scene))) == (as_csv, as_json)
     other = BarScene()
-    take_over(other, parse_json(as_json.encode(), currency="EUR"))
+    import_menu(other, parse_json(as_json.encode(), currency="EUR"))
     assert to_json(*contents(other)) == as_json
 
 
@@ -152,7 +152,7 @@ def test_a_garnish_text_survives_export_and_import(scene: BarScene, garnish: str
     scene.upgrade()
     drink = scene.product(takes(scene.ingredient("Gin", "700"), "60"))
     change = DetailsChange(garnish=garnish)
-    scene.accepted(scene.say(UpdateProduct, product_id=drink, details=change))
+    scene.accepted(scene.command(UpdateProduct, product_id=drink, details=change))
     for parsed in (
         parse_csv(to_csv(*contents(scene)).encode(), currency="EUR"),
         parse_json(to_json(*contents(scene)).encode(), currency="EUR"),
@@ -206,7 +206,7 @@ def test_what_is_missing_what_would_do_and_what_it_costs(scene: BarScene) -> Non
     )  # fmt: skip
     martini, gimlet = scene.product(line), scene.product(line, takes(lime, "20"))
     ingredients = {row.id: row for row in contents(scene)[2]}
-    products: list[Product] = [scene.the_product(one) for one in (martini, gimlet)]
+    products: list[Product] = [scene.get_product(one) for one in (martini, gimlet)]
     missing = {product.id: servings_of(product, ingredients).missing_ids for product in products}
     assert missing == {martini: (gin,), gimlet: (gin, lime)}
     assert stand_ins(products[0], (gin,), ingredients) == {gin: vodka}

@@ -27,7 +27,7 @@ class Shelf:
     def strict(self, quantity: int) -> PlaceOrder:
         """An order of martinis that are made with gin or not at all."""
         line = OrderLineInput(self.martini, quantity, "", allows_substitutes=False)
-        order: PlaceOrder = self.scene.say(
+        order: PlaceOrder = self.scene.command(
             PlaceOrder, actor_id=self.scene.guest_id, bar_id=self.scene.bar_id, lines=(line,),
             idempotency_key="strict", request_hash="", business_day="2025-11-24",
         )  # fmt: skip
@@ -67,10 +67,10 @@ def test_who_wants_no_substitutes_gets_the_recipe_or_nothing() -> None:
 def test_who_avoids_allergens_gets_a_substitute_only_if_they_say_so() -> None:
     shelf = Shelf()
     scene = shelf.scene
-    scene.accepted(scene.say(UpdateProfile, actor_id=scene.guest_id, allergens=("milk",)))
-    unsaid = scene.refused(scene.placing((shelf.martini, 3)))
+    scene.accepted(scene.command(UpdateProfile, actor_id=scene.guest_id, allergens=("milk",)))
+    unsaid = scene.refused(scene.place_command((shelf.martini, 3)))
     assert [short.name for short in unsaid.shortages] == ["Gin"]
-    said = scene.accepted(scene.placing((shelf.martini, 3, "", True))).answer
+    said = scene.accepted(scene.place_command((shelf.martini, 3, "", True))).answer
     assert said is not None
     assert said.lines[0].substitutions == (Substitution(shelf.vodka, "Vodka", "Gin", 1),)
 
@@ -79,9 +79,9 @@ def test_a_refusal_names_the_first_choice_and_only_what_cannot_be_replaced() -> 
     shelf = Shelf()
     lime = shelf.scene.ingredient("Lime", "10")
     gimlet = shelf.scene.product(takes(shelf.gin, "60", or_else=(shelf.vodka,)), takes(lime, "20"))
-    refused = shelf.scene.refused(shelf.scene.placing((gimlet, 2)))
+    refused = shelf.scene.refused(shelf.scene.place_command((gimlet, 2)))
     assert [short.name for short in refused.shortages] == ["Lime"]
-    refused = shelf.scene.refused(shelf.scene.placing((shelf.martini, 6)))
+    refused = shelf.scene.refused(shelf.scene.place_command((shelf.martini, 6)))
     assert [short.name for short in refused.shortages] == ["Gin"]
 
 
@@ -100,12 +100,12 @@ def test_a_recipe_that_makes_it_hard_to_say_looks_at_each_bottle_once() -> None:
     scene = BarScene()
     bottles = [scene.ingredient(f"Bottle {n}", "100000") for n in range(SUBSTITUTES_MAX + 1)]
     line = takes(bottles[0], "1", or_else=tuple(bottles[1:]))
-    punch = scene.the_product(scene.product(*[line] * RECIPE_LINES_MAX))
+    punch = scene.get_product(scene.product(*[line] * RECIPE_LINES_MAX))
     asked = list[str]()
 
     def find(ingredient_id: str) -> Ingredient:
         asked.append(ingredient_id)
-        return scene.the_ingredient(ingredient_id)
+        return scene.get_ingredient(ingredient_id)
 
     left = servings_with_substitutes(punch, find)
     assert sorted(asked) == sorted(bottles)
@@ -146,13 +146,15 @@ def test_menu_quote_and_order_agree(
         for recipe in recipes
     ]
     left = orderable_servings(
-        scene.the_product(drinks[0]), {one: scene.the_ingredient(one) for one in ids}
+        scene.get_product(drinks[0]), {one: scene.get_ingredient(one) for one in ids}
     ).left
     assert left is not None
     fork = scene.state.fork()
     if left:
-        assert isinstance(fork.execute(scene.placing((drinks[0], min(left, 100)))).result, Accepted)
-    too_many = scene.state.fork().execute(scene.placing((drinks[0], left + 1)))
+        assert isinstance(
+            fork.execute(scene.place_command((drinks[0], min(left, 100)))).result, Accepted
+        )
+    too_many = scene.state.fork().execute(scene.place_command((drinks[0], left + 1)))
     assert not isinstance(too_many.result, Accepted)
 
     lines = list(zip(drinks, quantities, strict=True))
@@ -163,7 +165,7 @@ def test_menu_quote_and_order_agree(
         minute_of_week=0,
     )
     assert isinstance(quoted, Quote)
-    result = scene.do(scene.placing(*lines)).result
+    result = scene.do(scene.place_command(*lines)).result
     if isinstance(result, Accepted):
         assert result.answer is not None
         assert (quoted.shortages, quoted.lines) == ((), result.answer.lines)

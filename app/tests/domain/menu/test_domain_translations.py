@@ -28,7 +28,7 @@ def scene() -> BarScene:
 
 
 def translating(scene: BarScene, *items: TranslatedText, actor_id: str = "") -> TranslateMenu:
-    command: TranslateMenu = scene.say(
+    command: TranslateMenu = scene.command(
         TranslateMenu, bar_id=scene.bar_id, items=items, actor_id=actor_id
     )
     return command

@@ -30,8 +30,8 @@ from bitebyte.read_models.quotes import Quote, quote_order
 
 BAR = BarScene()
 GIN, EGG, RUM, MILK = IDS = [BAR.ingredient(name, "1") for name in ("Gin", "Egg", "Rum", "Milk")]
-SOUR = BAR.the_product(BAR.product(takes(GIN, "50"), takes(EGG, "50")))
-LENIENT = BAR.the_product(BAR.product(takes(GIN, "50", or_else=(RUM,)), takes(EGG, "50")))
+SOUR = BAR.get_product(BAR.product(takes(GIN, "50"), takes(EGG, "50")))
+LENIENT = BAR.get_product(BAR.product(takes(GIN, "50", or_else=(RUM,)), takes(EGG, "50")))
 
 
 def adds(ingredient_id: str) -> RecipeChange:
@@ -84,12 +84,12 @@ def test_offered_is_exactly_what_can_be_ordered_and_it_costs_what_was_quoted(
 ) -> None:
     drink = LENIENT if has_substitutes else SOUR
     stock = {
-        one: replace(BAR.the_ingredient(one), on_hand=ml * 1000)
+        one: replace(BAR.get_ingredient(one), on_hand=ml * 1000)
         for one, ml in zip(IDS, stock_ml, strict=True)
     }
     state = BAR.state.fork()
     state.store((*stock.values(), ProductChoices(drink.id, BAR.bar_id, offered)))
-    plain, taken = BAR.placing((drink.id, 1)), list[Selection]()
+    plain, taken = BAR.place_command((drink.id, 1)), list[Selection]()
     for selection in every_selection(offered):
         wanted = tuple(
             Choice(group.name, tuple(str(n) for _, n in chosen_in(selection, at)))

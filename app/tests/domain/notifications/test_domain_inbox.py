@@ -9,7 +9,7 @@ from bitebyte.domain.notifications.inbox import InboxMarks, ReadMark, ReadNotifi
 
 def read(scene: BarScene, *numbers: int) -> ReadNotifications:
     marks = tuple(ReadMark(numbered_id(n), n) for n in numbers)
-    command: ReadNotifications = scene.say(ReadNotifications, read=marks)
+    command: ReadNotifications = scene.command(ReadNotifications, read=marks)
     return command
 
 

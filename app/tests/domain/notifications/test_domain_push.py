@@ -37,7 +37,7 @@ def scene() -> BarScene:
     scene = BarScene()
     for account_id, name in ((scene.guest_id, "a"), (scene.other_guest_id, "b")):
         scene.accepted(
-            scene.say(
+            scene.command(
                 OpenSession, actor_id=account_id, token_hash=name * 64,
                 verified_password_hash=HASH, expires_at_ms=scene.at_ms + 3_600_000,
             )
@@ -54,7 +54,7 @@ def subscribing(scene: BarScene, endpoint: str = "1", **fields: Any) -> AddPushS
         "site_url": "https://owl.example",
         "token_hash": "a" * 64,
     }
-    command: AddPushSubscription = scene.say(AddPushSubscription, **given | fields)
+    command: AddPushSubscription = scene.command(AddPushSubscription, **given | fields)
     return command
 
 
@@ -82,7 +82,7 @@ def test_an_account_has_a_few_browsers_and_the_oldest_goes(scene: BarScene) -> N
     assert browsers(scene, scene.guest_id) == tuple(added[1:])
     removing = {"account_id": scene.guest_id, "subscription_ids": (added[1].id, added[2].id)}
     for _ in range(2):
-        scene.accepted(scene.say(RemovePushSubscriptions, **removing))
+        scene.accepted(scene.command(RemovePushSubscriptions, **removing))
     assert browsers(scene, scene.guest_id) == tuple(added[3:])
 
 
@@ -92,7 +92,7 @@ def test_what_members_may_have_deleted_by_now_makes_no_difference(scene: BarScen
     assert browsers(scene, scene.guest_id) == ()
     ends = scene.at_ms + 3_600_000
     signing_in = {"token_hash": "c" * 64, "verified_password_hash": HASH, "expires_at_ms": ends}
-    scene.accepted(scene.say(OpenSession, actor_id=scene.other_guest_id, **signing_in))
+    scene.accepted(scene.command(OpenSession, actor_id=scene.other_guest_id, **signing_in))
     other = {"actor_id": scene.other_guest_id, "token_hash": "c" * 64}
     applied = scene.do(subscribing(scene, **other))
     assert {row.key.parts[0] for row in applied.changes} == {
@@ -103,7 +103,7 @@ def test_what_members_may_have_deleted_by_now_makes_no_difference(scene: BarScen
 
 def test_nobody_subscribes_with_a_sign_in_that_is_over_or_somebody_elses(scene: BarScene) -> None:
     assert scene.refused(subscribing(scene, token_hash="b" * 64)).code == "not_authenticated"
-    scene.accepted(scene.say(EndSession, token_hash="a" * 64))
+    scene.accepted(scene.command(EndSession, token_hash="a" * 64))
     assert scene.refused(subscribing(scene)).code == "not_authenticated"
 
 
@@ -116,21 +116,23 @@ def test_what_is_kept_of_a_browser_is_bounded(scene: BarScene, field: str) -> No
 
 def test_a_deleted_account_has_no_browsers(scene: BarScene) -> None:
     scene.accepted(subscribing(scene))
-    scene.accepted(scene.say(DeleteAccount, actor_id=scene.guest_id, verified_password_hash=HASH))
+    scene.accepted(
+        scene.command(DeleteAccount, actor_id=scene.guest_id, verified_password_hash=HASH)
+    )
     assert browsers(scene, scene.guest_id) == ()
 
 
 def test_there_is_one_key_and_late_notes_of_a_former_leader_are_not_believed(
     scene: BarScene,
 ) -> None:
-    scene.accepted(scene.say(RecordPushes, sent_index=3, waiting=()))
+    scene.accepted(scene.command(RecordPushes, sent_index=3, waiting=()))
     assert find(scene.state, PushSender, PUSH_SENDER_ID) is None
     for name in ("first", "second"):
-        making = scene.say(MakePushSender, public_key=name, secret_key=name, after_index=5)
+        making = scene.command(MakePushSender, public_key=name, secret_key=name, after_index=5)
         assert scene.accepted(making).answer.public_key == "first"
     many = tuple(WaitingPush(n, numbered_id(n)) for n in range(PUSHES_RECORDED_MAX + 1))
-    scene.accepted(scene.say(RecordPushes, sent_index=9, waiting=many))
-    scene.accepted(scene.say(RecordPushes, sent_index=8, waiting=()))
+    scene.accepted(scene.command(RecordPushes, sent_index=9, waiting=many))
+    scene.accepted(scene.command(RecordPushes, sent_index=8, waiting=()))
     sender = find(scene.state, PushSender, PUSH_SENDER_ID)
     assert sender is not None
     assert (sender.sent_index, sender.waiting) == (9, many[1:])

@@ -29,7 +29,7 @@ def add(scene: BarScene, **fields: Any) -> AddWebhook:
         "secret": "whsec_private",
         "after_index": 5,
     }
-    command: AddWebhook = scene.say(AddWebhook, bar_id=scene.bar_id, **given | fields)
+    command: AddWebhook = scene.command(AddWebhook, bar_id=scene.bar_id, **given | fields)
     return command
 
 
@@ -41,7 +41,7 @@ def record(scene: BarScene, webhook_id: str, **fields: Any) -> RecordDeliveries:
         "deliveries": (),
     }
     progress = WebhookProgress(bar_id=scene.bar_id, webhook_id=webhook_id, **given | fields)
-    command: RecordDeliveries = scene.say(RecordDeliveries, progress=(progress,))
+    command: RecordDeliveries = scene.command(RecordDeliveries, progress=(progress,))
     return command
 
 
@@ -55,11 +55,11 @@ def test_only_owners_say_where_events_go(scene: BarScene) -> None:
     scene.accepted(command)
     for asked in (
         add(scene, actor_id=scene.guest_id),
-        scene.say(
+        scene.command(
             ChangeWebhook, bar_id=scene.bar_id, webhook_id=command.id, is_on=False,
             actor_id=scene.guest_id,
         ),
-        scene.say(
+        scene.command(
             RemoveWebhook, bar_id=scene.bar_id, webhook_id=command.id, actor_id=scene.guest_id
         ),
     ):  # fmt: skip
@@ -110,7 +110,7 @@ def test_two_webhooks_of_a_bar_come_on_with_one_command(scene: BarScene) -> None
         scene.accepted(command)
     progress = [record(scene, command.id, delivered_index=9 + n) for n, command in enumerate(added)]
     both = tuple(one for command in progress for one in command.progress)
-    scene.accepted(scene.say(RecordDeliveries, progress=both))
+    scene.accepted(scene.command(RecordDeliveries, progress=both))
     told = [
         webhook.delivered_index for webhook in find_or(scene.state, Webhooks(scene.bar_id)).webhooks
     ]
@@ -125,7 +125,9 @@ def test_one_that_is_given_up_stays_off_until_an_owner_switches_it_on(scene: Bar
     scene.accepted(record(scene, command.id, delivered_index=50))
     assert the_webhook(scene).is_given_up
     assert the_webhook(scene).delivered_index == 9
-    scene.accepted(scene.say(ChangeWebhook, bar_id=scene.bar_id, webhook_id=command.id, is_on=True))
+    scene.accepted(
+        scene.command(ChangeWebhook, bar_id=scene.bar_id, webhook_id=command.id, is_on=True)
+    )
     webhook = the_webhook(scene)
     assert (webhook.off_since_ms, webhook.is_given_up, webhook.failing_since_ms) == (0, False, 0)
     assert webhook.delivered_index == 9, "it goes on where it stopped"

@@ -28,15 +28,15 @@ class RuledBar(BarScene):
         self.owner_does(SetOrderingRules, **rules)
 
     def owner_does(self, kind: type, **fields: object) -> None:
-        self.accepted(self.say(kind, bar_id=self.bar_id, **fields))
+        self.accepted(self.command(kind, bar_id=self.bar_id, **fields))
 
     def refusal_of(self, quantity: int) -> str:
-        return self.refused(self.placing((self.neat, quantity))).code
+        return self.refused(self.place_command((self.neat, quantity))).code
 
 
 def test_an_order_of_5000_drinks_reserves_nothing_under_a_cap() -> None:
     bar = RuledBar(open_drinks_max=20)
-    refused = bar.refused(bar.placing(*[(bar.neat, 100)] * 50))
+    refused = bar.refused(bar.place_command(*[(bar.neat, 100)] * 50))
     assert refused.code == "open_drinks_limit_reached"
     assert bar.stock(bar.gin) == (10_000, 0)
 
@@ -53,7 +53,7 @@ def test_drinks_count_across_orders_until_they_are_made_or_called_off(
     bar.move(first.id, *path[:-1])
     assert bar.refusal_of(1) == "open_drinks_limit_reached"
     bar.move(first.id, path[-1])
-    assert "You can order 3 more" in bar.refused(bar.placing((bar.neat, 4))).detail
+    assert "You can order 3 more" in bar.refused(bar.place_command((bar.neat, 4))).detail
     third = bar.order((bar.neat, 3))
     listed = require(bar.state, CustomerOrders, bar.bar_id, bar.guest_id)
     assert listed.order_ids == (second.id, third.id)
@@ -71,12 +71,12 @@ def test_drinks_count_across_orders_until_they_are_made_or_called_off(
 )
 def test_the_count_follows_an_edit_by_the_staff(action: str, quantity: int, left: int) -> None:
     bar = TabScene()
-    bar.accepted(bar.say(SetOrderingRules, bar_id=bar.bar_id, open_drinks_max=5))
+    bar.accepted(bar.command(SetOrderingRules, bar_id=bar.bar_id, open_drinks_max=5))
     neat = bar.product(takes(bar.ingredient("Mezcal", "1000"), "1"))
     order = bar.move(bar.order((neat, 4)).id, "accepted", "preparing")
     changes = (LineEdit(0, action, quantity),)
-    bar.ask(EditOrder, order_id=order.id, expected_version=None, changes=changes, reason="Asked")
-    assert f"You can order {left} more" in bar.refused(bar.placing((neat, 5))).detail
+    bar.submit(EditOrder, order_id=order.id, expected_version=None, changes=changes, reason="Asked")
+    assert f"You can order {left} more" in bar.refused(bar.place_command((neat, 5))).detail
 
 
 def test_a_retry_at_the_cap_gets_its_order() -> None:
@@ -87,7 +87,7 @@ def test_a_retry_at_the_cap_gets_its_order() -> None:
 def test_staff_are_exempt_and_cannot_be_blocked() -> None:
     bar = RuledBar(open_drinks_max=1, guests_and_members_only=True)
     bar.order((bar.neat, 50), actor_id=bar.merchant_id)
-    blocking = bar.say(BlockCustomer, bar_id=bar.bar_id, account_id=bar.merchant_id)
+    blocking = bar.command(BlockCustomer, bar_id=bar.bar_id, account_id=bar.merchant_id)
     assert bar.refused(blocking).code == "customer_is_staff"
 
 
@@ -111,9 +111,9 @@ def test_a_block_stops_one_customer_until_it_is_lifted() -> None:
 def test_the_cap_and_the_block_list_are_bounded() -> None:
     bar = RuledBar()
     for cap in (-1, OPEN_DRINKS_MAX_MAX + 1):
-        capping = bar.say(SetOrderingRules, bar_id=bar.bar_id, open_drinks_max=cap)
+        capping = bar.command(SetOrderingRules, bar_id=bar.bar_id, open_drinks_max=cap)
         assert bar.refused(capping).errors[0].pointer == "/open_drinks_max"
     others = tuple(numbered_id(10_000 + n) for n in range(BLOCKED_CUSTOMERS_MAX))
     bar.state.store([OrderingRules(bar.bar_id, blocked_ids=others)])
-    blocking = bar.say(BlockCustomer, bar_id=bar.bar_id, account_id=bar.guest_id)
+    blocking = bar.command(BlockCustomer, bar_id=bar.bar_id, account_id=bar.guest_id)
     assert bar.refused(blocking).code == "block_limit_reached"

@@ -17,12 +17,14 @@ from bitebyte.domain.orders.transitions import ExpireUnclaimedOrder
 
 def expiring(scene: BarScene, order: Order) -> ExpireUnclaimedOrder:
     scene.at_ms += ORDER_ACCEPT_WITHIN_S * 1000
-    return scene.say(ExpireUnclaimedOrder, order_id=order.id)
+    return scene.command(ExpireUnclaimedOrder, order_id=order.id)
 
 
 def restoring(scene: BarScene, order: Order, actor_id: str = "") -> RestoreOrder:
-    version = scene.the_order(order.id).version
-    return scene.say(RestoreOrder, actor_id=actor_id, order_id=order.id, expected_version=version)
+    version = scene.get_order(order.id).version
+    return scene.command(
+        RestoreOrder, actor_id=actor_id, order_id=order.id, expected_version=version
+    )
 
 
 def tended_until(scene: BarScene) -> int:
@@ -37,7 +39,7 @@ def test_a_bar_is_tended_for_an_hour_after_a_step_that_leaves_orders_to_make() -
     assert tended_until(scene) == 0
     done = scene.move(first.id, "accepted", "preparing", "ready", "completed")
     assert tended_until(scene) == done.updated_at_ms + TENDED_MS
-    scene.accepted(scene.moving(second.id, "cancelled", actor_id=scene.guest_id))
+    scene.accepted(scene.transition_command(second.id, "cancelled", actor_id=scene.guest_id))
     assert tended_until(scene) == done.updated_at_ms + TENDED_MS, "a guest changes nothing of it"
 
 
@@ -53,7 +55,7 @@ def test_staff_who_cleared_the_queue_may_have_left() -> None:
 def test_an_order_at_a_home_bar_waits_all_evening() -> None:
     scene = BarScene()
     scene.upgrade()
-    scene.accepted(scene.say(EditBar, bar_id=scene.bar_id, kind="home"))
+    scene.accepted(scene.command(EditBar, bar_id=scene.bar_id, kind="home"))
     order = scene.order((scene.product(), 1))
     assert scene.refused(expiring(scene, order)).code == "invalid_transition"
     scene.at_ms += HOME_ORDER_WAIT_S * 1000
@@ -110,7 +112,7 @@ def test_a_restore_is_refused_if_others_got_the_stock() -> None:
     scene.order((neat, 1))
     refused = scene.refused(restoring(scene, order))
     assert (refused.code, refused.detail) == ("insufficient_stock", "Not enough in stock: Gin.")
-    assert (scene.the_order(order.id).status, scene.stock(gin)) == ("expired", (60, 50))
+    assert (scene.get_order(order.id).status, scene.stock(gin)) == ("expired", (60, 50))
 
 
 def test_only_staff_restore_and_only_for_an_hour() -> None:
@@ -134,7 +136,7 @@ def test_tabs_get_back_what_expiry_took_with_discount_and_split_each_time() -> N
         assert scene.balances == [0, 0, 0]
         scene.accepted(restoring(scene, order))
         assert scene.balances == [300, 300, 300]
-        version = scene.the_order(order.id).version
-        scene.accepted(scene.say(RecallOrder, order_id=order.id, expected_version=version))
+        version = scene.get_order(order.id).version
+        scene.accepted(scene.command(RecallOrder, order_id=order.id, expected_version=version))
     assert [scene.pay(number).total_minor for number in (1, 2, 3)] == [300, 300, 300]
     assert scene.shift.unpaid_minor == 0

@@ -9,8 +9,8 @@ from bitebyte.domain.orders.order_stock import first_poured_at_ms
 
 
 def marking(scene: BarScene, order: Order) -> MarkOrderMade:
-    version = scene.the_order(order.id).version
-    return scene.say(MarkOrderMade, order_id=order.id, expected_version=version)
+    version = scene.get_order(order.id).version
+    return scene.command(MarkOrderMade, order_id=order.id, expected_version=version)
 
 
 @pytest.mark.parametrize(
@@ -36,7 +36,7 @@ def test_made_drinks_leave_the_stock_once_even_if_it_was_counted_since(
     applied = scene.do(marking(scene, order))
     assert (scene.stock(gin), scene.stock(syrup)) == ((left[0], 0), (left[1], 0))
     assert [one for one in kinds(applied) if one.startswith("order.")] == ["order.completed"]
-    assert first_poured_at_ms(scene.the_order(order.id)) == order.placed_at_ms
+    assert first_poured_at_ms(scene.get_order(order.id)) == order.placed_at_ms
 
 
 def test_an_order_cannot_be_made_twice() -> None:

@@ -34,12 +34,12 @@ class Cherries(TabScene):
         return self.move(self.order((self.manhattan, quantity)).id, *STARTED, *path).id
 
     def edit(self, order_id: str, *changes: LineEdit) -> None:
-        edited = self.ask(EditOrder, order_id=order_id, expected_version=None, changes=changes)
+        edited = self.submit(EditOrder, order_id=order_id, expected_version=None, changes=changes)
         assert not isinstance(edited, str), edited
 
     def recall(self, order_id: str) -> None:
-        version = self.the_order(order_id).version
-        self.accepted(self.say(RecallOrder, order_id=order_id, expected_version=version))
+        version = self.get_order(order_id).version
+        self.accepted(self.command(RecallOrder, order_id=order_id, expected_version=version))
 
     def books(self) -> tuple[int, int, int]:
         """The cherries on hand, consumed and wasted."""
@@ -56,12 +56,12 @@ def test_a_made_drink_uses_its_garnish_and_a_recall_returns_it(rye: str) -> None
     bar = Cherries(rye=rye)
     order_id = bar.started(9)
     assert bar.stock(bar.cherry) == (10, 0)
-    bar.accepted(bar.say(UpdateProduct, product_id=bar.manhattan, recipe=(bar.whiskey,)))
+    bar.accepted(bar.command(UpdateProduct, product_id=bar.manhattan, recipe=(bar.whiskey,)))
     bar.move(order_id, "ready")
     assert bar.books() == (1, 9, 0)
-    assert bar.the_alert(bar.cherry) is not None
+    assert bar.get_alert(bar.cherry) is not None
     bar.recall(order_id)
-    assert (bar.stock(bar.cherry), bar.the_alert(bar.cherry)) == ((10, 0), None)
+    assert (bar.stock(bar.cherry), bar.get_alert(bar.cherry)) == ((10, 0), None)
 
 
 def test_only_unreserved_stock_is_taken_and_only_that_comes_back() -> None:
@@ -87,7 +87,7 @@ def test_a_garnish_that_was_counted_since_does_not_come_back() -> None:
 
 def test_an_untracked_garnish_moves_no_stock() -> None:
     bar = Cherries()
-    bar.accepted(bar.say(UpdateIngredient, ingredient_id=bar.cherry, tracking="ample"))
+    bar.accepted(bar.command(UpdateIngredient, ingredient_id=bar.cherry, tracking="ample"))
     bar.started(2, "ready")
     assert bar.books() == (10, 0, 0)
 
@@ -134,7 +134,7 @@ def test_cancelling_wastes_the_garnish_of_poured_drinks(served: int, disposition
     order_id = bar.started(4)
     if served:
         bar.edit(order_id, LineEdit(0, "serve", served))
-    bar.accepted(bar.moving(order_id, "cancelled", disposition=(disposition,)))
+    bar.accepted(bar.transition_command(order_id, "cancelled", disposition=(disposition,)))
     assert bar.books()[1:] == (served, 4 - served if disposition == "waste" else 0)
 
 
@@ -161,9 +161,9 @@ def test_undoing_a_sale_returns_what_it_took(
     is_served: bool, undo: dict[str, Any], books: tuple[int, int, int]
 ) -> None:
     bar = Cherries(2)
-    sale = bar.ask(RingUp, lines=(OrderLineInput(bar.manhattan, 3),), is_served=is_served)
+    sale = bar.submit(RingUp, lines=(OrderLineInput(bar.manhattan, 3),), is_served=is_served)
     assert bar.books() == ((0, 2, 0) if is_served else (2, 0, 0))
-    bar.ask(UndoSale, order_id=sale.id, reason="Mistake", **undo)
+    bar.submit(UndoSale, order_id=sale.id, reason="Mistake", **undo)
     assert bar.books() == books
 
 

@@ -37,13 +37,13 @@ class Round(TabScene):
 
     def edit(self, order: Order, *changes: LineEdit, **more: Any) -> Any:
         fields: dict[str, Any] = {"expected_version": None} | more
-        return self.ask(EditOrder, order_id=order.id, changes=changes, **fields)
+        return self.submit(EditOrder, order_id=order.id, changes=changes, **fields)
 
     def void_on_tab(self, number: int, *lines: int) -> Any:
         return self.on(number, CorrectTab, kind="void", reason="Mistake", lines=lines)
 
     def quantities(self, order: Order) -> list[int]:
-        return [line.quantity for line in self.the_order(order.id).lines]
+        return [line.quantity for line in self.get_order(order.id).lines]
 
     def moved_ml(self, kind: str) -> int:
         rows = (row for row in self.state.rows.values() if isinstance(row, StockMovement))
@@ -54,7 +54,7 @@ class Round(TabScene):
 def test_voiding_two_of_four_unmade_drinks_uses_half_the_stock(how: str) -> None:
     bar = Round()
     if how == "without tabs":
-        bar.ask(SetTabTerms, terms=Terms())
+        bar.submit(SetTabTerms, terms=Terms())
     order = bar.four_gins()
     if how == "on the tab":
         assert bar.void_on_tab(1, 1, 5).balance_minor == 2200
@@ -73,14 +73,14 @@ def test_a_tab_void_leaves_a_made_order_and_a_released_log_alone(
     bar = Round(level=level)
     order = bar.four_gins(*path)
     bar.void_on_tab(1, 1)
-    assert (bar.the_order(order.id), bar.balances) == (order, [3400])
+    assert (bar.get_order(order.id), bar.balances) == (order, [3400])
 
 
 def test_voiding_a_whole_tab_cancels_its_unmade_orders() -> None:
     bar = Round()
     orders = [bar.four_gins(*MADE[:steps]) for steps in range(4)]
     assert bar.void_on_tab(1).status == "settled"
-    assert [bar.the_order(one.id).status for one in orders] == [*["cancelled"] * 3, "ready"]
+    assert [bar.get_order(one.id).status for one in orders] == [*["cancelled"] * 3, "ready"]
     assert bar.stock(bar.gin) == (800, 0)
 
 
@@ -159,8 +159,8 @@ def test_served_drinks_are_consumed_once_and_the_last_completes_the_order() -> N
     order = bar.edit(bar.four_gins(), LineEdit(0, "serve", 1))
     assert (order.status, order.served, bar.stock(bar.gin)) == ("preparing", (1,), (950, 150))
     ready = bar.move(order.id, "ready")
-    bar.accepted(bar.say(RecallOrder, order_id=order.id, expected_version=ready.version))
-    bar.refused(bar.say(RecallOrder, order_id=order.id, expected_version=ready.version + 1))
+    bar.accepted(bar.command(RecallOrder, order_id=order.id, expected_version=ready.version))
+    bar.refused(bar.command(RecallOrder, order_id=order.id, expected_version=ready.version + 1))
     assert bar.stock(bar.gin) == (950, 150)
     assert bar.edit(order, LineEdit(0, "serve")).status == "completed"
     assert (bar.stock(bar.gin), bar.balances) == ((800, 0), [4400])
@@ -179,7 +179,7 @@ def test_calling_off_a_partly_served_order_keeps_what_was_served(
 ) -> None:
     bar = Round()
     order = bar.move(bar.edit(bar.four_gins(), LineEdit(0, "serve", 1)).id, *path)
-    ended = bar.accepted(bar.moving(order.id, to, disposition=disposition)).answer
+    ended = bar.accepted(bar.transition_command(order.id, to, disposition=disposition)).answer
     assert (ended.status, bar.quantities(order), bar.balances) == ("completed", [1], [1100])
     assert (bar.moved_ml("consume"), bar.moved_ml("waste")) == (50, wasted_ml)
 
@@ -219,7 +219,7 @@ def test_a_card_payment_refunded_in_cash_leaves_the_drawer_in_coins() -> None:
     bar.four_gins(*MADE)
     paid = bar.pay(method="card")
     bar.refund(paid.id, amount_minor=101)
-    cash = bar.ask(
+    cash = bar.submit(
         RefundPayment, in_cash=True, receipt_id=paid.id, reason="Sorry", amount_minor=1002
     )
     assert (cash.method, cash.total_minor, bar.shift.expected_minor) == ("cash", -1000, -1000)
@@ -245,9 +245,9 @@ def _do_anything(bar: Round, order: Order, random: Random) -> None:
             to = pick(
                 [next_normal_status(order.status) or "ready"] * 4 + ["cancelled", "abandoned"]
             )
-            bar.do(bar.moving(order.id, to, disposition=("waste",)))
+            bar.do(bar.transition_command(order.id, to, disposition=("waste",)))
         case 4:
-            bar.do(bar.say(RecallOrder, order_id=order.id, expected_version=order.version))
+            bar.do(bar.command(RecallOrder, order_id=order.id, expected_version=order.version))
         case _:
             action = pick(list(EditAction)).value
             drink = pick([bar.rum_shot, bar.gin_shot, bar.coffee, bar.water])
@@ -262,8 +262,8 @@ def test_after_any_edits_guests_are_charged_for_what_the_orders_say(seed: int) -
     ids = [bar.four_gins().id, bar.order((bar.rum_shot, 2), (bar.gin_shot, 3), (bar.water, 1)).id]
     ids.append(bar.order((bar.water, 2)).id)
     for _ in range(30):
-        _do_anything(bar, bar.the_order(random.choice(ids)), random)
-        for order in map(bar.the_order, ids):
+        _do_anything(bar, bar.get_order(random.choice(ids)), random)
+        for order in map(bar.get_order, ids):
             charged = sum(
                 amount.total_minor
                 for tab in bar.tabs

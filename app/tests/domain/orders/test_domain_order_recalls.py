@@ -34,10 +34,10 @@ class Slip:
 
     @property
     def order(self) -> Order:
-        return self.scene.the_order(self.order_id)
+        return self.scene.get_order(self.order_id)
 
     def recalling(self, **fields: object) -> RecallOrder:
-        return self.scene.say(
+        return self.scene.command(
             RecallOrder,
             **{"order_id": self.order_id, "expected_version": self.order.version} | fields,
         )
@@ -76,20 +76,22 @@ def test_an_order_that_expired_or_was_only_placed_cannot_go_back() -> None:
     slip = Slip()
     assert slip.scene.refused(slip.recalling()).code == "invalid_transition"
     slip.scene.at_ms += 3_600_000
-    slip.scene.accepted(slip.scene.say(ExpireOrder, order_id=slip.order_id))
+    slip.scene.accepted(slip.scene.command(ExpireOrder, order_id=slip.order_id))
     assert slip.scene.refused(slip.recalling()).code == "invalid_transition"
 
 
 def test_drinks_that_are_not_ready_after_all_are_on_the_shelf_and_reserved_again() -> None:
     slip = Slip("accepted", "preparing", "ready")
-    alert = slip.scene.the_alert(slip.gin)
+    alert = slip.scene.get_alert(slip.gin)
     assert slip.scene.stock(slip.gin) == (40, 0)
     slip.recall()
     assert slip.scene.stock(slip.gin) == (100, 60)
     assert slip.order.reservation_state == "active"
     # Nobody else can have what it holds, and it is as low as before.
-    assert slip.scene.refused(slip.scene.placing((slip.drink, 1))).code == "insufficient_stock"
-    assert slip.scene.the_alert(slip.gin) == alert is not None
+    assert (
+        slip.scene.refused(slip.scene.place_command((slip.drink, 1))).code == "insufficient_stock"
+    )
+    assert slip.scene.get_alert(slip.gin) == alert is not None
     slip.scene.move(slip.order_id, "ready")
     assert slip.scene.stock(slip.gin) == (40, 0)
     ledger = [row for row in slip.scene.state.rows.values() if isinstance(row, StockMovement)]
@@ -100,7 +102,9 @@ def test_drinks_that_are_not_ready_after_all_are_on_the_shelf_and_reserved_again
 def test_what_is_made_again_can_be_thrown_away() -> None:
     slip = Slip("accepted", "preparing", "ready")
     slip.recall()
-    slip.scene.accepted(slip.scene.moving(slip.order_id, "cancelled", disposition=("waste",)))
+    slip.scene.accepted(
+        slip.scene.transition_command(slip.order_id, "cancelled", disposition=("waste",))
+    )
     assert slip.scene.stock(slip.gin) == (40, 0)
 
 
@@ -155,10 +159,10 @@ def test_an_order_that_is_not_accepted_after_all_waits_as_long_as_a_new_one() ->
     slip.scene.move(slip.order_id, "accepted")
     slip.scene.at_ms += 9 * 60_000
     slip.recall()
-    expiring = slip.scene.say(ExpireOrder, order_id=slip.order_id)
+    expiring = slip.scene.command(ExpireOrder, order_id=slip.order_id)
     assert slip.scene.refused(expiring).code == "invalid_transition"
     slip.scene.at_ms += 10 * 60_000
-    slip.scene.accepted(slip.scene.say(ExpireOrder, order_id=slip.order_id))
+    slip.scene.accepted(slip.scene.command(ExpireOrder, order_id=slip.order_id))
 
 
 def test_the_history_of_an_order_is_bounded() -> None:

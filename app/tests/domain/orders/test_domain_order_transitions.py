@@ -41,7 +41,7 @@ class Round:
 
     @property
     def order(self) -> Order:
-        return self.scene.the_order(self.order_id)
+        return self.scene.get_order(self.order_id)
 
     def stock(self) -> tuple[tuple[int, int], tuple[int, int]]:
         return self.scene.stock(self.gin), self.scene.stock(self.campari)
@@ -68,7 +68,7 @@ def test_the_staff_may_take_the_steps_of_the_table_and_no_other(source: str, tar
     scene = round_.scene
     scene.move(round_.order_id, *PATHS[source])
     before = round_.order
-    command = scene.moving(round_.order_id, target, disposition=("release",))
+    command = scene.transition_command(round_.order_id, target, disposition=("release",))
     if (source, target) in TABLE:
         moved = scene.accepted(command).answer
         assert moved is not None
@@ -87,7 +87,7 @@ def test_a_customer_may_cancel_until_the_drinks_are_being_made(source: str) -> N
     round_ = Round()
     scene = round_.scene
     scene.move(round_.order_id, *PATHS[source])
-    command = scene.moving(round_.order_id, "cancelled", actor_id=scene.guest_id)
+    command = scene.transition_command(round_.order_id, "cancelled", actor_id=scene.guest_id)
     if source in {"placed", "accepted"}:
         applied = scene.do(command)
         assert round_.order.status == "cancelled"
@@ -100,16 +100,16 @@ def test_a_customer_may_cancel_until_the_drinks_are_being_made(source: str) -> N
 @pytest.mark.parametrize("target", sorted({status.value for status in OrderStatus} - {"cancelled"}))
 def test_a_customer_may_do_nothing_else(round_: Round, target: str) -> None:
     scene = round_.scene
-    command = scene.moving(round_.order_id, target, actor_id=scene.guest_id)
+    command = scene.transition_command(round_.order_id, target, actor_id=scene.guest_id)
     assert scene.refused(command).code == "forbidden"
 
 
 def test_to_a_stranger_the_order_does_not_exist(round_: Round) -> None:
     scene = round_.scene
     for actor_id in (scene.other_guest_id, scene.register("m@example.org", role="merchant")):
-        command = scene.moving(round_.order_id, "cancelled", actor_id=actor_id)
+        command = scene.transition_command(round_.order_id, "cancelled", actor_id=actor_id)
         assert scene.refused(command).code == "order_not_found"
-    unknown = scene.moving(round_.order_id, "cancelled", version=1)
+    unknown = scene.transition_command(round_.order_id, "cancelled", version=1)
     unknown = TransitionOrder(
         id=unknown.id, at_ms=unknown.at_ms, actor_id=scene.merchant_id,
         order_id=scene.new_id(), to="accepted", expected_version=1,
@@ -120,7 +120,7 @@ def test_to_a_stranger_the_order_does_not_exist(round_: Round) -> None:
 def test_a_stale_writer_is_told_the_version_that_is(round_: Round) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted")
-    refused = scene.refused(scene.moving(round_.order_id, "rejected", version=1))
+    refused = scene.refused(scene.transition_command(round_.order_id, "rejected", version=1))
     assert (refused.code, refused.current_version) == ("stale_version", 2)
 
 
@@ -150,7 +150,7 @@ def test_after_ready_the_stock_no_longer_moves(round_: Round, end: str) -> None:
 
 def test_a_rejected_order_gives_everything_back(round_: Round) -> None:
     scene = round_.scene
-    scene.accepted(scene.moving(round_.order_id, "rejected", reason="closing"))
+    scene.accepted(scene.transition_command(round_.order_id, "rejected", reason="closing"))
     assert round_.stock() == ((700, 0), (700, 0))
     assert round_.order.reservation_state == "released"
     assert round_.order.history[-1].reason == "closing"
@@ -164,7 +164,7 @@ def test_cancelling_drinks_that_are_being_made_must_say_what_becomes_of_them(
 ) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted", "preparing")
-    command = scene.moving(round_.order_id, "cancelled", disposition=disposition)
+    command = scene.transition_command(round_.order_id, "cancelled", disposition=disposition)
     assert scene.refused(command).code == "disposition_required"
     assert round_.order.status == "preparing"
 
@@ -172,7 +172,7 @@ def test_cancelling_drinks_that_are_being_made_must_say_what_becomes_of_them(
 def test_wasting_all_takes_everything_out_of_the_bar(round_: Round) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted", "preparing")
-    scene.accepted(scene.moving(round_.order_id, "cancelled", disposition=("waste",)))
+    scene.accepted(scene.transition_command(round_.order_id, "cancelled", disposition=("waste",)))
     assert round_.stock() == ((580, 0), (640, 0))
     assert round_.order.reservation_state == "wasted"
     assert round_.movements(MovementKind.WASTE) == {round_.gin: -120, round_.campari: -60}
@@ -181,7 +181,9 @@ def test_wasting_all_takes_everything_out_of_the_bar(round_: Round) -> None:
 def test_each_line_may_be_wasted_or_released_on_its_own(round_: Round) -> None:
     scene = round_.scene
     scene.move(round_.order_id, "accepted", "preparing")
-    scene.accepted(scene.moving(round_.order_id, "cancelled", disposition=("release", "waste")))
+    scene.accepted(
+        scene.transition_command(round_.order_id, "cancelled", disposition=("release", "waste"))
+    )
     assert round_.stock() == ((640, 0), (700, 0))
     assert round_.order.reservation_state == "wasted"
     assert round_.movements(MovementKind.WASTE) == {round_.gin: -60}
@@ -190,7 +192,7 @@ def test_each_line_may_be_wasted_or_released_on_its_own(round_: Round) -> None:
 def test_the_customer_follows_every_step(round_: Round) -> None:
     scene = round_.scene
     for to in ("accepted", "preparing", "ready", "completed"):
-        applied = scene.do(scene.moving(round_.order_id, to))
+        applied = scene.do(scene.transition_command(round_.order_id, to))
         event = applied.events[0]
         assert (event.kind, event.account_id, event.is_public) == (
             f"order.{to}",
@@ -205,14 +207,14 @@ def test_giving_back_what_was_reserved_ends_the_alert(round_: Round) -> None:
     scene = round_.scene
     rum = scene.ingredient("Rum", "100", threshold="50")
     order = scene.order((scene.product(takes(rum, "60")), 1))
-    assert scene.the_alert(rum) is not None
-    applied = scene.do(scene.moving(order.id, "rejected"))
-    assert scene.the_alert(rum) is None
+    assert scene.get_alert(rum) is not None
+    applied = scene.do(scene.transition_command(order.id, "rejected"))
+    assert scene.get_alert(rum) is None
     assert "stock.recovered" in kinds(applied)
 
 
 def test_what_is_consumed_after_its_tracking_changed_still_balances(round_: Round) -> None:
     scene = round_.scene
-    scene.accepted(scene.say(UpdateIngredient, ingredient_id=round_.gin, tracking="ample"))
+    scene.accepted(scene.command(UpdateIngredient, ingredient_id=round_.gin, tracking="ample"))
     scene.move(round_.order_id, "accepted", "preparing", "ready")
     assert scene.stock(round_.gin) == (580, 0)

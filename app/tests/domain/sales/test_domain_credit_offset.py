@@ -24,7 +24,7 @@ class PaidBeer(TabScene):
 
     def swap(self) -> Any:
         swap = LineEdit(0, "swap", replacement=OrderLineInput(self.shake, 1))
-        return self.ask(EditOrder, order_id=self.beer.id, expected_version=None, changes=(swap,))
+        return self.submit(EditOrder, order_id=self.beer.id, expected_version=None, changes=(swap,))
 
     def books(self) -> tuple[str, int, dict[str, int]]:
         """The tab's status, the till's tax, and net sales by product."""

@@ -29,10 +29,10 @@ def test_sales_add_up_beside_the_orders_of_a_guest(is_served: bool) -> None:
     bar.drink(500)
     sale = {"lines": lines, "is_served": is_served}
     for _ in range(2):
-        bar.ask(RingUp, key="once", tender=Tender("cash", 1800), **sale)
+        bar.submit(RingUp, key="once", tender=Tender("cash", 1800), **sale)
         bar.on(1, RingUp, **sale)
-    bar.ask(RingUp, display_name="Red hat", **sale)
-    assert bar.ask(RingUp, **sale) == "insufficient_stock"
+    bar.submit(RingUp, display_name="Red hat", **sale)
+    assert bar.submit(RingUp, **sale) == "insufficient_stock"
     assert (bar.balances, bar.shift.expected_minor) == ([4100, 0, 1800], 1800)
 
 
@@ -45,24 +45,26 @@ class Counter(TabScene):
         self.shot = OrderLineInput(self.product(takes(self.gin, "50")), 2)
         self.bartender_id = self.register("bartender@example.org")
         code = {"bar_id": self.bar_id, "code_hash": "c" * 64}
-        self.accepted(self.say(InviteStaff, role="bartender", expires_at_ms=2 * self.at_ms, **code))
-        self.accepted(self.say(JoinStaff, actor_id=self.bartender_id, **code))
+        self.accepted(
+            self.command(InviteStaff, role="bartender", expires_at_ms=2 * self.at_ms, **code)
+        )
+        self.accepted(self.command(JoinStaff, actor_id=self.bartender_id, **code))
 
     def sell(self, **more: Any) -> Order:
         sale: dict[str, Any] = {"lines": (self.shot,), "tender": Tender("cash", 1800, 100)} | more
-        return self.ask(RingUp, key=self.new_id(), actor_id=self.bartender_id, **sale)
+        return self.submit(RingUp, key=self.new_id(), actor_id=self.bartender_id, **sale)
 
     def edit(self, order: Order, edit: LineEdit, actor_id: str = "") -> Any:
         fields = {"order_id": order.id, "expected_version": None, "changes": (edit,)}
-        return self.ask(EditOrder, actor_id=actor_id, **fields)
+        return self.submit(EditOrder, actor_id=actor_id, **fields)
 
     def recall(self, order: Order, steps: int) -> None:
         for _ in range(steps):
-            seen = {"order_id": order.id, "expected_version": self.the_order(order.id).version}
-            self.accepted(self.say(RecallOrder, actor_id=self.bartender_id, **seen))
+            seen = {"order_id": order.id, "expected_version": self.get_order(order.id).version}
+            self.accepted(self.command(RecallOrder, actor_id=self.bartender_id, **seen))
 
     def undo(self, order: Order, **more: Any) -> Any:
-        return self.ask(UndoSale, key="undo", order_id=order.id, reason="Mistake", **more)
+        return self.submit(UndoSale, key="undo", order_id=order.id, reason="Mistake", **more)
 
     def ledger(self) -> dict[str, int]:
         sums = dict[str, int]()
@@ -77,15 +79,17 @@ class Counter(TabScene):
             new = OrderLineInput(self.shot.product_id, 1) if way == "swap" else None
             self.edit(order, LineEdit(0, way, 1, replacement=new), actor_id)
         elif way == "stocktake":
-            begun = self.accepted(self.say(StartStocktake, bar_id=self.bar_id)).answer
+            begun = self.accepted(self.command(StartStocktake, bar_id=self.bar_id)).answer
             none = StockCount(ingredient_id=self.gin, quantity_base=0, amount="0", unit="ml")
             count = {"counts": (none,), "rejected_order_ids": (order.id,)}
-            self.do(self.say(CountStock, actor_id=actor_id, stocktake_id=begun.id, **count))
+            self.do(self.command(CountStock, actor_id=actor_id, stocktake_id=begun.id, **count))
         else:
             if way == "the rest":
                 self.edit(order, LineEdit(0, "serve", 1))
             to = "rejected" if way == "rejected" else "cancelled"
-            self.do(self.moving(order.id, to, actor_id=actor_id, disposition=("release",)))
+            self.do(
+                self.transition_command(order.id, to, actor_id=actor_id, disposition=("release",))
+            )
 
 
 @pytest.mark.parametrize(
@@ -115,7 +119,7 @@ def test_a_made_and_paid_order_that_was_recalled_neither_expires_nor_is_its_gues
     bar.pay()
     bar.recall(order, 3)
     assert (
-        bar.refused(bar.moving(order.id, "cancelled", actor_id=bar.guest_id)).code
+        bar.refused(bar.transition_command(order.id, "cancelled", actor_id=bar.guest_id)).code
         == "owner_required"
     )
     bar.at_ms += 3_600_000
@@ -163,9 +167,9 @@ def test_undoing_a_sale_puts_nothing_back_into_an_empty_bottle(is_served: bool) 
     bar.accepted(bar.movement(bar.gin, "count", "0", marks_empty=True))
     assert bar.undo(order).status == "cancelled"
     assert (bar.stock(bar.gin), bar.sell()) == ((0, 0), "insufficient_stock")
-    begun = bar.accepted(bar.say(StartStocktake, bar_id=bar.bar_id)).answer
+    begun = bar.accepted(bar.command(StartStocktake, bar_id=bar.bar_id)).answer
     found = StockCount(ingredient_id=bar.gin, quantity_base=700_000, amount="700", unit="ml")
-    bar.accepted(bar.say(CountStock, stocktake_id=begun.id, counts=(found,)))
+    bar.accepted(bar.command(CountStock, stocktake_id=begun.id, counts=(found,)))
     assert bar.stock(bar.gin) == (700, 0)
 
 
@@ -174,7 +178,9 @@ def test_undoing_an_old_sale_returns_stock_to_the_ingredient_that_a_merge_kept()
     bar.upgrade()
     before, order, kept = bar.stock(bar.gin), bar.sell(is_served=True), bar.ingredient("Dry gin")
     drinks = tuple(row.id for row in bar.state.rows.values() if isinstance(row, Product))
-    bar.accepted(bar.say(MergeIngredient, ingredient_id=bar.gin, into_id=kept, product_ids=drinks))
+    bar.accepted(
+        bar.command(MergeIngredient, ingredient_id=bar.gin, into_id=kept, product_ids=drinks)
+    )
     bar.undo(order)
     assert (bar.stock(kept), bar.stock(bar.gin)) == (before, (0, 0))
 
