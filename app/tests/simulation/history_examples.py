@@ -17,8 +17,8 @@ WHAT = re.compile(r"(?P<kind>\w+) ?(?P<input>[\w ,]*?)(?P<answer> ?(?:=> ?.*|!|x
 
 
 def drawn(model: str, picture: str) -> list[Operation]:
-    """The operations of a picture: `kind input`, then ` => output`, ` !` refused, ` x` dropped.
-    Inputs and outputs are integers or, with commas, lists of them."""
+    """Parses a timeline into operations. Each is `kind input`, followed by ` => output`, ` !` if
+    refused or ` x` if dropped. Values are integers or comma-separated lists of them."""
     operations: list[Operation] = []
     for line in picture.splitlines():
         if not line.strip():

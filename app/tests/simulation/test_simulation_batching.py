@@ -1,4 +1,4 @@
-"""Leaders that let commands gather, and orders that are proposed in groups, under all faults."""
+"""Simulates high load, with batched commands and orders, under all kinds of fault."""
 
 import pytest
 from msgspec.structs import replace
@@ -12,7 +12,7 @@ from bitebyte_simulation.run import run_plan
 pytestmark = pytest.mark.part("components", order=2)
 
 
-def test_a_rush_breaks_no_invariant_and_stops_no_progress(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_batching_under_high_load_violates_no_invariant(monkeypatch: pytest.MonkeyPatch) -> None:
     held, sizes, holds_back, propose_orders = [], [], Batcher.holds_back, Node.propose_orders
 
     def noting_held(gathering: Batcher) -> bool:

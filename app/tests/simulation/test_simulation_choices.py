@@ -1,4 +1,4 @@
-"""Doubles in a happy hour, while members die."""
+"""Simulates orders of doubles during a happy hour while members crash."""
 
 import pytest
 
@@ -16,7 +16,9 @@ def test_doubles_are_neither_lost_nor_oversold() -> None:
     assert [run_plan(plan).violation for plan in PLANS] == [None] * len(PLANS)
 
 
-def test_a_double_that_reserves_a_single_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_simulator_detects_a_double_that_reserves_stock_for_a_single(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(line_pricing, "_sale", line_pricing._sale.__wrapped__)
     monkeypatch.setattr(line_pricing, "recipe_with", lambda recipe, _: recipe)
     assert any(run_plan(plan).violation for plan in PLANS)

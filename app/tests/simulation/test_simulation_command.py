@@ -1,4 +1,4 @@
-"""`python -m bitebyte_simulation`: what it prints, how it ends, and what it leaves."""
+"""Tests the output, exit codes and files of `python -m bitebyte_simulation`."""
 
 import subprocess
 import sys
@@ -16,12 +16,12 @@ from bitebyte_simulation.trace import decode_transitions
 pytestmark = pytest.mark.part("components", order=2)
 
 
-def test_seeds_without_findings_end_well(capsys: pytest.CaptureFixture[str]) -> None:
+def test_search_without_violations_exits_with_0(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["--seeds", "2", "--first", "5"]) == 0
     assert capsys.readouterr().out.splitlines()[-1].startswith("2 seeds, ")
 
 
-def test_the_program_shares_seeds_between_processes() -> None:
+def test_search_runs_seeds_in_several_processes() -> None:
     command = [sys.executable, "-m", "bitebyte_simulation", "--seeds", "2", "--jobs", "2"]
     done = subprocess.run(command, check=True, capture_output=True, text=True, timeout=DEADLINE_S)
     assert done.stdout.splitlines()[-1].startswith("2 seeds, ")
@@ -37,7 +37,7 @@ def test_one_seed_prints_the_same_trace_each_time(capsys: pytest.CaptureFixture[
     assert "seed 3 (safety)" in traces[0].splitlines()[-1]
 
 
-def test_a_failing_seed_says_how_to_replay_it_and_leaves_a_smaller_scenario(
+def test_failing_seed_prints_a_replay_command_and_writes_a_shrunk_scenario(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
     monkeypatch.setattr(ordering, "apply_once", lambda view, command, run, _: run(view, command))
@@ -48,7 +48,7 @@ def test_a_failing_seed_says_how_to_replay_it_and_leaves_a_smaller_scenario(
     assert "BROKEN at step " in out
     assert "python -m bitebyte_simulation --seed " in out
     plan = read_scenario(scenario_file.read_text())
-    assert len(plan.operations) < 30  # of 60
+    assert len(plan.operations) < 30  # the original plan has 60
     violation = run_plan(plan).violation
     assert violation is not None
     assert f"{violation.invariant}: " in out
@@ -57,7 +57,7 @@ def test_a_failing_seed_says_how_to_replay_it_and_leaves_a_smaller_scenario(
     assert main(["--replay", str(scenario_file)]) == 0
 
 
-def test_the_transitions_of_a_seed_become_a_file_of_json_lines(tmp_path: Path) -> None:
+def test_transitions_option_writes_json_lines(tmp_path: Path) -> None:
     file = tmp_path / "transitions.ndjson"
     assert main(["--seed", "2", "--transitions", str(file)]) == 0
     assert len(list(decode_transitions(file.read_bytes().splitlines()))) > 1_000

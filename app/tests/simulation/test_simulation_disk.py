@@ -1,4 +1,4 @@
-"""Simulated databases: what a crash leaves, what a stall and a failed commit mean."""
+"""Tests how simulated databases behave after crashes, stalls and failed commits."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -21,7 +21,7 @@ HARD_STATE = HardState(term=4, vote=2, commit=1)
 
 
 class Unwatched:
-    """Nobody looks at what takes effect."""
+    """A disk observer that ignores all writes."""
 
     def before_log_write(self, disk: Disk, append: StorageAppend, /) -> None: ...
     def before_install(self, disk: Disk, meta: SnapshotMeta, hard: HardState, /) -> None: ...
@@ -29,7 +29,7 @@ class Unwatched:
 
 
 class Scene:
-    """A disk and one process that uses it."""
+    """A simulated disk with one process that uses it."""
 
     def __init__(self, seed: int = 1, archive: SnapshotArchive | None = None) -> None:
         self.scheduler = Scheduler()
@@ -63,7 +63,7 @@ def _append(*entries: Entry, hard_state: HardState | None = None) -> StorageAppe
     return StorageAppend(entries, hard_state, ())
 
 
-def test_a_new_database_begins_behind_the_first_configuration() -> None:
+def test_bootstrapped_disk_starts_its_log_after_the_initial_configuration() -> None:
     stored = Disk(VOTERS).load()
     assert (stored.first_index, stored.last_index, stored.applied_index) == (2, 1, 1)
     assert stored.term_runs == (TermRun(1, 1),)
@@ -72,7 +72,7 @@ def test_a_new_database_begins_behind_the_first_configuration() -> None:
     assert (empty.first_index, empty.last_index, empty.conf_state.voters) == (1, 0, ())
 
 
-def test_an_append_takes_effect_as_a_whole_and_replaces_what_conflicts() -> None:
+def test_append_is_atomic_and_replaces_conflicting_entries() -> None:
     scene = Scene()
     first = _append(Entry(1, 2, b"a"), Entry(1, 3, b"b"), Entry(1, 4, b"c"))
     second = _append(Entry(2, 3, b"d"), hard_state=HARD_STATE)
@@ -85,7 +85,7 @@ def test_an_append_takes_effect_as_a_whole_and_replaces_what_conflicts() -> None
     assert scene.tasks[0].done()
 
 
-def test_a_crash_keeps_a_transaction_under_way_or_loses_all_of_it() -> None:
+def test_crash_commits_or_drops_an_in_flight_transaction_atomically() -> None:
     outcomes: set[int] = set()
     for seed in range(20):
         scene = Scene(seed)
@@ -102,7 +102,7 @@ def test_a_crash_keeps_a_transaction_under_way_or_loses_all_of_it() -> None:
     assert outcomes == {0, 2}
 
 
-def test_a_stalled_disk_answers_when_the_stall_is_over() -> None:
+def test_write_to_a_stalled_disk_completes_when_the_stall_ends() -> None:
     scene = Scene()
     scene.faults.stalled_until_s = 3.0
     scene.begin(lambda: scene.session.append((_append(Entry(1, 2)),)))
@@ -112,7 +112,7 @@ def test_a_stalled_disk_answers_when_the_stall_is_over() -> None:
     assert scene.tasks[0].done()
 
 
-def test_after_a_failed_commit_nobody_knows_what_is_there() -> None:
+def test_failed_commit_may_or_may_not_have_taken_effect() -> None:
     outcomes: set[int] = set()
     for seed in range(20):
         scene = Scene(seed)
@@ -136,7 +136,7 @@ def test_compaction_keeps_the_term_of_the_boundary() -> None:
     assert disk.has(3, 3)
 
 
-def test_a_snapshot_moves_the_state_and_resets_the_log() -> None:
+def test_installed_snapshot_copies_the_state_and_resets_the_log() -> None:
     archive = SnapshotArchive()
     source, target = Scene(archive=archive), Scene(archive=archive)
     source.disk.write_log(_append(Entry(2, 2), Entry(2, 3)))

@@ -1,5 +1,4 @@
-"""What docs/internals/raft.md says to type about the simulator's worlds works, on a smaller
-budget."""
+"""Runs the simulator commands shown in docs/internals/raft.md, with a smaller budget."""
 
 import re
 from pathlib import Path
@@ -22,7 +21,7 @@ def commands(word: str) -> list[list[str]]:
     return found
 
 
-def test_a_blind_hunt_tells_of_each_bug_and_fails_for_those_that_survive(capsys) -> None:
+def test_blind_search_counts_all_mutants_and_fails_if_any_survive(capsys) -> None:
     (command,) = commands("--blind")
     assert main([*command, "--seconds", "0.001"]) == 1  # one seed for each
     last = capsys.readouterr().out.splitlines()[-1]
@@ -32,7 +31,7 @@ def test_a_blind_hunt_tells_of_each_bug_and_fails_for_those_that_survive(capsys)
 
 
 @pytest.mark.parametrize("command", commands("--reach"), ids=" ".join)
-def test_reach_tells_of_lines_and_pairs(command: list[str], capsys) -> None:
+def test_reach_option_reports_line_and_event_pair_coverage(command: list[str], capsys) -> None:
     assert main([*command, "--seeds", "1"]) == 0
     out = capsys.readouterr().out
     for line in (r"raft: \d+ of \d+ lines", r"node: \d+ of \d+ lines", r"\d+ of 169 pairs met"):
@@ -50,7 +49,7 @@ def test_a_long_search_prints_the_seed_to_continue_from(capsys) -> None:
     ("arguments", "complaint"),
     [("--world core --tabs", "are for --world wide"), ("--reach --jobs 2", "in one process")],
 )
-def test_options_that_do_not_go_together_are_refused(arguments, complaint, capsys) -> None:
+def test_incompatible_options_are_refused(arguments, complaint, capsys) -> None:
     with pytest.raises(SystemExit, match="2"):
         main(arguments.split())
     assert complaint in capsys.readouterr().err

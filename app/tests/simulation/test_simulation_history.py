@@ -1,4 +1,4 @@
-"""The recorder and the written form of histories."""
+"""Tests the history recorder and its JSONL format."""
 
 import io
 from random import Random
@@ -10,7 +10,7 @@ from bitebyte_simulation.history import History, HistoryError, Outcome, read_his
 from bitebyte_simulation.models import MODELS
 
 
-def test_what_is_recorded_is_what_is_read_back() -> None:
+def test_recorded_history_is_read_back_unchanged() -> None:
     stream = io.StringIO()
     history = History(lambda: 5, stream)
     reserved = history.invoke(1, "stock", "gin", "reserve", 2)
@@ -28,7 +28,7 @@ def test_what_is_recorded_is_what_is_read_back() -> None:
     assert history.operations[2].returned_at is None
 
 
-def test_times_rise_even_if_the_clock_stands_still() -> None:
+def test_history_times_increase_even_if_the_clock_stands_still() -> None:
     history = History(lambda: 5)
     first = history.invoke(1, "register", "k", "write", 1)
     history.end(first, Outcome.OK)
@@ -60,6 +60,8 @@ INVOKE = '{"event":"invoke","time":1,"op":1,"client":1,"model":"register","key":
         ([INVOKE[:-1] + ',"colour":1}'], "colour"),
     ],
 )
-def test_a_line_that_is_no_event_is_named(lines: list[str], complaint: str) -> None:
+def test_invalid_history_line_raises_an_error_that_locates_it(
+    lines: list[str], complaint: str
+) -> None:
     with pytest.raises(HistoryError, match=complaint):
         read_history(lines)

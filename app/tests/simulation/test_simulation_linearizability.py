@@ -1,4 +1,4 @@
-"""Histories whose verdict is known, and random ones against a judge that tries everything."""
+"""Tests the linearizability checker on known histories and against a brute-force checker."""
 
 from itertools import permutations
 from random import Random
@@ -210,7 +210,7 @@ def test_illegal_histories_are_refused_and_the_culprit_is_named(name: str) -> No
     assert "cannot be placed" in str(judgement)
 
 
-def test_objects_are_judged_one_by_one() -> None:
+def test_each_object_is_checked_separately() -> None:
     good = drawn("register", GOOD["an unknown write takes effect late"][1])
     bad = [
         msgspec.structs.replace(operation, key="other")
@@ -220,7 +220,7 @@ def test_objects_are_judged_one_by_one() -> None:
     assert verdicts == {"k": Verdict.OK, "other": Verdict.VIOLATED}
 
 
-def test_a_stock_of_several_things_is_reserved_completely_or_not_at_all() -> None:
+def test_stock_model_reserves_several_items_atomically() -> None:
     def operation(id: int, kind: str, outcome: Outcome, **values: object) -> Operation:
         return Operation(
             id=id,
@@ -243,8 +243,8 @@ def test_a_stock_of_several_things_is_reserved_completely_or_not_at_all() -> Non
     assert (good.verdict, bad.verdict) == (Verdict.OK, Verdict.VIOLATED)
 
 
-def test_an_exhausted_bound_is_undecided_and_never_ok() -> None:
-    """Reads of all values at once: no order explains them, and there are many to try."""
+def test_search_that_reaches_its_step_limit_is_undecided() -> None:
+    """Eleven concurrent appends and two conflicting reads leave many orders to try."""
     writes = "\n".join(f"|{'-' * 60}append {n}{'-' * 20}|" for n in range(1, 12))
     reads = "  |--read => 1,--|\n  |--read => 2,--|\n"
     judgement = check_object(drawn("list", writes + "\n" + reads), MODELS["list"], steps_max=10)
@@ -252,7 +252,7 @@ def test_an_exhausted_bound_is_undecided_and_never_ok() -> None:
     assert judgement.failure is None
 
 
-def test_an_unknown_model_or_kind_is_an_error_and_no_verdict() -> None:
+def test_unknown_model_or_operation_raises_model_error() -> None:
     operations = drawn("register", "|--pop 1--|")
     with pytest.raises(ModelError, match="pop"):
         check_history(operations)
@@ -260,8 +260,8 @@ def test_an_unknown_model_or_kind_is_an_error_and_no_verdict() -> None:
         check_history([msgspec.structs.replace(operations[0], model="queue")])
 
 
-def test_many_unknown_operations_stay_cheap() -> None:
-    """Forty writes that timed out and a thousand reads: each may explain each."""
+def test_history_with_many_unknown_outcomes_is_checked_in_few_steps() -> None:
+    """The history has forty timed-out writes and a thousand reads that any of them could affect."""
     random = Random(1)
     operations: list[Operation] = []
     value = None
@@ -293,7 +293,7 @@ def test_many_unknown_operations_stay_cheap() -> None:
     model=st.sampled_from(sorted(MODELS)),
     count=st.integers(0, 120),
 )
-def test_what_one_copy_did_is_always_accepted(seed: int, model: str, count: int) -> None:
+def test_history_of_a_single_copy_is_always_linearizable(seed: int, model: str, count: int) -> None:
     operations = random_linear_history(Random(seed), model, count)
     judgement = check_object(operations, MODELS[model])
     assert judgement.verdict is Verdict.OK
@@ -306,9 +306,7 @@ def test_what_one_copy_did_is_always_accepted(seed: int, model: str, count: int)
     model=st.sampled_from(sorted(MODELS)),
     mutations=st.integers(0, 2),
 )
-def test_verdicts_are_those_of_a_judge_that_tries_everything(
-    seed: int, model: str, mutations: int
-) -> None:
+def test_checker_agrees_with_a_brute_force_search(seed: int, model: str, mutations: int) -> None:
     random = Random(seed)
     operations = random_linear_history(random, model, 6, clients=3)
     for _ in range(mutations):
@@ -319,8 +317,8 @@ def test_verdicts_are_those_of_a_judge_that_tries_everything(
 
 
 def is_linearizable(operations: list[Operation], model: str) -> bool:
-    """By the definition: some order of the definite operations and of some unknown ones respects
-    real time and is legal."""
+    """Returns whether any order of the definite operations, plus any subset of the unknown ones,
+    is legal and respects real time."""
     definite = [o for o in operations if o.outcome in (Outcome.OK, Outcome.REFUSED)]
     unknown = [o for o in operations if o.outcome is Outcome.UNKNOWN]
     for choice in range(1 << len(unknown)):
@@ -350,7 +348,7 @@ def is_legal_order(order: tuple[Operation, ...], operations: list[Operation], mo
 def assert_legal_order(
     order: tuple[Operation, ...], operations: list[Operation], model: str
 ) -> None:
-    """The order that an accepting verdict shows is a proof: check it."""
+    """Asserts that the order returned with an OK verdict is a valid linearization."""
     assert is_legal_order(order, operations, model)
     definite = {o.id for o in operations if o.returned_at is not None}
     assert definite <= {o.id for o in order}

@@ -1,4 +1,4 @@
-"""The simulated loops: one clock, a fixed order, and processes that can be stopped anywhere."""
+"""Simulated event loops share one clock, run in a fixed order, and can be paused or killed."""
 
 import asyncio
 from collections.abc import Callable
@@ -12,7 +12,7 @@ def _run(scheduler: Scheduler, until_s: float = 10.0) -> None:
     scheduler.run_until(until_s, lambda: False)
 
 
-def test_callbacks_run_in_the_order_of_time_and_then_of_asking() -> None:
+def test_callbacks_run_in_time_order_with_ties_in_scheduling_order() -> None:
     scheduler = Scheduler()
     loop = SimulatedLoop(scheduler, "a")
     seen: list[str] = []
@@ -35,7 +35,7 @@ def test_a_cancelled_callback_does_not_run() -> None:
     assert seen == []
 
 
-def test_tasks_sleeps_and_timeouts_of_asyncio_work_in_simulated_time() -> None:
+def test_asyncio_tasks_sleeps_and_timeouts_use_simulated_time() -> None:
     scheduler = Scheduler()
     loop = SimulatedLoop(scheduler, "a")
     seen: list[tuple[str, float]] = []
@@ -54,7 +54,7 @@ def test_tasks_sleeps_and_timeouts_of_asyncio_work_in_simulated_time() -> None:
     assert seen == [("slept", 1.5), ("gave up", 3.5)]
 
 
-def test_each_loop_is_the_running_one_in_its_own_callbacks_only() -> None:
+def test_running_loop_is_the_one_that_owns_the_callback() -> None:
     scheduler = Scheduler()
     loops = [SimulatedLoop(scheduler, name) for name in "ab"]
     seen: list[bool] = []
@@ -66,7 +66,7 @@ def test_each_loop_is_the_running_one_in_its_own_callbacks_only() -> None:
         asyncio.get_running_loop()
 
 
-def test_a_dead_loop_never_runs_again_not_even_a_finally() -> None:
+def test_dead_loop_runs_no_more_code_including_finally_blocks() -> None:
     scheduler = Scheduler()
     loop = SimulatedLoop(scheduler, "a")
     seen: list[str] = []
@@ -100,7 +100,7 @@ def test_a_paused_loop_catches_up_in_order() -> None:
 
 
 @pytest.mark.parametrize(("rate", "due_s"), [(2.0, 1.0), (0.5, 4.0)])
-def test_a_clock_may_run_fast_or_slow(rate: float, due_s: float) -> None:
+def test_clock_rate_scales_when_timers_fire(rate: float, due_s: float) -> None:
     scheduler = Scheduler()
     loop = SimulatedLoop(scheduler, "a")
     loop.set_rate(rate)
@@ -110,7 +110,7 @@ def test_a_clock_may_run_fast_or_slow(rate: float, due_s: float) -> None:
     assert seen == [(due_s, 2.0)]
 
 
-def test_what_a_callback_raises_comes_out_of_the_run() -> None:
+def test_exception_in_a_callback_propagates_from_the_scheduler() -> None:
     scheduler = Scheduler()
     loop = SimulatedLoop(scheduler, "a")
     after: list[str] = []
@@ -127,7 +127,7 @@ def test_what_a_callback_raises_comes_out_of_the_run() -> None:
     assert after == ["x"]
 
 
-def test_a_process_that_leaves_the_clock_no_turn_is_stopped() -> None:
+def test_livelock_raises_spinning() -> None:
     scheduler = Scheduler()
     loop = SimulatedLoop(scheduler, "member 3")
 

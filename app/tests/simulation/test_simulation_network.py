@@ -1,4 +1,4 @@
-"""The rules of the simulated network."""
+"""Tests ordering, loss, duplication, cuts and clogs in the simulated network."""
 
 from random import Random
 
@@ -11,7 +11,7 @@ from bitebyte_simulation.plan import NetworkOptions
 
 
 class Scene:
-    """A network whose deliveries are written down."""
+    """A simulated network that records its deliveries."""
 
     def __init__(self) -> None:
         self.scheduler = Scheduler()
@@ -38,14 +38,14 @@ def scene() -> Scene:
     return Scene()
 
 
-def test_a_link_keeps_the_order(scene: Scene) -> None:
+def test_link_delivers_messages_in_order(scene: Scene) -> None:
     for number in range(50):
         scene.send(1, 2, number)
     scene.run()
     assert [number for _, _, number in scene.got] == list(range(50))
 
 
-def test_reordering_lets_later_ones_overtake(scene: Scene) -> None:
+def test_reordering_lets_later_messages_overtake_earlier_ones(scene: Scene) -> None:
     scene.network.options = NetworkOptions(reordering=0.5)
     for number in range(50):
         scene.send(1, 2, number)
@@ -54,7 +54,7 @@ def test_reordering_lets_later_ones_overtake(scene: Scene) -> None:
     assert sorted(arrived) == list(range(50)) != arrived
 
 
-def test_loss_and_duplication(scene: Scene) -> None:
+def test_network_loses_and_duplicates_messages_as_configured(scene: Scene) -> None:
     scene.network.options = NetworkOptions(loss=0.5, duplication=0.5)
     for number in range(200):
         scene.send(1, 2, number)
@@ -64,7 +64,7 @@ def test_loss_and_duplication(scene: Scene) -> None:
     assert len(arrived) > len(set(arrived))
 
 
-def test_a_cut_has_one_direction_and_takes_what_is_under_way(scene: Scene) -> None:
+def test_cut_is_one_way_and_drops_in_flight_messages(scene: Scene) -> None:
     scene.send(1, 2, 7)
     scene.network.cut([(1, 2)])
     scene.send(1, 2, 8)
@@ -73,7 +73,7 @@ def test_a_cut_has_one_direction_and_takes_what_is_under_way(scene: Scene) -> No
     assert scene.got == [(2, 1, 9)]
 
 
-def test_overlapping_cuts_end_one_by_one(scene: Scene) -> None:
+def test_link_stays_cut_until_all_overlapping_cuts_end(scene: Scene) -> None:
     scene.network.cut([(1, 2)])
     scene.network.cut([(1, 2)])
     scene.network.mend([(1, 2)])
@@ -84,7 +84,7 @@ def test_overlapping_cuts_end_one_by_one(scene: Scene) -> None:
     assert scene.got == [(1, 2, 2)]
 
 
-def test_a_clogged_link_holds_and_then_gives_all(scene: Scene) -> None:
+def test_clogged_link_holds_messages_until_it_is_unclogged(scene: Scene) -> None:
     scene.network.clog((1, 2))
     for number in range(5):
         scene.send(1, 2, number)
@@ -95,7 +95,7 @@ def test_a_clogged_link_holds_and_then_gives_all(scene: Scene) -> None:
     assert [number for _, _, number in scene.got] == list(range(5))
 
 
-def test_healing_ends_everything(scene: Scene) -> None:
+def test_heal_ends_all_loss_cuts_and_clogs(scene: Scene) -> None:
     scene.network.options = NetworkOptions(loss=1.0)
     scene.network.extra_loss = 1.0
     scene.network.cut([(1, 2)])

@@ -1,4 +1,4 @@
-"""The same seed is the same run under every Python that BiteByte supports and this machine has."""
+"""A seed gives the same run on every supported Python version that this machine has."""
 
 import os
 import subprocess
@@ -14,9 +14,9 @@ pytestmark = pytest.mark.part("search", order=2)
 ROOT = Path(__file__).resolve().parents[3]
 UV = Path(sys.executable).parent / "uv"
 NEEDED = ("cryptography", "msgspec", "prometheus-client", "structlog")
-"""What the simulator imports beside the standard library."""
+"""The simulator's third-party dependencies."""
 
-# Snapshots are installed in some of them: that is where versions of asyncio have differed.
+# Some of these seeds install snapshots, which is where asyncio versions have differed.
 _PRINT_DIGESTS = """
 import sys
 from bitebyte_simulation.run import run_seed
@@ -26,8 +26,8 @@ print([(seed, run_seed(seed).digest) for seed in range(8, 16)])
 
 
 def _pythons() -> list[str]:
-    """One interpreter for each other minor version, from PATH, from beside our own or from pyenv's
-    folder; without any, a version that uv downloads."""
+    """Returns one interpreter per other minor version, found on PATH, next to ours or in pyenv.
+    If there is none, returns a version for uv to download."""
     found: dict[str, str] = {}
     pyenv = Path(os.environ.get("PYENV_ROOT") or Path.home() / ".pyenv") / "versions"
     installed = (Path(sys.base_prefix).parent, pyenv)
@@ -36,12 +36,12 @@ def _pythons() -> list[str]:
         if (3, minor) == sys.version_info[:2]:
             continue
         for path in (which(name), *(p for one in installed for p in one.glob(f"*/bin/{name}"))):
-            if path is not None and _answers(path):
+            if path is not None and _is_runnable(path):
                 found[name] = str(path)
     return list(found.values()) or ["3.13"]
 
 
-def _answers(python: Path | str) -> bool:
+def _is_runnable(python: Path | str) -> bool:
     return subprocess.run([python, "-c", ""], capture_output=True, check=False).returncode == 0
 
 
@@ -57,7 +57,7 @@ def _digests(python: Path | str) -> str:
 
 
 @pytest.mark.parametrize("python", _pythons())
-def test_another_python_runs_a_seed_alike(python: str, tmp_path: Path) -> None:
+def test_seed_gives_the_same_digest_on_another_python_version(python: str, tmp_path: Path) -> None:
     subprocess.run([UV, "venv", "--quiet", "--python", python, tmp_path / "venv"], check=True)
     other = tmp_path / "venv" / "bin" / "python"
     versions = ("--constraints", ROOT / "requirements.lock")

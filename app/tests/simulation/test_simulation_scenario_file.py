@@ -1,4 +1,4 @@
-"""A scenario is a plan that people can read, and change."""
+"""Tests the scenario format, which is the editable text form of a plan."""
 
 import pytest
 
@@ -25,13 +25,13 @@ at 0.25 fault partition members=leader,3 duration_s=1.2
 """
 
 
-def test_a_scenario_tells_in_order_of_time_who_does_what_and_what_goes_wrong() -> None:
+def test_scenario_lists_operations_and_faults_in_time_order() -> None:
     assert write_scenario(PLAN, ["exactly once: key c0-1 placed an order twice"]) == TEXT
     assert read_scenario(TEXT) == PLAN
 
 
 @pytest.mark.parametrize(("world", "seed_count"), [("wide", 200), ("mixed", 30)])
-def test_every_plan_comes_back_as_it_was(world: str, seed_count: int) -> None:
+def test_generated_plans_survive_a_scenario_round_trip(world: str, seed_count: int) -> None:
     for seed in range(seed_count):
         plan = expand(seed, RunOptions(world=world))
         assert read_scenario(write_scenario(plan)) == plan
@@ -51,12 +51,12 @@ def test_every_plan_comes_back_as_it_was(world: str, seed_count: int) -> None:
         ("crash 1", "line 7: expected run, raft, "),
     ],
 )
-def test_what_is_no_scenario_is_told_with_its_line(line: str, complaint: str) -> None:
+def test_invalid_scenario_line_is_reported_with_its_number(line: str, complaint: str) -> None:
     with pytest.raises(ScenarioUnreadable) as error:
         read_scenario(TEXT + line)
     assert str(error.value).startswith(complaint)
 
 
-def test_a_scenario_says_how_the_run_begins() -> None:
+def test_scenario_without_a_run_line_is_refused() -> None:
     with pytest.raises(ScenarioUnreadable, match="missing required field `seed`"):
         read_scenario("raft election_ticks=6")

@@ -1,4 +1,4 @@
-"""Seeds of the simulator: no invariant breaks, each run can be had again, a bug is found."""
+"""Simulator seeds violate no invariant, are reproducible, and detect planted bugs."""
 
 import functools
 import os
@@ -22,13 +22,13 @@ print([run_seed(seed).digest for seed in range(6)])
 """
 
 unmodified_run = functools.cache(run_seed)
-"""Shared by the tests that plant no bug."""
+"""Caches runs for the tests that plant no bug."""
 
 Plant = Callable[[pytest.MonkeyPatch], None]
 
 
 @pytest.mark.part("components", order=2)
-def test_the_same_seed_is_the_same_run_whatever_the_hash_seed() -> None:
+def test_seed_gives_the_same_run_under_any_hash_seed() -> None:
     outputs = {
         subprocess.run(
             [sys.executable, "-c", _PRINT_DIGESTS],
@@ -43,7 +43,7 @@ def test_the_same_seed_is_the_same_run_whatever_the_hash_seed() -> None:
 
 
 @pytest.mark.part("components")
-def test_a_seed_is_a_real_run() -> None:
+def test_seeds_pass_and_exercise_faults_elections_and_crashes() -> None:
     outcomes = [unmodified_run(seed) for seed in range(10)]
     assert [outcome.violation for outcome in outcomes] == [None] * 10
     assert all(outcome.step_count >= 2_000 for outcome in outcomes)
@@ -82,7 +82,7 @@ def _forget_idempotency_keys(monkeypatch: pytest.MonkeyPatch) -> None:
         (_forget_idempotency_keys, {"exactly once", "linearizable history"}),
     ],
 )
-def test_a_planted_bug_is_found(
+def test_simulator_detects_a_planted_bug(
     plant: Plant, invariants: set[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     plant(monkeypatch)

@@ -1,4 +1,4 @@
-"""Small worlds: rare events meet there, faults wait for them, and no invariant breaks."""
+"""Tests the `small` and `core` worlds, their event-triggered faults and their coverage."""
 
 import os
 import subprocess
@@ -32,7 +32,7 @@ at 2 client 0 order member=1
 
 @pytest.mark.part("search", cases=["long"], order=4)
 @pytest.mark.parametrize("seeds", [range(15), range(15, 60)], ids=["short", "long"])
-def test_no_invariant_breaks_among_cores_and_few_nodes(seeds: range) -> None:
+def test_core_and_small_worlds_violate_no_invariant(seeds: range) -> None:
     outcomes = [run_seed(seed, RunOptions(world="mixed")) for seed in seeds]
     assert [(one.plan.seed, one.violation) for one in outcomes if not one.is_ok] == []
     assert {one.plan.world for one in outcomes} == {"core", "small"}
@@ -48,27 +48,27 @@ def test_no_invariant_breaks_among_cores_and_few_nodes(seeds: range) -> None:
         "handed-to-another-and-back-within-a-tick",
     ],
 )
-def test_rare_behaviour_that_is_correct_is_not_refused(world, seed) -> None:
+def test_rare_but_correct_behaviour_is_not_reported_as_a_violation(world, seed) -> None:
     assert run_seed(seed, RunOptions(world=world)).violation is None
 
 
-def test_the_same_seed_is_the_same_run_whatever_the_hash_seed() -> None:
+def test_small_world_seed_gives_the_same_run_under_any_hash_seed() -> None:
     command = [sys.executable, "-c", _PRINT_DIGESTS]
     other = subprocess.check_output(command, env={**os.environ, "PYTHONHASHSEED": "1"}, text=True)
     assert other == f"{[run_seed(seed, RunOptions(world='mixed')).digest for seed in range(6)]}\n"
 
 
-def test_a_fault_that_waits_for_an_event_hits_where_and_when_it_happens() -> None:
+def test_event_triggered_fault_hits_the_member_at_the_time_of_the_event() -> None:
     trace = TraceText()
     scenario = LAGGING + "at 0 fault crash members=here duration_s=0.1 after=snapshot_accepted"
     assert run_plan(read_scenario(scenario), trace).is_ok
     arrived = next(line for line in trace.lines if "-> 3: MsgSnap" in line)
     (died,) = (line for line in trace.lines if line.endswith(" dies"))
     assert died.endswith("member 3 dies")
-    assert died.split()[0] == arrived.split()[0]  # the clock
+    assert died.split()[0] == arrived.split()[0]  # the first field is the time
 
 
-def test_a_fault_whose_event_never_comes_does_not_begin() -> None:
+def test_event_triggered_fault_does_not_begin_without_its_event() -> None:
     scenario = LAGGING + "at 0 fault crash members=here after=change_appended"
     assert run_plan(read_scenario(scenario)).crashes == 0
 
@@ -81,7 +81,7 @@ def test_a_fault_whose_event_never_comes_does_not_begin() -> None:
         (0, 2, set()),
     ],
 )
-def test_events_meet_when_they_are_close_at_one_member(between, member, pairs) -> None:
+def test_events_form_a_pair_only_if_close_together_on_one_member(between, member, pairs) -> None:
     transitions = [
         *(Committed(member=one, index=1) for one in (1, 2)),
         Compacted(member=1, through_index=1),
@@ -91,7 +91,7 @@ def test_events_meet_when_they_are_close_at_one_member(between, member, pairs) -
     assert pairs_in(transitions) == pairs
 
 
-def test_lines_are_missed_until_a_run_comes_to_them_and_measuring_changes_no_run() -> None:
+def test_coverage_tracks_reached_lines_without_changing_the_run() -> None:
     reach = CoverageTracker()
     assert any(file.endswith("node/apply/applier.py") for file in reach.lines)
     (file,) = (file for file in reach.lines if file.endswith("raft/snapshots.py"))

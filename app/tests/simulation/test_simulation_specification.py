@@ -43,7 +43,7 @@ pytestmark = pytest.mark.part("components", order=2)
 
 
 EARLY_CAMPAIGN_SEED = 39
-"""A member campaigns as soon as a change of membership is applied."""
+"""A seed in which a member campaigns as soon as a membership change is applied."""
 VOTERS = ConfState((1, 2, 3))
 
 
@@ -55,7 +55,8 @@ def seeded_run(seed: int, moves: int = 6000) -> list[Transition]:
 
 
 def run_until_refused() -> None:
-    """Where the core or the judge of the cluster sees a bug first, another seed may show more."""
+    """Runs seeds until the specification rejects one, skipping those that fail another check
+    first."""
     for seed in range(20):
         try:
             seeded_run(seed)
@@ -74,13 +75,13 @@ def transitions() -> list[Transition]:
 @pytest.mark.parametrize(
     "seeds", [(*range(5), EARLY_CAMPAIGN_SEED), range(5, 29)], ids=["short", "long"]
 )
-def test_simulated_runs_are_accepted(seeds: Sequence[int]) -> None:
+def test_specification_accepts_simulated_runs(seeds: Sequence[int]) -> None:
     outcomes = [run_plan(expand(seed, RunOptions()), validate=True) for seed in seeds]
     assert [outcome.violation for outcome in outcomes] == [None] * len(seeds)
     assert sum(outcome.snapshots for outcome in outcomes) > 0
 
 
-def test_validation_does_not_change_a_run_and_its_file_says_the_same_again() -> None:
+def test_validation_does_not_change_a_run_and_its_saved_transitions_validate() -> None:
     plan = expand(1, RunOptions())
     lines = io.BytesIO()
     outcome = run_plan(plan, validate=True, transitions=lines)
@@ -130,7 +131,7 @@ BROKEN: list[tuple[type, Callable[..., Transition], str]] = [
 
 
 @pytest.mark.parametrize(("kind", "break_it", "rule"), BROKEN)
-def test_a_broken_transition_is_refused_and_the_rule_named(
+def test_specification_rejects_a_corrupted_transition_and_names_the_rule(
     kind: type,
     break_it: Callable[[Transition], Transition],
     rule: str,
@@ -164,7 +165,7 @@ def test_a_broken_transition_is_refused_and_the_rule_named(
         ),
     ],
 )
-def test_a_forged_transition_is_refused(
+def test_specification_rejects_a_forged_transition(
     forged: Transition, rule: str, transitions: list[Transition]
 ) -> None:
     specification = Specification(VOTERS)
@@ -196,11 +197,11 @@ REFUSED = {
     "half of the voters are a majority": "has won the pre-vote|elected by a quorum",
     "only the last term of a candidate's log matters": "a log that is at least as up-to-date",
 }
-"""Mutants, and the rule that refuses them."""
+"""The specification rule that rejects each mutant, by mutant name."""
 
 
 @pytest.mark.parametrize(("name", "rule"), REFUSED.items())
-def test_a_broken_core_is_refused(name: str, rule: str) -> None:
+def test_specification_rejects_a_mutated_core(name: str, rule: str) -> None:
     [mutant] = [mutant for mutant in load_mutants() if mutant.name == name]
     with mutant.patch(), pytest.raises(TransitionRefused, match=rule):
         run_until_refused()

@@ -1,4 +1,4 @@
-"""Histories with tabs: whatever fails, a payment is booked once and as it was told."""
+"""Simulates tabs under faults: each payment is recorded once, and matches its response."""
 
 import pytest
 
@@ -13,19 +13,21 @@ pytestmark = pytest.mark.part("components", order=2)
 WITH_TABS = RunOptions(has_tabs=True, voter_count=3, operation_count=120)
 
 
-def test_money_adds_up_whatever_fails() -> None:
+def test_tab_workload_violates_no_invariant_under_faults() -> None:
     assert [run_seed(seed, WITH_TABS).violation for seed in range(8)] == [None] * 8
 
 
-def test_a_till_that_forgets_its_keys_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_simulator_detects_a_till_that_ignores_idempotency_keys(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(till_requests, "repeat_of", lambda *_: None)
-    # Edits use the same keys, so some seeds fail the stock's history first.
+    # Edits use the same keys, so some seeds fail the stock linearizability check first.
     found = filter(None, (run_seed(seed, WITH_TABS).violation for seed in range(60)))
     assert any(one.invariant == "payments are booked once, and as told" for one in found)
 
 
 @pytest.mark.parametrize("forgotten", ["take_off_tabs", "_store_stock"])
-def test_an_edit_that_forgets_the_tab_or_the_stock_is_found(
+def test_simulator_detects_an_order_edit_that_skips_the_tab_or_the_stock(
     monkeypatch: pytest.MonkeyPatch, forgotten: str
 ) -> None:
     monkeypatch.setattr(Amendment, forgotten, lambda *_: None)

@@ -26,7 +26,7 @@ def upgrade(seed: int, first_level: int) -> Plan:
 
 
 @pytest.mark.parametrize(("seed", "first_level"), [(0, 5), (1, 8), (2, 9)])
-def test_members_agree_and_the_field_is_set_only_after_the_upgrade(
+def test_members_agree_and_a_new_field_is_set_only_after_the_upgrade(
     seed: int, first_level: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     runs, check_end = list[run.Run](), run.Run._check_end
@@ -36,7 +36,9 @@ def test_members_agree_and_the_field_is_set_only_after_the_upgrade(
     assert [row.kind for row in rows if isinstance(row, Bar)] == ["home"]
 
 
-def test_a_field_that_reaches_an_older_member_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_simulator_detects_a_new_field_sent_to_an_older_member(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     monkeypatch.setattr(commands, "field_level", lambda _: 0)
     violation = run.run_plan(upgrade(1, 8)).violation
     assert violation is not None
