@@ -1,4 +1,4 @@
-"""Plans turned towards what some bugs need: more of the faults and requests that reveal them."""
+"""Biases simulator plans towards the faults and requests that reveal particular mutants."""
 
 from random import Random
 
@@ -11,8 +11,8 @@ SPAN_S = 12.0
 
 
 def deposed_leaders(plan: Plan) -> Plan:
-    """Three members, many reads and writes of one product, and a leader that again and again is
-    cut off or stands still just long enough to be replaced without knowing it."""
+    """Returns a three-member plan with many reads and writes of one product, in which leaders
+    are partitioned or paused just long enough to be replaced without noticing."""
     random = Random(f"{plan.seed}/deposed leaders")
     faults: list[Fault] = []
     at_s = 0.5
@@ -42,7 +42,8 @@ def deposed_leaders(plan: Plan) -> Plan:
 
 
 def many_elections(plan: Plan) -> Plan:
-    """Leaders fall all the time, and messages are slow, lost, doubled and overtaken: logs part."""
+    """Returns a plan with frequent leader failures and an unreliable network, so that logs
+    diverge."""
     random = Random(f"{plan.seed}/many elections")
     faults: list[Fault] = []
     at_s = 0.3
@@ -80,12 +81,13 @@ def many_elections(plan: Plan) -> Plan:
 
 
 def many_elections_of_three(plan: Plan) -> Plan:
-    """The same among three members."""
+    """Returns `many_elections` with three members."""
     return many_elections(msgspec.structs.replace(plan, voter_count=3))
 
 
 def to_and_fro(plan: Plan) -> Plan:
-    """Leadership goes to and fro between two members, and answers come a term too late."""
+    """Returns a plan in which leadership alternates between two members and responses arrive a
+    term late."""
     random = Random(f"{plan.seed}/to and fro")
     faults = tuple(
         Fault(at_s=round(0.3 + 0.25 * turn, 3), kind="transfer", members=(LEADER,), amount=amount)
@@ -112,7 +114,7 @@ def to_and_fro(plan: Plan) -> Plan:
 
 
 def changes_of_members(plan: Plan) -> Plan:
-    """The membership is changed all the time, while leaders are cut off, fall and are replaced."""
+    """Returns a plan with constant membership changes, leader partitions and leader crashes."""
     random = Random(f"{plan.seed}/changes of members")
     faults: list[Fault] = []
     at_s = 0.2
@@ -144,7 +146,7 @@ def changes_of_members(plan: Plan) -> Plan:
 
 
 def operated(plan: Plan) -> Plan:
-    """Operators are at work on the membership all the time, several at once."""
+    """Returns a plan with constant, overlapping membership changes through the admin interface."""
     faults = [
         Fault(at_s=round(0.3 + 0.4 * turn, 3), kind="administer", members=(1 + turn % 5,))
         for turn in range(28)
@@ -153,13 +155,13 @@ def operated(plan: Plan) -> Plan:
 
 
 def changes_among_three(plan: Plan) -> Plan:
-    """The same, beginning with three members."""
+    """Returns `changes_of_members` starting with three members."""
     return changes_of_members(msgspec.structs.replace(plan, voter_count=3))
 
 
 def many_snapshots(plan: Plan) -> Plan:
-    """Next to no log is kept, and members are away long enough to need a snapshot. Some die while
-    it arrives, or hear a new leader."""
+    """Returns a plan with a very short log, in which members fall far enough behind to need a
+    snapshot. Some crash or see a new leader during the transfer."""
     random = Random(f"{plan.seed}/many snapshots")
     faults: list[Fault] = []
     at_s = 0.2
@@ -195,14 +197,14 @@ def many_snapshots(plan: Plan) -> Plan:
 
 
 def many_slow_snapshots(plan: Plan) -> Plan:
-    """The same on disks that often take long."""
+    """Returns `many_snapshots` with disks that are often slow."""
     plan = many_snapshots(plan)
     disk = msgspec.structs.replace(plan.disk, slow_chance=0.2, slow_s_max=0.3)
     return msgspec.structs.replace(plan, disk=disk)
 
 
 def dismissed_leaders(plan: Plan) -> Plan:
-    """Leaders are removed while just enough others are in reach."""
+    """Returns a plan that removes leaders while only a bare quorum is reachable."""
     random = Random(f"{plan.seed}/dismissed leaders")
     faults: list[Fault] = []
     for at_s in (1.0, 4.0, 7.0):
@@ -226,7 +228,7 @@ def dismissed_leaders(plan: Plan) -> Plan:
 
 
 def cut_off_logs(plan: Plan) -> Plan:
-    """Disks forget the end of the log while elections go on."""
+    """Returns a plan in which a disk loses the tail of its log while elections continue."""
     random = Random(f"{plan.seed}/cut-off logs")
     victim = random.randrange(1, plan.voter_count + 1)
     faults = tuple(
@@ -238,8 +240,8 @@ def cut_off_logs(plan: Plan) -> Plan:
 
 
 def joint_halves_apart(plan: Plan) -> Plan:
-    """Among three, one is replaced, and just when its leader knows of the joint configuration,
-    leader and newcomer, most of the new voters, are cut off from most of the old ones."""
+    """Returns a plan that replaces one of three members. Just as the leader enters the joint
+    configuration, a partition separates the new majority (leader and new member) from the old."""
     random = Random(f"{plan.seed}/joint halves apart")
     faults: list[Fault] = []
     for newcomer, at_s in enumerate((0.4, 2.9, 5.4, 7.9, 10.4), 4):
@@ -260,6 +262,6 @@ def joint_halves_apart(plan: Plan) -> Plan:
 
 
 def overlapping_snapshots(plan: Plan) -> Plan:
-    """Many snapshots on slow disks, each overlapped by others."""
+    """Returns `many_slow_snapshots` with competing snapshots during every transfer."""
     plan = many_slow_snapshots(plan)
     return msgspec.structs.replace(plan, bounds={**plan.bounds, "RIVAL_SNAPSHOTS": 1})

@@ -1,4 +1,4 @@
-"""Plans of small worlds, turned towards meetings that are rare even there."""
+"""Biases small-world plans towards combinations of events that are rare even there."""
 
 from random import Random
 
@@ -33,7 +33,8 @@ def _snapshots_for(member: int, plan: Plan) -> list[Fault]:
 
 
 def overtaking_snapshots(plan: Plan) -> Plan:
-    """Snapshots overtake the appends for a member, which wants to lead when one arrives."""
+    """Returns a plan in which snapshots overtake a member's appends, and it campaigns on
+    arrival."""
     random = Random(f"{plan.seed}/overtaking snapshots")
     faults = _snapshots_for(3, plan)
     for turn in range(2, 14):
@@ -46,7 +47,7 @@ def overtaking_snapshots(plan: Plan) -> Plan:
 
 
 def snapshots_for_deposed_leaders(plan: Plan) -> Plan:
-    """Leaders are cut off with entries that nobody else has, and come back to snapshots."""
+    """Returns a plan in which partitioned leaders with unreplicated entries receive snapshots."""
     faults = [Fault(at_s=at_s, kind="partition", members=(LEADER,)) for at_s in (1.0, 2.6, 4.2)]
     faults += [Fault(at_s=0.8, kind="transfer", members=(LEADER,), amount=1)]
     faults += _snapshots_for(1, plan) + _snapshots_for(2, plan)
@@ -55,8 +56,8 @@ def snapshots_for_deposed_leaders(plan: Plan) -> Plan:
 
 
 def there_and_back(plan: Plan) -> Plan:
-    """A member is away while another loses its vote, and has not flushed since its snapshot when
-    that one gets it again."""
+    """Returns a plan in which a member is partitioned while another is demoted, and has not
+    flushed since its snapshot when the other is promoted again."""
     faults: list[Fault] = []
     for at_s in (0.2, 3.0):
         faults += [
@@ -69,8 +70,8 @@ def there_and_back(plan: Plan) -> Plan:
 
 
 def unheard_answers(plan: Plan) -> Plan:
-    """A member hands on an operator's wish and hears nothing until a snapshot comes; then another
-    one leads."""
+    """Returns a plan in which a member forwards an admin request, receives nothing until a
+    snapshot arrives, and then sees a leader change."""
     faults: list[Fault] = []
     for at_s, heir in ((0.2, 1), (3.0, 2)):
         faults += [

@@ -1,4 +1,4 @@
-"""Bugs in the state machine: replicas that differ, and stock that does not add up."""
+"""State machine mutants, which make replicas diverge or break stock accounting."""
 
 from bitebyte.domain.kernel import column_checks, idempotency
 from bitebyte.domain.orders import placement as ordering
@@ -51,7 +51,7 @@ MUTANTS = (
             "ingredient.reserved - leaves,",
         ),
     ),
-    # What a member has applied after its restart differs from what it applied before.
+    # After a restart, a member applies the same entries with different results.
     mutant(
         "log time starts anew with the process",
         "reliability: expiry by log time",

@@ -1,4 +1,4 @@
-"""Bugs in the driver: what reaches the disk, in which order, and what callers are told."""
+"""Driver mutants, which break what is written to disk, its order, or the results for callers."""
 
 from focus import many_snapshots
 
@@ -20,7 +20,7 @@ MUTANTS = (
             "self._on_durable(batch)\n                await self._write(batch)",
         ),
     ),
-    # After a failed commit nobody knows what is on the disk; going on believes it is all there.
+    # After a failed commit the disk's contents are unknown, but the member assumes success.
     mutant(
         "a failed write of the log is taken for a success",
         "cockroach PR #37102; raft-engine PR #131",
@@ -31,7 +31,7 @@ MUTANTS = (
             "        except Exception:\n            pass",
         ),
     ),
-    # What is written alone, term and vote, is not waited for.
+    # A write of only the term and vote is acknowledged without being stored.
     mutant(
         "a write without entries is not written",
         "openraft docs/protocol/io_ordering.md",
@@ -46,7 +46,7 @@ MUTANTS = (
             "await self._storage.append(batch[::-1])",
         ),
     ),
-    # The index covers entries whose rows come with the next transaction.
+    # The applied index covers entries whose rows are written only in the next transaction.
     mutant(
         "the applied index is written apart from the rows",
         "etcd #13766, PR #13854",
@@ -59,7 +59,7 @@ MUTANTS = (
         ),
         Edit(Applier._flush, "rows=self.rows.begin_flush(),", "rows=rows,"),
     ),
-    # The other way round: after a restart the log is applied again onto rows that have it.
+    # After a restart, entries are applied again to rows that already include them.
     mutant(
         "the applied index lags behind the rows",
         "etcd postmortem PR #13967",
@@ -88,7 +88,7 @@ MUTANTS = (
         "hot rows of a write-behind cache",
         Edit(IdentityMap._evict, "if key.kind == kind}", "if False}"),
     ),
-    # The caller of one command is given the answer of another.
+    # A caller receives the result of another caller's command.
     mutant(
         "answers are matched by position and not by sequence",
         "old-raft-rs #115; openraft PR #2096",
@@ -103,7 +103,7 @@ MUTANTS = (
         "openraft PR #2096; thesis §6.3",
         Edit(Proposals.expire, "if proposal.term is not None:", "if False:"),
     ),
-    # It may still arrive.
+    # The first proposal may still reach the leader, so the command could be logged twice.
     mutant(
         "a command is proposed again within its term",
         "ra #145; etcd raft_test ProposalByProxy",

@@ -1,4 +1,4 @@
-"""Bugs in elections: votes, terms, and the restriction on who may lead."""
+"""Election mutants, which break the rules for votes, terms and candidate eligibility."""
 
 from focus import many_elections, many_elections_of_three
 
@@ -10,20 +10,20 @@ from bitebyte_simulation.mutant_search import mutant
 from bitebyte_simulation.mutation import Edit
 
 MUTANTS = (
-    # A member that restarts has forgotten its vote and gives it away once more.
+    # A restarted member forgets its vote and votes again in the same term.
     mutant(
         "the vote is not saved",
         "PySyncObj #84, ClickHouse #111551",
         Edit(RawNode._must_write_hard_state, "or core.vote != offered.vote", ""),
         focus=many_elections,
     ),
-    # The answer leaves before the disk has it: a crash in between makes a second vote possible.
+    # The vote is sent before it is on disk, so a crash in between allows a second vote.
     mutant(
         "a vote is answered before it is durable",
         "paper figure 2; openraft io_ordering",
         Edit(candidate.answer_vote_request, "core.respond(answer)", "core.send(answer)"),
     ),
-    # The candidate asks before its own vote is durable, crashes, and asks again in the same term.
+    # The candidate requests votes before its own is durable, crashes, and reuses the term.
     mutant(
         "votes are asked for before the own one is durable",
         "paper §5.2; etcd-io/raft PR #8",
@@ -56,7 +56,7 @@ MUTANTS = (
         ),
         focus=many_elections,
     ),
-    # Only the term is compared: of two members of one term the shorter log may win.
+    # Only the last term is compared, so a shorter log with the same last term can win.
     mutant(
         "only the last term of a candidate's log matters",
         "paper §5.4.1",
@@ -72,7 +72,7 @@ MUTANTS = (
         "paper §5.2; quorum/testdata of etcd-io/raft",
         Edit(quorum._majority_vote, "len(voters) // 2 + 1", "(len(voters) + 1) // 2 - 1"),
     ),
-    # A grant of the pre-vote is taken for a vote, which nobody has saved.
+    # A granted pre-vote is counted as a real vote, although no voter has stored it.
     mutant(
         "grants of pre-votes count as votes",
         "thesis §9.6; etcd raft_test PreVoteWithSplitVote",
@@ -89,7 +89,7 @@ MUTANTS = (
             "            return True",
         ),
     ),
-    # An answer to the pre-election before this one: terms are raised that no quorum agreed to.
+    # A response to an earlier pre-vote lets a candidate raise its term without a quorum.
     mutant(
         "a late grant of a pre-vote counts in the next pre-election",
         "thesis §9.6",
@@ -108,7 +108,7 @@ MUTANTS = (
         ),
         focus=many_elections_of_three,
     ),
-    # Meeting the own term again, for example when a candidate finds a leader, frees the vote.
+    # Stepping down within a term, as when a candidate finds a leader, clears the vote.
     mutant(
         "stepping down within a term forgets the vote",
         "paper §5.2; hashicorp/raft docs/divergence.md",
@@ -128,7 +128,7 @@ MUTANTS = (
             "message.sender, True)",
         ),
     ),
-    # Nothing is wrong until somebody reads and nobody writes.
+    # This bug shows only when a client reads from a new leader before any write.
     mutant(
         "a new leader appends no entry of its own",
         "paper §8; thesis §6.4",
@@ -177,7 +177,7 @@ MUTANTS = (
         ),
         focus=many_elections,
     ),
-    # Whoever should take over is gone, and the leader takes no orders until it comes back.
+    # If the transferee is down, the leader refuses proposals until it returns.
     mutant(
         "a transfer of leadership never ends",
         "thesis §3.10; etcd raft_test LeaderTransferTimeout",

@@ -1,7 +1,7 @@
-"""Bugs that show only where snapshots, compaction, restarts and changes of membership meet.
+"""Mutants that show only when snapshots, compaction, restarts and membership changes overlap.
 
-`--blind meetings` measures the simulator by them (docs/internals/raft.md), so the list stays as it
-is.
+Do not change this list: `--blind meetings` uses it to benchmark the simulator
+(docs/internals/raft.md).
 """
 
 from focus_small import (

@@ -1,4 +1,4 @@
-"""Bugs in changes of membership: whose word counts, and from when on."""
+"""Membership mutants, which break which members count towards a quorum, and from when."""
 
 from focus import (
     changes_among_three,
@@ -20,7 +20,7 @@ from bitebyte.raft.rawnode import RawNode
 from bitebyte_simulation.mutant_search import mutant
 from bitebyte_simulation.mutation import Edit
 
-# Several of these the core notices itself, by an assertion, before anything else can go wrong.
+# The core's own assertions catch several of these before any invariant is violated.
 MUTANTS = (
     mutant(
         "a second change while the first is not applied",
@@ -91,7 +91,7 @@ MUTANTS = (
         Edit(membership.leave_joint_if_due, "and not core.log.pending_conf_index\n", "\n"),
         focus=changes_of_members,
     ),
-    # One majority before and one after need not share a member.
+    # A majority of the old configuration need not overlap a majority of the new one.
     mutant(
         "several voters change in one step",
         "thesis §4.1 figure 4.3; openraft README",
@@ -112,7 +112,7 @@ MUTANTS = (
         ),
         focus=changes_of_members,
     ),
-    # The member crashes at every start, for ever.
+    # With this bug, the member crashes at every start.
     mutant(
         "a heartbeat is believed by a log that was cut off",
         "etcd-io/raft PR #25; etcd #10166",
@@ -135,7 +135,7 @@ MUTANTS = (
         Edit(Core.is_promotable, "and not self.has_lost_log", ""),
         focus=cut_off_logs,
     ),
-    # After a crash the member campaigns under the configuration before the last one.
+    # After a crash, the member campaigns under an outdated configuration.
     mutant(
         "that a change is committed is not saved",
         "etcd #7280, #11284",
@@ -167,8 +167,8 @@ MUTANTS = (
             "LOOKS_IN_A_ROW",
         ),
     ),
-    # Two checks are missing. To find that only the first one is, for a change that had waited while
-    # the member was removed, takes hundreds of seeds: test_node_proposals asks for it.
+    # This removes two checks. Removing only the first, which guards a change that was queued while
+    # the member was removed, takes hundreds of seeds to detect, so test_node_proposals covers it.
     mutant(
         "a removed member is added again",
         "redisraft #2; openraft FAQ",

@@ -1,4 +1,4 @@
-"""Bugs in linearizable reads: a read that misses what was confirmed before it began."""
+"""Linearizable read mutants, which let a read miss a write that was confirmed before it began."""
 
 from focus import deposed_leaders
 
@@ -19,7 +19,7 @@ MUTANTS = (
             "    return self._loop.raw.commit_index\n",
         ),
     ),
-    # The index is right, but the rows are not there yet.
+    # The read index is correct, but the rows have not been applied yet.
     mutant(
         "a read does not wait until its index is applied",
         "thesis §6.4 step 4",
@@ -27,7 +27,7 @@ MUTANTS = (
             Node.read_barrier, "await self.progress.wait_applied(index, timeout_s=left_s)", "pass"
         ),
     ),
-    # Whoever comes later joins a round that was confirmed before it came.
+    # A later read reuses a round that was confirmed before the read began.
     mutant(
         "a read joins a round that began before it",
         "etcd-io/raft PR #397",
@@ -44,14 +44,14 @@ MUTANTS = (
         Edit(commitment.start_reads, "or not has_committed_in_term(core)", ""),
         focus=deposed_leaders,
     ),
-    # Late echoes of an earlier round confirm this one.
+    # Late responses to an earlier round confirm the current one.
     mutant(
         "rounds of reads share a number",
         "etcd #20418, PR #21399",
         Edit(ReadRounds.start_round, "self.seq += 1", "self.seq = 1"),
         focus=deposed_leaders,
     ),
-    # A leader that was replaced without knowing it answers from its own commit index.
+    # A deposed leader that has not noticed serves reads from its own commit index.
     mutant(
         "a leader reads without asking a quorum",
         "raftos #15; thesis §6.4",

@@ -1,4 +1,4 @@
-"""Bugs in replication: what is acknowledged, what is truncated, and what counts as committed."""
+"""Replication mutants, which break acknowledgement, truncation and commitment."""
 
 from focus import many_elections, many_elections_of_three, to_and_fro
 from scripts import figure_eight
@@ -22,7 +22,7 @@ MUTANTS = (
         Edit(follower.handle_append, "news = _skip_known(core, entries)", "news = entries"),
         focus=many_elections,
     ),
-    # The same by the message's length: what follows the last entry sent is dropped.
+    # The follower drops its entries after the last one in the message.
     mutant(
         "what follows an append is dropped",
         "paper figure 2, AppendEntries rule 3",
@@ -104,7 +104,7 @@ MUTANTS = (
         "dqlite canonical-raft #355",
         Edit(leader._handle_append_response, "if message.is_rejected:", "if False:"),
     ),
-    # An append was lost while the follower was probed: nobody ever looks again.
+    # If an append is lost while a follower is being probed, the leader never retries.
     mutant(
         "a heartbeat does not resume a paused follower",
         "hashicorp/raft #611; openraft #808",
@@ -129,7 +129,7 @@ MUTANTS = (
             "pass",
         ),
     ),
-    # The message says what the leader has committed, not what this log shares with the leader's.
+    # The follower adopts the leader's commit index beyond the point where their logs match.
     mutant(
         "a follower commits beyond what it has checked",
         "paper figure 2, AppendEntries rule 5",

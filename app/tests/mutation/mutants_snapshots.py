@@ -1,4 +1,4 @@
-"""Bugs in snapshots, compaction and what the driver keeps beside the rows."""
+"""Mutants of snapshots, log compaction and the driver's state other than rows."""
 
 from focus import many_elections, many_slow_snapshots, many_snapshots, overlapping_snapshots
 

@@ -1,7 +1,7 @@
-"""Plans for bugs that chance hardly ever meets: the moves of a known story, one after the other.
+"""Scripted plans for bugs that random faults almost never trigger.
 
-Every message takes the same time, so that a fault falls between two given messages. What is left
-to the seed are the election timeouts, and what the members' disks take.
+Every message has the same latency, so that a fault can be timed between two given messages. The
+seed controls only the election timeouts and disk latencies.
 """
 
 import msgspec
@@ -16,11 +16,11 @@ from bitebyte_simulation.plan import (
 )
 
 HOP_S = 0.03
-"""One way of any message; a write takes a small part of it."""
+"""The one-way latency of every message. A disk write takes a small fraction of it."""
 ELECTED_S = 0.14
-"""After a campaign begins: two round trips and two writes, and the no-op is on its way."""
+"""The time from the start of a campaign until the no-op is sent: two round trips and two writes."""
 ELECTION_S = 0.6
-"""The shortest election timeout, and how long votes are refused after a leader was heard."""
+"""The minimum election timeout, for which a member refuses votes after hearing a leader."""
 SIZE_OF_ONE_ENTRY = 1
 
 
@@ -40,25 +40,25 @@ def _scripted(
 
 
 def figure_eight(plan: Plan) -> Plan:
-    """The story of figure 8 of the paper: an entry is on a majority, and yet overwritten.
+    """Scripts Figure 8 of the Raft paper, in which an entry stored on a majority is overwritten.
 
-    (a) Member 1 leads, and an entry of its reaches member 2 only. (b) Member 5 is elected by 3 and
-    4, and cut off before its own entry reaches anybody. (c) Member 1 is elected again, and sends
-    the old entry to 3 and 4, one entry in a message; before its new one follows, it is cut off with
-    member 2. (d) Member 5 is elected once more.
+    (a) Member 1 leads, and one of its entries reaches only member 2. (b) Member 5 is elected by
+    3 and 4, and is partitioned before it replicates its own entry. (c) Member 1 is re-elected
+    and sends the old entry to 3 and 4, one entry per message. Before its new entry follows, it
+    is partitioned together with member 2. (d) Member 5 is re-elected.
     """
     a_s = 2.0
-    b_s = a_s + ELECTION_S - 0.04  # its request arrives as the others stop trusting member 1
+    b_s = a_s + ELECTION_S - 0.04  # its request arrives as member 1's lease expires
     isolated_s = b_s + ELECTED_S
     c_s = isolated_s + 0.35
-    # The first append is refused, the second brings the old entry, the third would bring the new.
+    # The first append is rejected, the second has the old entry, and the third would have the new.
     cut_s = c_s + 4 * HOP_S + 4 * HOP_S + 0.018
     faults = (
         Fault(at_s=0.5, kind="transfer", members=(LEADER,), amount=1),
         Fault(at_s=a_s, kind="partition", members=(1, 2), duration_s=isolated_s - a_s),
         Fault(at_s=b_s, kind="campaign", members=(5,)),
         Fault(at_s=isolated_s, kind="partition", members=(5,), duration_s=cut_s - isolated_s),
-        # From the refusals of a first campaign it learns the term.
+        # Member 1 learns the current term from the rejections of a first campaign.
         Fault(at_s=c_s - 3 * HOP_S, kind="campaign", members=(1,)),
         Fault(at_s=c_s, kind="campaign", members=(1,)),
         Fault(at_s=cut_s, kind="partition", members=(1, 2), duration_s=4.0),

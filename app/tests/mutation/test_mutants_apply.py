@@ -1,4 +1,4 @@
-"""Every mutant still matches the source. Running them is slow, and left to the full tier."""
+"""Checks that every mutant still matches the source. Only the full tier runs the mutants."""
 
 import runpy
 from pathlib import Path
@@ -34,20 +34,20 @@ def test_every_fault_injection_mutant_applies_to_a_copy(name: str, tmp_path: Pat
         assert original != copy == original.replace(edit.old, edit.new)
 
 
-def test_mutants_have_names_of_their_own_and_a_source() -> None:
+def test_every_mutant_has_a_unique_name_and_a_source() -> None:
     mutants = load_mutants()
     assert len({mutant.name for mutant in mutants}) == len(mutants)
     assert all(mutant.source for mutant in mutants)
 
 
-def test_an_edit_is_undone() -> None:
+def test_mutated_function_is_restored_when_the_context_ends() -> None:
     before = candidate.campaign.__code__
     with mutated(Edit(candidate.campaign, "core.send", "core.respond")):
         assert candidate.campaign.__code__ is not before
     assert candidate.campaign.__code__ is before
 
 
-def test_an_edit_that_no_longer_matches_says_so() -> None:
+def test_edit_that_no_longer_matches_the_source_raises() -> None:
     with (
         pytest.raises(AssertionError, match="occurs 0 times in campaign"),
         mutated(Edit(candidate.campaign, "no such text", "")),
@@ -55,6 +55,6 @@ def test_an_edit_that_no_longer_matches_says_so() -> None:
         pass
 
 
-def test_mutation_tests_need_a_checkout(tmp_path: Path) -> None:
+def test_loading_mutants_without_a_source_checkout_raises(tmp_path: Path) -> None:
     with pytest.raises(NoMutants, match="source checkout"):
         load_mutants(tmp_path)

@@ -1,4 +1,4 @@
-"""Every mutant is caught within its budget: the simulator has teeth."""
+"""Checks that the simulator detects every mutant within its seed budget."""
 
 import pytest
 
